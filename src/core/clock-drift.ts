@@ -27,8 +27,9 @@ export interface DriftSegment {
 	readonly driftPpm: number;
 }
 
+/** A clock must run forwards, and at most twice as fast as simulation time. */
 function assertDrift(driftPpm: number): void {
-	assert(Number.isSafeInteger(driftPpm) && driftPpm > -million && driftPpm <= million, `a drift of ${driftPpm} ppm`);
+	assert(Number.isSafeInteger(driftPpm) && driftPpm > -million && driftPpm <= million, `drift is an integer in (-1e6, 1e6] ppm, got ${driftPpm}`);
 }
 
 /** Forward-only cursor over the drift segments, positioned at the latest time queried. */
@@ -37,8 +38,8 @@ export class DriftCursor {
 	readonly #node: number;
 	readonly #philox: Philox;
 	/** Oscillator advance over one full period of a periodic model. */
-	readonly #periodGainUs: number = 0;
-	readonly #periodGainRemainder: number = 0;
+	readonly #periodAdvanceUs: number = 0;
+	readonly #periodAdvanceRemainder: number = 0;
 
 	#index = 0;
 	#startUs = 0;
@@ -54,21 +55,22 @@ export class DriftCursor {
 		this.#node = node;
 		this.#philox = philox;
 		if (model.kind === "linear") assertDrift(model.driftPpm);
-		if (model.kind === "periodic" || model.kind === "randomWalk") assert(Number.isSafeInteger(model.periodUs) && model.periodUs >= 1, "a clock's period");
+		if (model.kind === "periodic" || model.kind === "randomWalk")
+			assert(Number.isSafeInteger(model.periodUs) && model.periodUs >= 1, "the clock period is a positive integer");
 		if (model.kind === "periodic") {
 			assertDrift(-Math.abs(model.amplitudePpm));
 			for (let step = 0; step < stepsPerPeriod; step++) {
 				this.#driftPpm = wavePpm(model.amplitudePpm, step);
-				this.#move(stepStart(model.periodUs, step + 1));
+				this.#moveStart(stepStartUs(model.periodUs, step + 1));
 			}
-			this.#periodGainUs = this.#oscillatorUs;
-			this.#periodGainRemainder = this.#remainder;
+			this.#periodAdvanceUs = this.#oscillatorUs;
+			this.#periodAdvanceRemainder = this.#remainder;
 		}
 		if (model.kind === "randomWalk") {
 			assertDrift(-Math.abs(model.limitPpm));
-			assert(Number.isSafeInteger(model.stepPpm) && model.stepPpm >= 0, `a random walk in steps of ${model.stepPpm} ppm`);
+			assert(Number.isSafeInteger(model.stepPpm) && model.stepPpm >= 0, `the random walk step is a non-negative integer, got ${model.stepPpm} ppm`);
 		}
-		this.restore({ index: 0, startUs: 0, oscillatorUs: 0, remainder: 0, driftPpm: model.kind === "linear" ? model.driftPpm : this.#driftOf(0, 0) });
+		this.restore({ index: 0, startUs: 0, oscillatorUs: 0, remainder: 0, driftPpm: model.kind === "linear" ? model.driftPpm : this.#computeDriftPpm(0, 0) });
 	}
 
 	get endUs(): number {
@@ -85,25 +87,25 @@ export class DriftCursor {
 		this.#oscillatorUs = oscillatorUs;
 		this.#remainder = remainder;
 		this.#driftPpm = driftPpm;
-		this.#findEnd();
+		this.#updateEnd();
 	}
 
-	/** Oscillator reading at `trueUs`, which must not precede the current segment. */
-	oscillatorAt(trueUs: number): number {
-		if (trueUs >= this.#endUs) this.#advanceTo(trueUs);
-		const spanUs = trueUs - this.#startUs;
+	/** Oscillator reading at `simulationUs`, which must not precede the current segment. */
+	oscillatorAt(simulationUs: number): number {
+		if (simulationUs >= this.#endUs) this.#advanceTo(simulationUs);
+		const spanUs = simulationUs - this.#startUs;
 		assert(spanUs >= 0, "a clock read back in time");
-		return this.#driftPpm === 0 ? this.#oscillatorUs + spanUs : this.#oscillatorUs + gain(spanUs, this.#driftPpm, this.#remainder);
+		return this.#driftPpm === 0 ? this.#oscillatorUs + spanUs : this.#oscillatorUs + oscillatorAdvanceUs(spanUs, this.#driftPpm, this.#remainder);
 	}
 
 	/** Permanently overrides the model's drift from `atUs` on. */
 	force(driftPpm: number, atUs: number): void {
 		assertDrift(driftPpm);
 		this.oscillatorAt(atUs);
-		this.#move(atUs);
+		this.#moveStart(atUs);
 		this.#index = -1;
 		this.#driftPpm = driftPpm;
-		this.#findEnd();
+		this.#updateEnd();
 	}
 
 	/** Whether the oscillator reaches this reading by the end of the current segment. */
@@ -118,72 +120,74 @@ export class DriftCursor {
 	firstAt(oscillatorUs: number): number {
 		const neededUs = oscillatorUs - this.#oscillatorUs;
 		if (neededUs <= 0) return this.#startUs;
-		const atUs = this.#startUs + shortestSpan(neededUs, this.#driftPpm, this.#remainder);
+		const atUs = this.#startUs + shortestSpanUs(neededUs, this.#driftPpm, this.#remainder);
 		return atUs <= usMax ? atUs : Number.POSITIVE_INFINITY;
 	}
 
 	/**
 	 * Advances to the segment that covers the reading.
-	 * @returns the same as `firstAt`, or the start of the segment at which `segmentsAheadMax` was reached
+	 * @returns the same as `earliestTimeUs`, or the start of the segment at which `segmentsAheadMax` was reached
 	 */
 	seek(oscillatorUs: number): number {
-		for (let segments = 0; !this.covers(oscillatorUs); segments++) {
+		for (let segmentCount = 0; !this.covers(oscillatorUs); segmentCount++) {
 			if (this.#endUs > usMax) return Number.POSITIVE_INFINITY;
-			if (segments === segmentsAheadMax) return this.#startUs;
+			if (segmentCount === segmentsAheadMax) return this.#startUs;
 			const neededUs = oscillatorUs - this.#oscillatorUs;
-			// The divisor overestimates a period's gain, and two periods of slack ensure that the skip never overshoots.
-			if (this.#model.kind === "periodic") this.#skipPeriods(Math.floor(neededUs / (this.#periodGainUs + 1)) - 2);
-			this.#next();
+			// The divisor overestimates a period's advance, and two periods of slack ensure that the skip never overshoots.
+			if (this.#model.kind === "periodic") this.#skipPeriods(Math.floor(neededUs / (this.#periodAdvanceUs + 1)) - 2);
+			this.#nextSegment();
 		}
 		return this.firstAt(oscillatorUs);
 	}
 
-	#advanceTo(trueUs: number): void {
-		while (trueUs >= this.#endUs) {
-			if (this.#model.kind === "periodic") this.#skipPeriods(Math.floor((trueUs - this.#startUs) / this.#model.periodUs) - 1);
-			this.#next();
+	#advanceTo(simulationUs: number): void {
+		while (simulationUs >= this.#endUs) {
+			if (this.#model.kind === "periodic") this.#skipPeriods(Math.floor((simulationUs - this.#startUs) / this.#model.periodUs) - 1);
+			this.#nextSegment();
 		}
 	}
 
-	#next(): void {
-		this.#move(this.#endUs);
+	#nextSegment(): void {
+		this.#moveStart(this.#endUs);
 		this.#index++;
-		this.#driftPpm = this.#driftOf(this.#index, this.#driftPpm);
-		this.#findEnd();
+		this.#driftPpm = this.#computeDriftPpm(this.#index, this.#driftPpm);
+		this.#updateEnd();
 	}
 
-	/** Jumps to the same phase of a later period. Exact, because every period has the same gain. */
+	/** Jumps to the same phase of a later period. Exact, because the oscillator advances equally in every period. */
 	#skipPeriods(periods: number): void {
 		if (this.#model.kind !== "periodic" || periods <= 0) return;
-		this.#oscillatorUs += periods * this.#periodGainUs + (gain(periods, this.#periodGainRemainder, this.#remainder) - periods);
-		this.#remainder = remainderAfter(periods, this.#periodGainRemainder, this.#remainder);
+		this.#oscillatorUs += periods * this.#periodAdvanceUs + (oscillatorAdvanceUs(periods, this.#periodAdvanceRemainder, this.#remainder) - periods);
+		this.#remainder = remainderAfter(periods, this.#periodAdvanceRemainder, this.#remainder);
 		this.#startUs += periods * this.#model.periodUs;
 		this.#index += periods * stepsPerPeriod;
-		this.#findEnd();
+		this.#updateEnd();
 	}
 
 	/** Moves the start of the current segment forward to `toUs`, which must lie within it. */
-	#move(toUs: number): void {
+	#moveStart(toUs: number): void {
 		const spanUs = toUs - this.#startUs;
-		this.#oscillatorUs += gain(spanUs, this.#driftPpm, this.#remainder);
+		this.#oscillatorUs += oscillatorAdvanceUs(spanUs, this.#driftPpm, this.#remainder);
 		this.#remainder = remainderAfter(spanUs, this.#driftPpm, this.#remainder);
 		this.#startUs = toUs;
 	}
 
-	#findEnd(): void {
+	#updateEnd(): void {
 		const model = this.#model;
 		if (this.#index < 0 || (model.kind !== "periodic" && model.kind !== "randomWalk")) this.#endUs = Number.POSITIVE_INFINITY;
 		else if (model.kind === "randomWalk") this.#endUs = (this.#index + 1) * model.periodUs;
 		else {
 			const step = this.#index % stepsPerPeriod;
-			const spanUs = stepStart(model.periodUs, step + 1) - stepStart(model.periodUs, step);
+			const spanUs = stepStartUs(model.periodUs, step + 1) - stepStartUs(model.periodUs, step);
 			this.#endUs = Math.max(this.#startUs, this.#startUs + spanUs);
 		}
 		const isBounded = this.#endUs <= usMax;
-		this.#endOscillatorUs = isBounded ? this.#oscillatorUs + gain(this.#endUs - this.#startUs, this.#driftPpm, this.#remainder) : Number.POSITIVE_INFINITY;
+		this.#endOscillatorUs = isBounded
+			? this.#oscillatorUs + oscillatorAdvanceUs(this.#endUs - this.#startUs, this.#driftPpm, this.#remainder)
+			: Number.POSITIVE_INFINITY;
 	}
 
-	#driftOf(index: number, previousPpm: number): number {
+	#computeDriftPpm(index: number, previousPpm: number): number {
 		const model = this.#model;
 		if (model.kind === "periodic") return wavePpm(model.amplitudePpm, index % stepsPerPeriod);
 		if (model.kind !== "randomWalk" || index === 0) return 0;
@@ -194,7 +198,7 @@ export class DriftCursor {
 }
 
 /** Whole microseconds by which the oscillator advances over a span. */
-function gain(spanUs: number, driftPpm: number, remainder: number): number {
+function oscillatorAdvanceUs(spanUs: number, driftPpm: number, remainder: number): number {
 	const seconds = Math.floor(spanUs / million);
 	return spanUs + seconds * driftPpm + Math.floor(((spanUs - seconds * million) * driftPpm + remainder) / million);
 }
@@ -209,7 +213,7 @@ function remainderAfter(spanUs: number, driftPpm: number, remainder: number): nu
  * The shortest span over which the oscillator advances by at least `neededUs`: the least s with `s * rate + remainder >= neededUs *
  * 1e6`. Whole multiples of the rate are divided out first to keep every product exact. Returns Infinity beyond `usMax`.
  */
-function shortestSpan(neededUs: number, driftPpm: number, remainder: number): number {
+function shortestSpanUs(neededUs: number, driftPpm: number, remainder: number): number {
 	if (driftPpm === 0) return neededUs;
 	const rate = million + driftPpm;
 	const seconds = Math.floor(neededUs / rate);
@@ -219,9 +223,9 @@ function shortestSpan(neededUs: number, driftPpm: number, remainder: number): nu
 }
 
 /** Offset of a step within its period. Step lengths differ by at most 1 us. */
-function stepStart(periodUs: number, step: number): number {
-	const whole = Math.floor(periodUs / stepsPerPeriod);
-	return step * whole + Math.floor((step * (periodUs - whole * stepsPerPeriod)) / stepsPerPeriod);
+function stepStartUs(periodUs: number, step: number): number {
+	const baseStepUs = Math.floor(periodUs / stepsPerPeriod);
+	return step * baseStepUs + Math.floor((step * (periodUs - baseStepUs * stepsPerPeriod)) / stepsPerPeriod);
 }
 
 /** Value of the triangle wave at the midpoint of a step: 0, +amplitude, 0, -amplitude, 0. */

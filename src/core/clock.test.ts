@@ -6,15 +6,15 @@ import { NodeClock } from "./clock.ts";
 import { Philox } from "./random.ts";
 
 const million = 1_000_000;
-const century = 3_155_760_000 * million;
+const centuryUs = 3_155_760_000 * million;
 
-function clockOf(model: ClockModel, bootUs = 0, seed = 1): NodeClock {
+function createClock(model: ClockModel, bootUs = 0, seed = 1): NodeClock {
 	return new NodeClock(model, 0, new Philox(seed), { atUs: bootUs, state: null });
 }
 
 describe("models", () => {
 	test("a perfect clock follows simulation time: mono from boot, wall plus its offset", () => {
-		const clock = clockOf({ kind: "perfect", offsetUs: 500 }, 1_000);
+		const clock = createClock({ kind: "perfect", offsetUs: 500 }, 1_000);
 		expect([clock.monoUs(1_000), clock.wallUs(1_000)]).toEqual([0, 1_500]);
 		expect([clock.monoUs(3_000), clock.wallUs(3_000)]).toEqual([2_000, 3_500]);
 		expect(clock.trueAtMono(2_000)).toBe(3_000);
@@ -22,20 +22,20 @@ describe("models", () => {
 	});
 
 	test("a linear clock drifts from time 0 on the wall clock and from boot on the monotonic clock", () => {
-		const clock = clockOf({ kind: "linear", offsetUs: 0, driftPpm: 200 }, 10 * million);
+		const clock = createClock({ kind: "linear", offsetUs: 0, driftPpm: 200 }, 10 * million);
 		expect(clock.wallUs(10 * million)).toBe(10_002_000);
 		expect(clock.monoUs(11 * million)).toBe(1_000_200);
 	});
 
 	test("timer deadlines are exact on a nearly stopped clock", () => {
-		const clock = clockOf({ kind: "linear", offsetUs: 0, driftPpm: -999_999 });
+		const clock = createClock({ kind: "linear", offsetUs: 0, driftPpm: -999_999 });
 		expect(clock.monoUs(5 * million - 1)).toBe(4);
 		expect(clock.trueAtMono(5)).toBe(5 * million);
 		expect(clock.trueAtMono(usMax)).toBe(Number.POSITIVE_INFINITY);
 	});
 
 	test("a periodic clock has zero skew after each period and maximum skew at half a period", () => {
-		const clock = clockOf({ kind: "periodic", offsetUs: 0, amplitudePpm: 1_600, periodUs: 32 * million });
+		const clock = createClock({ kind: "periodic", offsetUs: 0, amplitudePpm: 1_600, periodUs: 32 * million });
 		// Half a period at an average of half the amplitude.
 		expect(clock.wallUs(16 * million)).toBe(16 * million + 12_800);
 		expect(clock.wallUs(32 * million)).toBe(32 * million);
@@ -44,17 +44,17 @@ describe("models", () => {
 	});
 
 	test("a step model moves the wall clock at its time and leaves mono unchanged", () => {
-		const clock = clockOf({ kind: "step", offsetUs: 0, stepUs: -300, atUs: 1_000 });
+		const clock = createClock({ kind: "step", offsetUs: 0, stepUs: -300, atUs: 1_000 });
 		expect([clock.wallUs(999), clock.wallUs(1_000), clock.monoUs(1_000)]).toEqual([999, 700, 1_000]);
 	});
 
 	test("a strobe model toggles its offset every period", () => {
-		const clock = clockOf({ kind: "strobe", offsetUs: 0, amplitudeUs: 50, periodUs: 100 });
+		const clock = createClock({ kind: "strobe", offsetUs: 0, amplitudeUs: 50, periodUs: 100 });
 		expect([0, 99, 100, 199, 200, 300].map((atUs) => clock.wallUs(atUs) - atUs)).toEqual([0, 0, 50, 50, 0, 50]);
 	});
 
 	test("a random walk starts at zero, changes by at most one step per period and stays within its limit", () => {
-		const clock = clockOf({ kind: "randomWalk", offsetUs: 0, stepPpm: 30, limitPpm: 100, periodUs: million });
+		const clock = createClock({ kind: "randomWalk", offsetUs: 0, stepPpm: 30, limitPpm: 100, periodUs: million });
 		const readings = Array.from({ length: 5_001 }, (_, second) => clock.monoUs(second * million) as number);
 		const drifts = readings.slice(1).map((reading, i) => reading - (readings[i] as number) - million);
 		expect(drifts[0]).toBe(0);
@@ -65,10 +65,10 @@ describe("models", () => {
 
 	test("a random walk depends on the node and the seed", () => {
 		const model: ClockModel = { kind: "randomWalk", offsetUs: 0, stepPpm: 50, limitPpm: 500, periodUs: million };
-		const readingOf = (node: number, seed: number): number => new NodeClock(model, node, new Philox(seed), { atUs: 0, state: null }).wallUs(1_000 * million);
-		expect(readingOf(1, 1)).toBe(readingOf(1, 1));
-		expect(readingOf(1, 1)).not.toBe(readingOf(2, 1));
-		expect(readingOf(1, 1)).not.toBe(readingOf(1, 2));
+		const readWallUs = (node: number, seed: number): number => new NodeClock(model, node, new Philox(seed), { atUs: 0, state: null }).wallUs(1_000 * million);
+		expect(readWallUs(1, 1)).toBe(readWallUs(1, 1));
+		expect(readWallUs(1, 1)).not.toBe(readWallUs(2, 1));
+		expect(readWallUs(1, 1)).not.toBe(readWallUs(1, 2));
 	});
 
 	test.each<ClockModel>([
@@ -81,20 +81,20 @@ describe("models", () => {
 		{ kind: "randomWalk", offsetUs: 0, stepPpm: -1, limitPpm: 1, periodUs: 1 },
 		{ kind: "strobe", offsetUs: 0, amplitudeUs: 1, periodUs: 0 },
 	])("rejects the invalid model %j", (model) => {
-		expect(() => clockOf(model)).toThrow("invariant");
+		expect(() => createClock(model)).toThrow("invariant");
 	});
 });
 
 describe("commands and reboots", () => {
 	test("a step command moves the wall clock but not mono", () => {
-		const clock = clockOf({ kind: "perfect", offsetUs: 0 });
+		const clock = createClock({ kind: "perfect", offsetUs: 0 });
 		clock.step(2 * million);
 		clock.step(-500);
 		expect([clock.wallUs(1_000), clock.monoUs(1_000)]).toEqual([2_000_500, 1_000]);
 	});
 
-	test("a forced drift replaces the model's drift without a jump", () => {
-		const clock = clockOf({ kind: "linear", offsetUs: 0, driftPpm: 1_000 });
+	test("setDrift replaces the model's drift without a jump", () => {
+		const clock = createClock({ kind: "linear", offsetUs: 0, driftPpm: 1_000 });
 		clock.setDrift(-500_000, 10 * million);
 		expect(clock.monoUs(10 * million)).toBe(10_010_000);
 		expect(clock.monoUs(12 * million)).toBe(11_010_000);
@@ -103,12 +103,12 @@ describe("commands and reboots", () => {
 		expect(clock.monoUs(13 * million)).toBe(12_010_000);
 	});
 
-	test("a forced drift overrides all later segments of the model", () => {
+	test("setDrift overrides all later segments of the model", () => {
 		for (const model of [
 			{ kind: "periodic", offsetUs: 0, amplitudePpm: 5_000, periodUs: million },
 			{ kind: "randomWalk", offsetUs: 0, stepPpm: 5_000, limitPpm: 50_000, periodUs: million },
 		] as const) {
-			const clock = clockOf(model);
+			const clock = createClock(model);
 			clock.setDrift(100, 0);
 			expect(clock.nextChangeUs(0)).toBe(Number.POSITIVE_INFINITY);
 			expect(clock.monoUs(50 * million)).toBe(50_005_000);
@@ -130,7 +130,7 @@ describe("commands and reboots", () => {
 	});
 
 	test("reading before the last drift change throws", () => {
-		const clock = clockOf({ kind: "perfect", offsetUs: 0 });
+		const clock = createClock({ kind: "perfect", offsetUs: 0 });
 		clock.setDrift(5, 1_000);
 		expect(() => clock.monoUs(999)).toThrow("back in time");
 	});
@@ -139,7 +139,7 @@ describe("commands and reboots", () => {
 describe("very long runs", () => {
 	test("285 years of drift are exact to the microsecond", () => {
 		for (const driftPpm of [-999_999, -7, -1]) {
-			const clock = clockOf({ kind: "linear", offsetUs: 0, driftPpm });
+			const clock = createClock({ kind: "linear", offsetUs: 0, driftPpm });
 			const expected = (BigInt(usMax) * BigInt(million + driftPpm)) / BigInt(million);
 			expect(BigInt(clock.monoUs(usMax))).toBe(expected);
 		}
@@ -152,13 +152,13 @@ describe("very long runs", () => {
 		{ kind: "periodic", offsetUs: 0, amplitudePpm: 7, periodUs: million },
 		{ kind: "randomWalk", offsetUs: 0, stepPpm: 1, limitPpm: 7, periodUs: million },
 	])("%j returns Infinity for readings beyond usMax", (model) => {
-		const clock = clockOf(model, 5 * million);
+		const clock = createClock(model, 5 * million);
 		expect(clock.trueAtMono(usMax)).toBe(Number.POSITIVE_INFINITY);
 		expect(clock.trueAtMono(Number.POSITIVE_INFINITY)).toBe(Number.POSITIVE_INFINITY);
 	});
 
 	test("a distant deadline on a slow clock is exact up to usMax and Infinity beyond it", () => {
-		const clock = clockOf({ kind: "perfect", offsetUs: 0 });
+		const clock = createClock({ kind: "perfect", offsetUs: 0 });
 		clock.setDrift(-500_000, usMax - 4 * million - 1);
 		const monoUs = usMax - 4 * million - 1;
 		expect(clock.trueAtMono(monoUs + 2 * million)).toBe(usMax - 1);
@@ -166,22 +166,22 @@ describe("very long runs", () => {
 	});
 
 	test("a periodic clock resolves deadlines just below usMax", () => {
-		const clock = clockOf({ kind: "periodic", offsetUs: 0, amplitudePpm: 1_600, periodUs: 32 * million });
+		const clock = createClock({ kind: "periodic", offsetUs: 0, amplitudePpm: 1_600, periodUs: 32 * million });
 		const lastUs = clock.trueAtMono(usMax - 20_000);
 		expect(lastUs).toBeLessThanOrEqual(usMax);
 		expect(clock.monoUs(lastUs)).toBe(usMax - 20_000);
 	});
 
 	test("a periodic clock skips centuries quickly and exactly", () => {
-		const clock = clockOf({ kind: "periodic", offsetUs: 0, amplitudePpm: 1_600, periodUs: 32 * million });
-		const wholePeriods = Math.floor((2 * century) / (32 * million)) * 32 * million;
-		expect(clock.wallUs(wholePeriods)).toBe(wholePeriods);
-		expect(clock.wallUs(wholePeriods + 16 * million)).toBe(wholePeriods + 16 * million + 12_800);
-		expect(clock.trueAtMono(wholePeriods + century)).toBeGreaterThan(wholePeriods);
+		const clock = createClock({ kind: "periodic", offsetUs: 0, amplitudePpm: 1_600, periodUs: 32 * million });
+		const periodBoundaryUs = Math.floor((2 * centuryUs) / (32 * million)) * 32 * million;
+		expect(clock.wallUs(periodBoundaryUs)).toBe(periodBoundaryUs);
+		expect(clock.wallUs(periodBoundaryUs + 16 * million)).toBe(periodBoundaryUs + 16 * million + 12_800);
+		expect(clock.trueAtMono(periodBoundaryUs + centuryUs)).toBeGreaterThan(periodBoundaryUs);
 	});
 
 	test("a random walk returns an earlier retry time when the look-ahead limit is reached", () => {
-		const clock = clockOf({ kind: "randomWalk", offsetUs: 0, stepPpm: 10, limitPpm: 1_000, periodUs: 1_000 });
+		const clock = createClock({ kind: "randomWalk", offsetUs: 0, stepPpm: 10, limitPpm: 1_000, periodUs: 1_000 });
 		const retryAtUs = clock.trueAtMono(1_200 * million);
 		expect(retryAtUs).toBeGreaterThan(900 * million);
 		expect(clock.monoUs(retryAtUs)).toBeLessThan(1_200 * million);
@@ -222,7 +222,7 @@ const sortedTimes = fc.array(fc.oneof(fc.nat(3), fc.nat(50_000), fc.nat(2 * mill
 	});
 });
 
-const forcedDrift = fc.option(fc.tuple(fc.nat(29), driftPpm), { nil: null });
+const driftOverrideArbitrary = fc.option(fc.tuple(fc.nat(29), driftPpm), { nil: null });
 
 /** Reference oscillator: sums every segment with bigints. */
 function referenceOscillator(atUs: number, driftAt: (segmentStartUs: number) => { ppm: number; endUs: number }): bigint {
@@ -240,35 +240,35 @@ function referenceOscillator(atUs: number, driftAt: (segmentStartUs: number) => 
 describe("properties", () => {
 	test("mono never decreases, and wall minus mono changes only at steps", () => {
 		fc.assert(
-			fc.property(model, sortedTimes, forcedDrift, (anyModel, times, force) => {
-				const clock = clockOf(anyModel, times[0]);
-				let before = { monoUs: 0, gapUs: null as number | null };
+			fc.property(model, sortedTimes, driftOverrideArbitrary, (anyModel, times, driftOverride) => {
+				const clock = createClock(anyModel, times[0]);
+				let previous = { monoUs: 0, gapUs: null as number | null };
 				const stepAt = (atUs: number): number => {
 					if (anyModel.kind === "step") return atUs >= anyModel.atUs ? anyModel.stepUs : 0;
 					if (anyModel.kind === "strobe") return Math.floor(atUs / anyModel.periodUs) % 2 === 1 ? anyModel.amplitudeUs : 0;
 					return 0;
 				};
 				times.forEach((atUs, index) => {
-					if (force !== null && force[0] === index) clock.setDrift(force[1], atUs);
+					if (driftOverride !== null && driftOverride[0] === index) clock.setDrift(driftOverride[1], atUs);
 					const monoUs = clock.monoUs(atUs);
 					const gapUs = clock.wallUs(atUs) - monoUs - stepAt(atUs);
-					expect(monoUs).toBeGreaterThanOrEqual(before.monoUs);
-					if (before.gapUs !== null) expect(gapUs).toBe(before.gapUs);
-					before = { monoUs, gapUs };
+					expect(monoUs).toBeGreaterThanOrEqual(previous.monoUs);
+					if (previous.gapUs !== null) expect(gapUs).toBe(previous.gapUs);
+					previous = { monoUs, gapUs };
 				});
 			}),
 			{ seed: 5, numRuns: 500 },
 		);
 	});
 
-	test("trueAtMono returns the earliest time at which mono reaches the target, without side effects", () => {
+	test("simulationUsAtMono returns the earliest time at which mono reaches the target, without side effects", () => {
 		fc.assert(
-			fc.property(model, sortedTimes, forcedDrift, fc.nat(5 * million), (anyModel, times, force, aheadUs) => {
-				const make = (): NodeClock => clockOf(anyModel, times[0]);
-				const clock = make();
-				const untouched = make();
+			fc.property(model, sortedTimes, driftOverrideArbitrary, fc.nat(5 * million), (anyModel, times, driftOverride, aheadUs) => {
+				const createTestClock = (): NodeClock => createClock(anyModel, times[0]);
+				const clock = createTestClock();
+				const referenceClock = createTestClock();
 				times.forEach((atUs, index) => {
-					if (force !== null && force[0] === index) for (const target of [clock, untouched]) target.setDrift(force[1], atUs);
+					if (driftOverride !== null && driftOverride[0] === index) for (const target of [clock, referenceClock]) target.setDrift(driftOverride[1], atUs);
 					const nowMonoUs = clock.monoUs(atUs);
 					const targetUs = nowMonoUs + 1 + (aheadUs % (index * 50_000 + 1));
 					const reachedUs = clock.trueAtMono(targetUs);
@@ -276,7 +276,7 @@ describe("properties", () => {
 						expect(reachedUs).toBeGreaterThan(atUs);
 						expect(clock.monoUs(reachedUs - 1)).toBeLessThan(targetUs);
 						expect(clock.monoUs(reachedUs)).toBeGreaterThanOrEqual(targetUs);
-					} else expect(clock.monoUs(atUs)).toBe(untouched.monoUs(atUs));
+					} else expect(clock.monoUs(atUs)).toBe(referenceClock.monoUs(atUs));
 				});
 			}),
 			{ seed: 6, numRuns: 500 },
@@ -289,15 +289,15 @@ describe("properties", () => {
 				const anyModel: ClockModel = { kind: "periodic", offsetUs: 0, amplitudePpm, periodUs: period };
 				const lastUs = (times.at(-1) as number) % 30_000;
 				// A separate clock supplies the drift segments.
-				const segmentSource = clockOf(anyModel);
+				const segmentSource = createClock(anyModel);
 				const driftAt = (atUs: number): { ppm: number; endUs: number } => ({
 					ppm: segmentSource.state(atUs).segment.driftPpm,
 					endUs: segmentSource.nextChangeUs(atUs),
 				});
 				const expected = referenceOscillator(lastUs, driftAt);
-				const direct = clockOf(anyModel);
+				const direct = createClock(anyModel);
 				expect(BigInt(direct.wallUs(lastUs))).toBe(expected);
-				const stepwise = clockOf(anyModel);
+				const stepwise = createClock(anyModel);
 				for (const atUs of times) if (atUs < lastUs) stepwise.wallUs(atUs);
 				expect(BigInt(stepwise.wallUs(lastUs))).toBe(expected);
 			}),
@@ -312,13 +312,13 @@ describe("properties", () => {
 				fc.integer({ min: 1, max: 3_000 }),
 				fc.nat(100_000),
 				fc.nat(10_000),
-				(amplitudePpm, period, farUs, startUs) => {
+				(amplitudePpm, period, distanceUs, startUs) => {
 					const anyModel: ClockModel = { kind: "periodic", offsetUs: 0, amplitudePpm, periodUs: period };
-					const jumping = clockOf(anyModel, startUs);
-					const walking = clockOf(anyModel, startUs);
-					for (let atUs = startUs; atUs < startUs + farUs; atUs += Math.max(1, Math.floor(period / 3))) walking.monoUs(atUs);
-					expect(jumping.monoUs(startUs + farUs)).toBe(walking.monoUs(startUs + farUs));
-					expect(jumping.state(startUs + farUs)).toEqual(walking.state(startUs + farUs));
+					const skippingClock = createClock(anyModel, startUs);
+					const steppingClock = createClock(anyModel, startUs);
+					for (let atUs = startUs; atUs < startUs + distanceUs; atUs += Math.max(1, Math.floor(period / 3))) steppingClock.monoUs(atUs);
+					expect(skippingClock.monoUs(startUs + distanceUs)).toBe(steppingClock.monoUs(startUs + distanceUs));
+					expect(skippingClock.state(startUs + distanceUs)).toEqual(steppingClock.state(startUs + distanceUs));
 				},
 			),
 			{ seed: 8, numRuns: 200 },
@@ -328,7 +328,7 @@ describe("properties", () => {
 	test("nextChangeUs is the start of the next segment", () => {
 		fc.assert(
 			fc.property(model, sortedTimes, (anyModel, times) => {
-				const clock = clockOf(anyModel);
+				const clock = createClock(anyModel);
 				for (const atUs of times) {
 					const endUs = clock.nextChangeUs(atUs);
 					expect(endUs).toBeGreaterThan(atUs);

@@ -1,5 +1,5 @@
 /**
- * A node's local clock as a function of simulation ("true") time t.
+ * A node's local clocks, monotonic ("mono") and wall, as functions of simulation time t.
  *
  *     oscillator(t) = integral from 0 to t of (1 + drift ppm), also while the node is down
  *     mono(t)       = oscillator(t) - oscillator(boot)
@@ -45,7 +45,7 @@ export class NodeClock {
 	 * @param node keys the random draws of a random walk
 	 */
 	constructor(model: ClockModel, node: number, philox: Philox, boot: ClockBoot) {
-		assert(model.kind !== "strobe" || model.periodUs >= 1, "a strobe without a period");
+		assert(model.kind !== "strobe" || model.periodUs >= 1, "the strobe period is at least 1 us");
 		this.#model = model;
 		this.#oscillator = new DriftCursor(model, node, philox);
 		this.#lookahead = new DriftCursor(model, node, philox);
@@ -58,15 +58,15 @@ export class NodeClock {
 		this.#hasModelSteps = model.kind === "step" || model.kind === "strobe";
 	}
 
-	/** Monotonic time since boot. `trueUs` must not decrease between calls. */
-	monoUs(trueUs: number): LocalUs {
-		return (this.#oscillator.oscillatorAt(trueUs) - this.#bootOscillatorUs) as LocalUs;
+	/** Monotonic time since boot. `simulationUs` must not decrease between calls. */
+	monoUs(simulationUs: number): LocalUs {
+		return (this.#oscillator.oscillatorAt(simulationUs) - this.#bootOscillatorUs) as LocalUs;
 	}
 
-	/** Local wall-clock time. `trueUs` must not decrease between calls. */
-	wallUs(trueUs: number): LocalUs {
-		const smoothUs = this.#oscillator.oscillatorAt(trueUs) + this.#offsetUs;
-		return (this.#hasModelSteps ? smoothUs + modelStepUs(this.#model, trueUs) : smoothUs) as LocalUs;
+	/** Local wall-clock time. `simulationUs` must not decrease between calls. */
+	wallUs(simulationUs: number): LocalUs {
+		const baseUs = this.#oscillator.oscillatorAt(simulationUs) + this.#offsetUs;
+		return (this.#hasModelSteps ? baseUs + modelStepUs(this.#model, simulationUs) : baseUs) as LocalUs;
 	}
 
 	/**
@@ -84,14 +84,14 @@ export class NodeClock {
 	}
 
 	/** Next simulation time at which the model changes the drift, or Infinity. */
-	nextChangeUs(trueUs: number): number {
-		this.#oscillator.oscillatorAt(trueUs);
+	nextChangeUs(simulationUs: number): number {
+		this.#oscillator.oscillatorAt(simulationUs);
 		return this.#oscillator.endUs;
 	}
 
 	/** Steps the wall clock; mono is unaffected. */
 	step(deltaUs: number): void {
-		assert(Number.isSafeInteger(deltaUs), `a clock step of ${deltaUs} us`);
+		assert(Number.isSafeInteger(deltaUs), `a clock step is an integer, got ${deltaUs} us`);
 		this.#stepUs += deltaUs;
 		this.#offsetUs += deltaUs;
 	}
@@ -101,16 +101,16 @@ export class NodeClock {
 		this.#oscillator.force(driftPpm, atUs);
 	}
 
-	/** State for continuing the wall clock after a reboot. `trueUs` must not precede an earlier read. */
-	state(trueUs: number): ClockState {
-		this.#oscillator.oscillatorAt(trueUs);
+	/** State for continuing the wall clock after a reboot. `simulationUs` must not precede an earlier read. */
+	state(simulationUs: number): ClockState {
+		this.#oscillator.oscillatorAt(simulationUs);
 		return { segment: this.#oscillator.segment(), stepUs: this.#stepUs };
 	}
 }
 
-/** Wall-clock offset that a step or strobe model contributes at `trueUs`. */
-function modelStepUs(model: ClockModel, trueUs: number): number {
-	if (model.kind === "step") return trueUs >= model.atUs ? model.stepUs : 0;
-	if (model.kind === "strobe") return Math.floor(trueUs / model.periodUs) % 2 === 1 ? model.amplitudeUs : 0;
+/** Wall-clock offset from a step model (one jump) or a strobe model (an offset that toggles every period). */
+function modelStepUs(model: ClockModel, simulationUs: number): number {
+	if (model.kind === "step") return simulationUs >= model.atUs ? model.stepUs : 0;
+	if (model.kind === "strobe") return Math.floor(simulationUs / model.periodUs) % 2 === 1 ? model.amplitudeUs : 0;
 	return 0;
 }

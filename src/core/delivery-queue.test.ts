@@ -7,10 +7,11 @@ function messageWithSequence(sequence: number): InFlightMessage {
 	return Object.assign(new InFlightMessage(), { sequence });
 }
 
-test("stays FIFO under any mix of push and drop", () => {
-	const operation = fc.oneof(fc.constant("push" as const), fc.nat(5));
+test("stays FIFO under any mix of push and dequeue", () => {
+	/** Either a push, or the number of messages to dequeue. */
+	const operationArbitrary = fc.oneof(fc.constant("push" as const), fc.nat(5));
 	fc.assert(
-		fc.property(fc.array(operation, { maxLength: 100 }), (operations) => {
+		fc.property(fc.array(operationArbitrary, { maxLength: 100 }), (operations) => {
 			const queue = new DeliveryQueue();
 			let expected: number[] = [];
 			for (const [sequence, operation] of operations.entries()) {
@@ -33,7 +34,7 @@ test("stays FIFO under any mix of push and drop", () => {
 	);
 });
 
-test("dropping more messages than are queued throws", () => {
+test("dequeuing more messages than are queued throws", () => {
 	const queue = new DeliveryQueue();
 	queue.push(messageWithSequence(1));
 	expect(() => queue.drop(2)).toThrow(/queue length/);

@@ -1,6 +1,6 @@
 /**
- * FIFO queue of messages awaiting delivery to a node. Reuses its array once empty, because a run has millions of windows with a few
- * messages each.
+ * FIFO queue of messages awaiting delivery to a node. Reuses its array once empty, because a run has millions of time windows with a
+ * few messages each.
  */
 import { assert } from "../shared/errors.ts";
 import type { Delivery } from "./executor.ts";
@@ -26,7 +26,7 @@ export class DeliveryQueue {
 	/** Removes the oldest `count` messages (default: all). */
 	drop(count = this.length): void {
 		assert(count <= this.length, "count does not exceed the queue length");
-		for (let dropped = 0; dropped < count; dropped++) this.#items[this.#head++] = undefined;
+		for (let removed = 0; removed < count; removed++) this.#items[this.#head++] = undefined;
 		if (this.#head < this.#end) return;
 		this.#head = 0;
 		this.#end = 0;

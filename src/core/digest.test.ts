@@ -4,9 +4,9 @@ import { describe, expect, test } from "vitest";
 import { DigestChain, digestOfBlock, toHex } from "./digest.ts";
 import { blockEvents } from "./log-sink.ts";
 
-const record = fc.array(fc.integer({ min: -2_147_483_648, max: 2_147_483_647 }), { minLength: 6, maxLength: 30 });
+const recordArbitrary = fc.array(fc.integer({ min: -2_147_483_648, max: 2_147_483_647 }), { minLength: 6, maxLength: 30 });
 
-function chainOf(records: readonly (readonly number[])[], header = "h"): string {
+function computeDigest(records: readonly (readonly number[])[], header = "h"): string {
 	const chain = new DigestChain(header);
 	for (const words of records) if (chain.add(Int32Array.from(words), 0, words.length)) chain.closeBlock();
 	return toHex(chain.value());
@@ -15,11 +15,11 @@ function chainOf(records: readonly (readonly number[])[], header = "h"): string 
 describe("the digest", () => {
 	test("changes with any bit of any event", () => {
 		fc.assert(
-			fc.property(fc.array(record, { minLength: 1, maxLength: 5 }), fc.nat(), fc.nat(), fc.nat(31), (records, recordIndex, word, bit) => {
+			fc.property(fc.array(recordArbitrary, { minLength: 1, maxLength: 5 }), fc.nat(), fc.nat(), fc.nat(31), (records, recordIndex, word, bit) => {
 				const changed = records.map((words) => [...words]);
 				const target = changed[recordIndex % changed.length] as number[];
 				target[word % target.length] = (target[word % target.length] as number) ^ (1 << bit);
-				expect(chainOf(changed)).not.toBe(chainOf(records));
+				expect(computeDigest(changed)).not.toBe(computeDigest(records));
 			}),
 			{ numRuns: 2_000, seed: 1 },
 		);
@@ -30,14 +30,14 @@ describe("the digest", () => {
 			[1, 6, 0, 0, 0, 0],
 			[2, 6, 0, 0, 0, 0],
 		];
-		const digests = [chainOf([a, b]), chainOf([b, a]), chainOf([a]), chainOf([a, b, b]), chainOf([a, b], "other")];
+		const digests = [computeDigest([a, b]), computeDigest([b, a]), computeDigest([a]), computeDigest([a, b, b]), computeDigest([a, b], "other")];
 		expect(new Set(digests).size).toBe(digests.length);
 	});
 
 	test("does not depend on an event's offset in its buffer", () => {
 		const chain = new DigestChain("h");
 		chain.add(Int32Array.from([9, 9, 9, 1, 6, 0, 0, 0, 0, 9]), 3, 6);
-		expect(toHex(chain.value())).toBe(chainOf([[1, 6, 0, 0, 0, 0]]));
+		expect(toHex(chain.value())).toBe(computeDigest([[1, 6, 0, 0, 0, 0]]));
 	});
 
 	test("chains blocks by SHA-256 over the previous value and the event hashes", () => {

@@ -40,8 +40,8 @@ export class DigestChain {
 	#chain: Uint8Array;
 	readonly #hashes = new Uint8Array(blockEvents * hashBytes);
 	readonly #hashWords = new Int32Array(this.#hashes.buffer);
-	#inBlock = 0;
-	#events = 0;
+	#openBlockSize = 0;
+	#eventCount = 0;
 
 	/** @param header identifies the run (versions, lab, seed) and seeds the chain */
 	constructor(header: string, hash: Sha256 = sha256) {
@@ -50,12 +50,12 @@ export class DigestChain {
 	}
 
 	get eventCount(): number {
-		return this.#events;
+		return this.#eventCount;
 	}
 
-	/** Number of events in the open block. */
+	/** Number of events in the open (not yet full) block. */
 	get openCount(): number {
-		return this.#inBlock;
+		return this.#openBlockSize;
 	}
 
 	/**
@@ -78,25 +78,25 @@ export class DigestChain {
 		a ^= a >>> 13;
 		b = Math.imul(b ^ a, -0x3d4d51cb);
 		b ^= b >>> 16;
-		const offset = this.#inBlock * 2;
+		const offset = this.#openBlockSize * 2;
 		this.#hashWords[offset] = a;
 		this.#hashWords[offset + 1] = b;
-		this.#inBlock++;
-		this.#events++;
-		return this.#inBlock === blockEvents;
+		this.#openBlockSize++;
+		this.#eventCount++;
+		return this.#openBlockSize === blockEvents;
 	}
 
 	/** Closes a full block and returns the new chain value. */
 	closeBlock(): Uint8Array {
-		assert(this.#inBlock === blockEvents, "only a full block is closed");
+		assert(this.#openBlockSize === blockEvents, "only a full block is closed");
 		this.#chain = this.value();
-		this.#inBlock = 0;
+		this.#openBlockSize = 0;
 		return this.#chain;
 	}
 
 	/** Chain value over all events, including the open block. */
 	value(): Uint8Array {
-		if (this.#inBlock === 0) return this.#chain;
-		return digestOfBlock(this.#chain, this.#hashes.subarray(0, this.#inBlock * hashBytes), this.#sha256);
+		if (this.#openBlockSize === 0) return this.#chain;
+		return digestOfBlock(this.#chain, this.#hashes.subarray(0, this.#openBlockSize * hashBytes), this.#sha256);
 	}
 }

@@ -12,7 +12,7 @@ import type { DriveImage } from "./executor.ts";
 import { type DiskOperation, DriveFiles, tornRecord } from "./node/drive-files.ts";
 import { type Philox, purposes, ratioOf } from "./random.ts";
 
-interface PendingWrite {
+interface UnsyncedWrite {
 	readonly diskSequence: number;
 	readonly operation: DiskOperation;
 	readonly path: string;
@@ -21,7 +21,7 @@ interface PendingWrite {
 
 interface MirroredDrive {
 	durable: DriveFiles;
-	pending: PendingWrite[];
+	pending: UnsyncedWrite[];
 	isDead: boolean;
 }
 
@@ -45,10 +45,11 @@ export class DurableDisks {
 		this.#wipeCounts = plan.nodes.map(() => 0);
 	}
 
+	/** Applies the `diskWritten` record at `start`. */
 	onWritten(node: number, words: Int32Array, start: number): void {
 		const [path, record] = decodeRange(fullRange(bodyOf(words, start))) as [string, Uint8Array];
 		const operation = diskOperations[words[start + writtenOperationOffset] as number] as DiskOperation;
-		this.#drive(node, words[start + writtenDriveOffset] as number).pending.push({
+		this.#getOrCreateDrive(node, words[start + writtenDriveOffset] as number).pending.push({
 			diskSequence: words[start + writtenSequenceOffset] as number,
 			operation,
 			path,
@@ -58,50 +59,50 @@ export class DurableDisks {
 
 	/** A drive executes operations in order, so a sync makes all earlier writes durable. */
 	onSynced(node: number, words: Int32Array, start: number): void {
-		const drive = this.#drive(node, words[start + syncedDriveOffset] as number);
+		const drive = this.#getOrCreateDrive(node, words[start + syncedDriveOffset] as number);
 		for (const write of drive.pending) drive.durable.apply(write);
 		drive.pending = [];
 	}
 
 	/**
-	 * Resolves each unsynced write independently (a drive cache may reorder): torn with the plan's `tornRatio`, otherwise lost or
-	 * persisted with equal probability. The draw is keyed by the write, so other crashes do not affect it.
+	 * Resolves each unsynced write independently (a drive cache may reorder): torn (partially written) with the plan's `tornRatio`,
+	 * otherwise lost or persisted with equal probability. The random draw is keyed by the write, so other crashes do not affect it.
 	 */
 	onCrash(node: number): { readonly lost: number; readonly torn: number } {
 		const tornRatio = this.#plan.nodes[node]?.disk.tornRatio ?? 0;
-		let lost = 0;
-		let torn = 0;
-		for (const [index, drive] of this.#drives[node] as Map<number, MirroredDrive>) {
+		let lostCount = 0;
+		let tornCount = 0;
+		for (const [driveIndex, drive] of this.#drives[node] as Map<number, MirroredDrive>) {
 			for (const write of drive.pending) {
-				this.#philox.draw(purposes.disk, (node << 12) | index, write.diskSequence, 1);
+				this.#philox.draw(purposes.disk, (node << 12) | driveIndex, write.diskSequence, 1);
 				if (ratioOf(this.#philox.w0) < tornRatio && write.operation !== "remove") {
 					drive.durable.apply({ ...write, record: tornRecord });
-					torn++;
-				} else if (ratioOf(this.#philox.w1) < 0.5) lost++;
+					tornCount++;
+				} else if (ratioOf(this.#philox.w1) < 0.5) lostCount++;
 				else drive.durable.apply(write);
 			}
 			drive.pending = [];
 		}
-		return { lost, torn };
+		return { lost: lostCount, torn: tornCount };
 	}
 
 	/** Erases the node's drives. Failed drives stay failed. */
 	wipe(node: number): void {
 		const drives = this.#drives[node] as Map<number, MirroredDrive>;
-		for (const [index, { isDead }] of drives) if (!isDead) drives.delete(index);
+		for (const [driveIndex, { isDead }] of drives) if (!isDead) drives.delete(driveIndex);
 		(this.#wipeCounts[node] as number)++;
 	}
 
 	/** Fails a drive permanently and discards its contents. */
-	fail(node: number, index: number): void {
-		const drive = this.#drive(node, index);
+	fail(node: number, driveIndex: number): void {
+		const drive = this.#getOrCreateDrive(node, driveIndex);
 		drive.durable = new DriveFiles();
 		drive.pending = [];
 		drive.isDead = true;
 	}
 
-	isDead(node: number, index: number): boolean {
-		return this.#drives[node]?.get(index)?.isDead ?? false;
+	isDead(node: number, driveIndex: number): boolean {
+		return this.#drives[node]?.get(driveIndex)?.isDead ?? false;
 	}
 
 	/** Durable contents of each of the node's drives, in drive order. */
@@ -109,8 +110,8 @@ export class DurableDisks {
 		const drives = this.#drives[node] as Map<number, MirroredDrive>;
 		const count = this.#plan.nodes[node]?.disk.drives ?? 0;
 		const generation = 1 + (this.#wipeCounts[node] ?? 0);
-		return Array.from({ length: count }, (_, index) => {
-			const drive = drives.get(index);
+		return Array.from({ length: count }, (_, driveIndex): DriveImage => {
+			const drive = drives.get(driveIndex);
 			if (drive?.isDead) return { files: [], isDead: true };
 			return { files: drive?.durable.image().files ?? [], generation };
 		});
@@ -121,23 +122,23 @@ export class DurableDisks {
 		const drives = this.#drives[node] as Map<number, MirroredDrive>;
 		return [...drives.keys()]
 			.sort((a, b) => a - b)
-			.map((index) => {
-				const drive = drives.get(index) as MirroredDrive;
+			.map((driveIndex) => {
+				const drive = drives.get(driveIndex) as MirroredDrive;
 				const files = drive.durable
 					.image()
 					.files.map(({ path, records }) => ({ path, records: records.map((record) => (record.length === 0 ? "(torn)" : decodeRange(fullRange(record)))) }));
-				if (drive.isDead) return { drive: index, dead: true, files, unsynced: [] };
-				return { drive: index, files, unsynced: drive.pending.map(({ operation, path }) => `${operation} ${path}`) };
+				if (drive.isDead) return { drive: driveIndex, dead: true, files, unsynced: [] };
+				return { drive: driveIndex, files, unsynced: drive.pending.map(({ operation, path }) => `${operation} ${path}`) };
 			});
 	}
 
-	#drive(node: number, index: number): MirroredDrive {
+	#getOrCreateDrive(node: number, driveIndex: number): MirroredDrive {
 		const drives = this.#drives[node];
 		assert(drives !== undefined, `node ${node} exists`);
-		let drive = drives.get(index);
+		let drive = drives.get(driveIndex);
 		if (drive === undefined) {
 			drive = { durable: new DriveFiles(), pending: [], isDead: false };
-			drives.set(index, drive);
+			drives.set(driveIndex, drive);
 		}
 		return drive;
 	}

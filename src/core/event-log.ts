@@ -89,12 +89,12 @@ export class EventLog {
 	 */
 	write(
 		layout: KindLayout,
-		at: { readonly atUs: number; readonly node: number },
+		header: { readonly atUs: number; readonly node: number },
 		body: Uint8Array | undefined,
 		fill: (words: Int32Array, start: number) => void,
 	): number {
 		this.#scratch.clear();
-		const start = this.#scratch.begin(layout, at.atUs, at.node, 0, body === undefined ? undefined : fullRange(body));
+		const start = this.#scratch.begin(layout, header.atUs, header.node, 0, body === undefined ? undefined : fullRange(body));
 		fill(this.#scratch.words, start);
 		return this.append(this.#scratch.words, start, this.#scratch.length);
 	}

@@ -26,11 +26,13 @@ export interface BootInput {
 	readonly incarnation: number;
 	/** Simulation time of the boot. */
 	readonly atUs: number;
+	/** The node's Lamport timestamp. */
 	readonly lamport: number;
 	/** Counters that survive a crash, so that ids are never reused. */
 	readonly sequences: NodeSequences;
 	/** Clock state, which keeps running while the node is down; null if no command has changed the clock. */
 	readonly clock: ClockState | null;
+	/** Slowdown factor in thousandths; 1,000 is normal speed. */
 	readonly factorMilli: number;
 	readonly drives: readonly DriveImage[];
 	/** Handler step at which to crash instead of running (replays a watchdog halt); -1 for none. */
@@ -38,11 +40,13 @@ export interface BootInput {
 	readonly haltReason: "hung" | "outOfMemory";
 }
 
+/** Per-node counters: the last number used for each kind of id. */
 export interface NodeSequences {
 	readonly message: number;
 	readonly timer: number;
 	readonly span: number;
 	readonly disk: number;
+	/** Number of random draws so far. */
 	readonly draw: number;
 	/** Number of handlers run so far. */
 	readonly step: number;
@@ -51,10 +55,13 @@ export interface NodeSequences {
 /** A message that has arrived at its receiver. */
 export interface Delivery {
 	readonly atUs: number;
+	/** Orders messages that arrive at the same time. */
 	readonly tie: number;
 	readonly from: number;
 	readonly sequence: number;
+	/** 0 for the original, non-zero for a duplicate made by the network. */
 	readonly copy: number;
+	/** Index into the plan's names. */
 	readonly name: number;
 	readonly expectsReply: boolean;
 	/** Sequence number of the request that this message replies to; 0 if none (sequences start at 1). */

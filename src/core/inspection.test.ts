@@ -7,7 +7,7 @@ import type { NodeContext, Service } from "./node-api.ts";
 
 const names = ["p.soon", "p.late", "p.beat", "p.ask", "p.tell"];
 
-function kernelOf(start: (ctx: NodeContext) => Service, story: readonly (readonly [number, string])[] = []): Kernel {
+function createKernel(start: (ctx: NodeContext) => Service, story: readonly (readonly [number, string])[] = []): Kernel {
 	const registry = registryOf(
 		service("p", names, start),
 		service("q", names, (ctx: NodeContext) => ({
@@ -23,7 +23,7 @@ function kernelOf(start: (ctx: NodeContext) => Service, story: readonly (readonl
 	return new Kernel({ plan, seed: 1, executor: new InlineExecutor(registry) });
 }
 
-function timersOf(kernel: Kernel): readonly (readonly [string, number])[] {
+function pendingTimers(kernel: Kernel): readonly (readonly [string, number])[] {
 	return (kernel.inspectNode(0)?.timers ?? []).map(({ name, dueUs }) => [kernel.plan.names[name] ?? "", dueUs]);
 }
 
@@ -37,35 +37,35 @@ describe("timers", () => {
 	});
 
 	test("are listed by name, earliest first, excluding cancelled and fired ones", () => {
-		const kernel = kernelOf(twoTimers);
+		const kernel = createKernel(twoTimers);
 		kernel.advance({ untilUs: 1_000 });
-		expect(timersOf(kernel)).toEqual([
+		expect(pendingTimers(kernel)).toEqual([
 			["p.soon", 5_000],
 			["p.late", 20_000],
 		]);
 		kernel.advance({ untilUs: 6_000 });
-		expect(timersOf(kernel)).toEqual([["p.late", 20_000]]);
+		expect(pendingTimers(kernel)).toEqual([["p.late", 20_000]]);
 	});
 
 	test("have due times that follow drift changes", () => {
-		const kernel = kernelOf(twoTimers, [[10_000, "drift a 1000000ppm"]]);
+		const kernel = createKernel(twoTimers, [[10_000, "drift a 1000000ppm"]]);
 		kernel.advance({ untilUs: 11_000 });
-		expect(timersOf(kernel)).toEqual([["p.late", 15_000]]);
+		expect(pendingTimers(kernel)).toEqual([["p.late", 15_000]]);
 	});
 
 	test("are truncated, with a count of the omitted ones", () => {
-		const kernel = kernelOf((ctx) => ({
+		const kernel = createKernel((ctx) => ({
 			boot() {
 				for (let i = 1; i <= 1_500; i++) ctx.after(10_000 + i, "p.late", () => {});
 			},
 		}));
 		kernel.advance({ untilUs: 1_000 });
-		expect(timersOf(kernel).at(-1)).toEqual(["p.late", 11_000]);
+		expect(pendingTimers(kernel).at(-1)).toEqual(["p.late", 11_000]);
 		expect(kernel.inspectNode(0)?.timersOmitted).toBe(500);
 	});
 
 	test("are unavailable while the node is down", () => {
-		const kernel = kernelOf(twoTimers, [[2_000, "crash a"]]);
+		const kernel = createKernel(twoTimers, [[2_000, "crash a"]]);
 		kernel.advance({ untilUs: 3_000 });
 		expect(kernel.inspectNode(0)).toBeNull();
 	});
@@ -73,7 +73,7 @@ describe("timers", () => {
 
 describe("the inbox", () => {
 	test("holds a paused node's messages in arrival order until it resumes", () => {
-		const kernel = kernelOf(
+		const kernel = createKernel(
 			() => ({}),
 			[
 				[10_500, "pause a"],
@@ -92,7 +92,7 @@ describe("the inbox", () => {
 	});
 
 	test("holds undelivered messages of the current time while single-stepping", () => {
-		const kernel = kernelOf(() => ({}));
+		const kernel = createKernel(() => ({}));
 		kernel.advance({ untilUs: 5_000 });
 		for (let steps = 0; kernel.inbox(0).length === 0 && steps < 100; steps++) kernel.step();
 		expect(kernel.inbox(0)).toHaveLength(1);

@@ -76,8 +76,8 @@ const registry = registryOf(counter);
 
 function evaluateAt(untilUs: number, queryAtUs = untilUs, services = registry, labUntilUs?: number) {
 	const checks = ["counter.low", "counter.done", "counter.compared", "counter.arrived"].map((name) => ({ id: name, expression: `holds ${name}`, shows: "" }));
-	const tiny = tinyPlan({ nodes: { a: { services: ["counter"] } }, links: [], untilUs, checks }, registry);
-	const plan = labUntilUs === undefined ? tiny : { ...tiny, labUntilUs };
+	const basePlan = tinyPlan({ nodes: { a: { services: ["counter"] } }, links: [], untilUs, checks }, registry);
+	const plan = labUntilUs === undefined ? basePlan : { ...basePlan, labUntilUs };
 	const kernel = new Kernel({ plan, seed: 1, executor: new InlineExecutor(registry) });
 	const checkSet = new CheckSet(plan, services);
 	kernel.log.observe(checkSet);

@@ -1,6 +1,6 @@
 /**
- * Evaluates the invariants of a run's services: decodes published facts and feeds them to each invariant's fold. A read-only log
- * observer on the kernel's thread.
+ * Evaluates the invariants of a run's services: decodes published facts and feeds them to each invariant's fold (its incremental
+ * evaluator). A read-only log observer on the kernel's thread.
  */
 import { decode } from "../shared/codec.ts";
 import { bodyOf, kindId, offsetOf, readUs, recordAtWord, recordNodeWord } from "../shared/event-record.ts";
@@ -20,6 +20,7 @@ export interface Violation {
 
 export interface InvariantResult {
 	readonly name: string;
+	/** The invariant in one user-facing sentence. */
 	readonly shows: string;
 	/** The first violation, if any. */
 	readonly violation: Violation | null;
@@ -29,7 +30,7 @@ export interface InvariantResult {
 
 /** The invariants of all services in the plan, sorted by name. */
 export function invariantsOf(plan: Plan, registry: ServiceRegistry): readonly Invariant[] {
-	const services = new Set(plan.nodes.flatMap(({ services: used }) => used.map(({ service }) => service)));
+	const services = new Set(plan.nodes.flatMap((node) => node.services.map(({ service }) => service)));
 	const invariants = [...services].flatMap((name) => registry.get(name)?.invariants ?? []);
 	const byName = new Map(invariants.map((invariant) => [invariant.name, invariant]));
 	return [...byName.keys()].sort().map((name) => byName.get(name) as Invariant);
@@ -58,17 +59,17 @@ function initialState(invariant: Invariant): InvariantState {
 
 /** Records a change in the reason for being undecided. Once decided, an invariant stays decided. */
 function recordUndecidedReason({ fold, reasons }: InvariantState, index: number): void {
-	const last = reasons.at(-1)?.reason;
-	if (last === "") return;
+	const lastReason = reasons.at(-1)?.reason;
+	if (lastReason === "") return;
 	const reason = fold.undecided?.() ?? "";
-	if (reason !== last) reasons.push({ fromEvent: index, reason });
+	if (reason !== lastReason) reasons.push({ fromEvent: index, reason });
 }
 
-const factId = kindId("factStated");
+const factKindId = kindId("factStated");
 const nameOffset = offsetOf("factStated", "name");
 
 export class InvariantMonitor implements EventObserver {
-	readonly kindIds: ReadonlySet<number> = new Set([factId]);
+	readonly kindIds: ReadonlySet<number> = new Set([factKindId]);
 	readonly #plan: Plan;
 	readonly #states: readonly InvariantState[];
 	/** Subscribed invariants, by the name index of the fact. */
@@ -101,13 +102,13 @@ export class InvariantMonitor implements EventObserver {
 
 	/**
 	 * The result of each invariant, in order.
-	 * @param isOver whether the run has ended, so that end conditions are evaluated too
+	 * @param hasRunEnded whether to evaluate end conditions too
 	 */
-	verdicts(isOver = true): readonly InvariantResult[] {
+	verdicts(hasRunEnded = true): readonly InvariantResult[] {
 		return this.#states.map((state) => {
-			if (isOver) this.#conclude(state);
+			if (hasRunEnded) this.#conclude(state);
 			const { invariant, fold, violation, unmetEndCondition, reasons } = state;
-			const endReason = isOver ? unmetEndCondition : invariant.isAboutEnd === true ? onlyAtEndReason : "";
+			const endReason = hasRunEnded ? unmetEndCondition : invariant.isAboutEnd === true ? onlyAtEndReason : "";
 			const reason = endReason || (fold.undecided === undefined ? reasons.at(-1)?.reason : fold.undecided()) || "";
 			return { name: invariant.name, shows: invariant.shows, violation, undecided: violation !== null ? "" : reason };
 		});

@@ -29,12 +29,12 @@ const worker = service("worker", ["worker.work"], (ctx: NodeContext) => ({
 }));
 
 /** Logs the file's contents at boot, appends its incarnation and syncs, then appends again without syncing. */
-const diary = service("diary", [], (ctx: NodeContext) => ({
+const journalService = service("diary", [], (ctx: NodeContext) => ({
 	*boot() {
 		const drive = ctx.drives[0];
 		if (drive === undefined) return;
-		const before = yield* drive.records("diary");
-		ctx.log(before.ok ? `held ${JSON.stringify(before.value)}` : before.error);
+		const records = yield* drive.records("diary");
+		ctx.log(records.ok ? `held ${JSON.stringify(records.value)}` : records.error);
 		yield* drive.append("diary", ctx.incarnation);
 		yield* drive.sync();
 		yield* drive.append("diary", -ctx.incarnation);
@@ -42,7 +42,7 @@ const diary = service("diary", [], (ctx: NodeContext) => ({
 	},
 }));
 
-const bomb = service("bomb", ["bomb.tick"], (ctx: NodeContext) => ({
+const throwingService = service("bomb", ["bomb.tick"], (ctx: NodeContext) => ({
 	boot() {
 		ctx.after(7_000, "bomb.tick", () => {
 			ctx.log("never in the log");
@@ -51,10 +51,10 @@ const bomb = service("bomb", ["bomb.tick"], (ctx: NodeContext) => ({
 	},
 }));
 
-const registry = registryOf(echo, caller, worker, diary, bomb);
+const registry = registryOf(echo, caller, worker, journalService, throwingService);
 
 function run(
-	tiny: TinyPlan,
+	planOptions: TinyPlan,
 	options: {
 		readonly seed?: number;
 		readonly commands?: readonly RecordedCommand[];
@@ -62,102 +62,102 @@ function run(
 		readonly drive?: (kernel: Kernel) => void;
 	} = {},
 ) {
-	const plan = tinyPlan(tiny, registry);
+	const plan = tinyPlan(planOptions, registry);
 	const kernel = new Kernel({ plan, seed: options.seed ?? 1, executor: new InlineExecutor(registry), commands: options.commands ?? [] });
-	const list = new EventList(plan);
-	kernel.log.observe(list);
+	const events = new EventList(plan);
+	kernel.log.observe(events);
 	if (options.drive) options.drive(kernel);
 	else kernel.advance({ untilUs: options.untilUs ?? plan.untilUs });
-	return { kernel, list, digest: kernel.log.digest() };
+	return { kernel, events, digest: kernel.log.digest() };
 }
 
-const pair: TinyPlan = {
+const callerAndEcho: TinyPlan = {
 	nodes: { a: { services: ["caller"] }, b: { services: ["echo"] } },
 	physics: { jitter: { kind: "uniform", maxUs: 500 }, lossRatio: 0.05 },
 };
 
 describe("a run", () => {
 	test("delivers calls, replies and timeouts to services", () => {
-		const { list } = run(pair);
-		const answers = list.of("logLine", "a").map(({ body }) => body);
-		expect(answers.length).toBe(99);
-		expect(answers.filter((text) => text === "timeout").length).toBeGreaterThan(0);
-		expect(answers.filter((text) => String(text).startsWith('got {"n":')).length).toBeGreaterThan(80);
+		const { events } = run(callerAndEcho);
+		const logLines = events.of("logLine", "a").map(({ body }) => body);
+		expect(logLines.length).toBe(99);
+		expect(logLines.filter((text) => text === "timeout").length).toBeGreaterThan(0);
+		expect(logLines.filter((text) => String(text).startsWith('got {"n":')).length).toBeGreaterThan(80);
 	});
 
 	test("has the same digest for the same seed and a different one for another seed", () => {
-		expect(run(pair).digest).toBe(run(pair).digest);
-		expect(run(pair, { seed: 2 }).digest).not.toBe(run(pair).digest);
+		expect(run(callerAndEcho).digest).toBe(run(callerAndEcho).digest);
+		expect(run(callerAndEcho, { seed: 2 }).digest).not.toBe(run(callerAndEcho).digest);
 	});
 
 	test("has the same digest when advanced at once, by window, by time slice or by single step", () => {
-		const atOnce = run(pair, { untilUs: 200_000 }).digest;
-		const byWindows = run(pair, {
+		const singleAdvance = run(callerAndEcho, { untilUs: 200_000 }).digest;
+		const byWindows = run(callerAndEcho, {
 			drive(kernel) {
 				while (kernel.advance({ untilUs: 200_000, windowsMax: 1 }) !== "until");
 			},
 		}).digest;
-		const byTimeSlices = run(pair, {
+		const byTimeSlices = run(callerAndEcho, {
 			drive(kernel) {
 				for (let us = 0; us <= 200_000; us += 37) kernel.advance({ untilUs: us });
 				kernel.advance({ untilUs: 200_000 });
 			},
 		}).digest;
-		const bySteps = run(pair, {
+		const bySteps = run(callerAndEcho, {
 			drive(kernel) {
 				while (kernel.step(200_000));
 			},
 		}).digest;
-		expect([byWindows, byTimeSlices, bySteps]).toEqual([atOnce, atOnce, atOnce]);
+		expect([byWindows, byTimeSlices, bySteps]).toEqual([singleAdvance, singleAdvance, singleAdvance]);
 	});
 
 	test("accounts for every message: sent = delivered + dropped + in flight", () => {
-		const { list, kernel } = run({
-			...pair,
-			physics: { ...pair.physics, duplicateRatio: 0.1, corruptRatio: 0.1 },
+		const { events, kernel } = run({
+			...callerAndEcho,
+			physics: { ...callerAndEcho.physics, duplicateRatio: 0.1, corruptRatio: 0.1 },
 			story: [
 				[300_000, "crash b"],
 				[500_000, "restart b"],
 			],
 		});
-		const sent = list.of("messageSent").length + list.of("messageDuplicated").length;
-		expect(sent).toBe(list.of("messageDelivered").length + list.of("messageDropped").length + kernel.inFlight().length);
-		expect(new Set(list.of("messageDropped").map(({ fields }) => fields.reason))).toEqual(new Set(["loss", "corruption", "nodeDown"]));
+		const sent = events.of("messageSent").length + events.of("messageDuplicated").length;
+		expect(sent).toBe(events.of("messageDelivered").length + events.of("messageDropped").length + kernel.inFlight().length);
+		expect(new Set(events.of("messageDropped").map(({ fields }) => fields.reason))).toEqual(new Set(["loss", "corruption", "nodeDown"]));
 	});
 
 	test("gives every delivery a higher Lamport timestamp than its send", () => {
-		const { list } = run(pair);
-		const sentAt = new Map(list.of("messageSent").map(({ node, fields, lamport }) => [`${node}#${fields.sequence}`, lamport]));
-		for (const { fields, lamport } of list.of("messageDelivered"))
-			expect(lamport).toBeGreaterThan(sentAt.get(`${fields.from}#${fields.sequence}`) ?? Number.NaN);
+		const { events } = run(callerAndEcho);
+		const lamportByMessage = new Map(events.of("messageSent").map(({ node, fields, lamport }) => [`${node}#${fields.sequence}`, lamport]));
+		for (const { fields, lamport } of events.of("messageDelivered"))
+			expect(lamport).toBeGreaterThan(lamportByMessage.get(`${fields.from}#${fields.sequence}`) ?? Number.NaN);
 	});
 });
 
 describe("commands", () => {
 	test("a crash stops the node, and a restart boots the next incarnation after the boot delay", () => {
-		const { list } = run({
-			...pair,
+		const { events } = run({
+			...callerAndEcho,
 			story: [
 				[100_000, "crash b"],
 				[200_000, "restart b"],
 			],
 		});
-		expect(list.of("nodeCrashed").map(({ atUs, node }) => [atUs, node])).toEqual([[100_000, "b"]]);
-		expect(list.of("nodeBooted", "b").map(({ atUs, fields }) => [atUs, fields.incarnation])).toEqual([
+		expect(events.of("nodeCrashed").map(({ atUs, node }) => [atUs, node])).toEqual([[100_000, "b"]]);
+		expect(events.of("nodeBooted", "b").map(({ atUs, fields }) => [atUs, fields.incarnation])).toEqual([
 			[0, 1],
 			[210_000, 2],
 		]);
-		expect(list.of("messageDelivered", "b").some(({ atUs }) => atUs >= 100_000 && atUs < 210_000)).toBe(false);
+		expect(events.of("messageDelivered", "b").some(({ atUs }) => atUs >= 100_000 && atUs < 210_000)).toBe(false);
 	});
 
 	test("an inapplicable command is rejected with a reason and has no effect", () => {
-		const { list } = run({ ...pair, story: [[100_000, "resume b"]] });
-		expect(list.of("commandRefused").map(({ body }) => body)).toEqual(["resume b: b is up, not paused"]);
-		expect(list.of("nodeResumed")).toEqual([]);
+		const { events } = run({ ...callerAndEcho, story: [[100_000, "resume b"]] });
+		expect(events.of("commandRefused").map(({ body }) => body)).toEqual(["resume b: b is up, not paused"]);
+		expect(events.of("nodeResumed")).toEqual([]);
 	});
 
 	test("interactive commands are recorded, and replaying them reproduces the run", () => {
-		const first = run(pair, {
+		const first = run(callerAndEcho, {
 			drive(kernel) {
 				kernel.advance({ untilUs: 123_456 });
 				kernel.command("crash b");
@@ -170,11 +170,11 @@ describe("commands", () => {
 			[123_456, "crash b"],
 			[300_000, "restart b"],
 		]);
-		expect(run(pair, { commands: first.kernel.commands }).digest).toBe(first.digest);
+		expect(run(callerAndEcho, { commands: first.kernel.commands }).digest).toBe(first.digest);
 	});
 
 	test("commands issued while single-stepping replay to the same digest", () => {
-		const first = run(pair, {
+		const first = run(callerAndEcho, {
 			drive(kernel) {
 				kernel.advance({ untilUs: 100_000 });
 				for (let i = 0; i < 7; i++) kernel.step();
@@ -183,35 +183,35 @@ describe("commands", () => {
 				kernel.advance({ untilUs: 1_000_000 });
 			},
 		});
-		expect(run(pair, { commands: first.kernel.commands }).digest).toBe(first.digest);
+		expect(run(callerAndEcho, { commands: first.kernel.commands }).digest).toBe(first.digest);
 	});
 
 	test("a paused node handles all queued messages when it resumes", () => {
-		const { list } = run({
-			...pair,
+		const { events } = run({
+			...callerAndEcho,
 			physics: {},
 			story: [
 				[100_000, "pause b"],
 				[150_000, "resume b"],
 			],
 		});
-		const late = list.of("messageDelivered", "b").filter(({ atUs }) => atUs === 150_000);
-		expect(late.length).toBe(5);
-		expect(list.of("messageDelivered", "b").some(({ atUs }) => atUs >= 100_000 && atUs < 150_000)).toBe(false);
-		expect(list.of("messageDropped")).toEqual([]);
+		const deliveredAtResume = events.of("messageDelivered", "b").filter(({ atUs }) => atUs === 150_000);
+		expect(deliveredAtResume.length).toBe(5);
+		expect(events.of("messageDelivered", "b").some(({ atUs }) => atUs >= 100_000 && atUs < 150_000)).toBe(false);
+		expect(events.of("messageDropped")).toEqual([]);
 	});
 
 	test("messages queued at a paused node are dropped when it crashes", () => {
-		const { list, kernel } = run({
-			...pair,
+		const { events, kernel } = run({
+			...callerAndEcho,
 			physics: {},
 			story: [
 				[100_000, "pause b"],
 				[150_000, "crash b"],
 			],
 		});
-		expect(list.of("messageDropped").filter(({ atUs, fields }) => atUs === 150_000 && fields.reason === "nodeDown").length).toBe(5);
-		expect(list.of("messageSent").length).toBe(list.of("messageDelivered").length + list.of("messageDropped").length + kernel.inFlight().length);
+		expect(events.of("messageDropped").filter(({ atUs, fields }) => atUs === 150_000 && fields.reason === "nodeDown").length).toBe(5);
+		expect(events.of("messageSent").length).toBe(events.of("messageDelivered").length + events.of("messageDropped").length + kernel.inFlight().length);
 	});
 });
 
@@ -225,10 +225,10 @@ describe("a node", () => {
 	const finishTimes = (cores: number, story: TinyPlan["story"] = []): number[] => {
 		const plan = tinyPlan({ nodes: { a: { services: ["asker"] }, b: { services: ["worker"], cores } }, story }, workRegistry);
 		const kernel = new Kernel({ plan, seed: 1, executor: new InlineExecutor(workRegistry) });
-		const list = new EventList(plan);
-		kernel.log.observe(list);
+		const events = new EventList(plan);
+		kernel.log.observe(events);
 		kernel.advance({ untilUs: plan.untilUs });
-		return list.of("computeFinished", "b").map(({ atUs }) => atUs);
+		return events.of("computeFinished", "b").map(({ atUs }) => atUs);
 	};
 
 	test("runs one computation per core and queues the rest", () => {
@@ -249,9 +249,9 @@ describe("a node", () => {
 		).toEqual([111_000, 121_000, 131_000]);
 	});
 
-	test("keeps synced writes across a crash, but not unsynced ones", () => {
+	test("keeps synced writes across a crash, and discards torn ones", () => {
 		const disk = { drives: 1, capacityBytes: 10_000, writeUs: 100, readUs: 100, syncUs: 1_000, bytesPerSecond: 0, readErrorRatio: 0, tornRatio: 1 };
-		const { list } = run({
+		const { events } = run({
 			nodes: { a: { services: ["diary"], disk } },
 			links: [],
 			story: [
@@ -259,8 +259,8 @@ describe("a node", () => {
 				[200_000, "restart a"],
 			],
 		});
-		expect(list.of("logLine").map(({ body }) => body)).toEqual(["notFound", "written", "held [1]", "written", "held [1]", "written"]);
-		expect(list.of("diskLost").map(({ fields }) => fields)).toEqual([
+		expect(events.of("logLine").map(({ body }) => body)).toEqual(["notFound", "written", "held [1]", "written", "held [1]", "written"]);
+		expect(events.of("diskLost").map(({ fields }) => fields)).toEqual([
 			{ lost: 0, torn: 1 },
 			{ lost: 0, torn: 1 },
 		]);
@@ -282,24 +282,24 @@ describe("a node", () => {
 		const counterRegistry = registryOf(counter);
 		const plan = tinyPlan({ nodes: { a: { services: ["counter"] } }, links: [] }, counterRegistry);
 		const kernel = new Kernel({ plan, seed: 1, executor: new InlineExecutor(counterRegistry) });
-		const list = new EventList(plan);
-		kernel.log.observe(list);
+		const events = new EventList(plan);
+		kernel.log.observe(events);
 		kernel.advance({ untilUs: 1_000 });
-		expect(list.of("logLine").map(({ body }) => body)).toEqual(["1", "2", "3"]);
-		expect(list.of("messageDelivered").map(({ fields }) => fields.sequence)).toEqual([1, 2, 3]);
+		expect(events.of("logLine").map(({ body }) => body)).toEqual(["1", "2", "3"]);
+		expect(events.of("messageDelivered").map(({ fields }) => fields.sequence)).toEqual([1, 2, 3]);
 	});
 
 	test("crashes when a handler throws, and that handler's effects are discarded", () => {
-		const { list } = run({ nodes: { a: { services: ["bomb"] } }, links: [] });
-		expect(list.of("logLine")).toEqual([]);
-		expect(list.of("nodeCrashed").map(({ atUs, fields, body }) => [atUs, fields.reason, body])).toEqual([[7_000, "exception", "Error: no such luck"]]);
+		const { events } = run({ nodes: { a: { services: ["bomb"] } }, links: [] });
+		expect(events.of("logLine")).toEqual([]);
+		expect(events.of("nodeCrashed").map(({ atUs, fields, body }) => [atUs, fields.reason, body])).toEqual([[7_000, "exception", "Error: no such luck"]]);
 	});
 
 	test("crashes at the step named by a recorded halt command", () => {
 		const commands: RecordedCommand[] = [{ atUs: 0, line: "halt b incarnation 1 step 4 hung", origin: "watchdog" }];
-		const { list } = run({ ...pair, physics: {} }, { commands });
-		expect(list.of("messageDelivered", "b").length).toBe(2);
-		expect(list.of("nodeCrashed").map(({ node, fields, atUs }) => [node, fields.reason, atUs])).toEqual([["b", "hung", 31_000]]);
-		expect(list.of("messageDropped", "a")[0]).toMatchObject({ atUs: 31_000, fields: { reason: "nodeDown" } });
+		const { events } = run({ ...callerAndEcho, physics: {} }, { commands });
+		expect(events.of("messageDelivered", "b").length).toBe(2);
+		expect(events.of("nodeCrashed").map(({ node, fields, atUs }) => [node, fields.reason, atUs])).toEqual([["b", "hung", 31_000]]);
+		expect(events.of("messageDropped", "a")[0]).toMatchObject({ atUs: 31_000, fields: { reason: "nodeDown" } });
 	});
 });

@@ -77,6 +77,7 @@ export class Kernel {
 	readonly #network: Network;
 	readonly #cluster: Cluster;
 	readonly #disks: DurableDisks;
+	/** Scheduled boots, drive wear-outs and commands ("controls"). */
 	readonly #control = new ControlQueue();
 	readonly #merge = new WindowMerge({
 		onInstant: (atUs) => this.#network.advanceHops(atUs),
@@ -86,12 +87,12 @@ export class Kernel {
 	readonly #targets: CommandTargets;
 	/** Storage for the bodies of in-flight messages. */
 	readonly #bodies = new ByteArena();
-	readonly #recorded: RecordedCommand[] = [];
+	readonly #recordedCommands: RecordedCommand[] = [];
 	#commandSequence = 0;
-	/** All events before this time have been processed. */
+	/** The horizon: all events before this time have been processed. */
 	#horizonUs = 0;
 	/** Earliest time for a new command. Ahead of the horizon after a single step, which has processed events at the horizon itself. */
-	#commandFloorUs = 0;
+	#earliestCommandUs = 0;
 	#isStopRequested = false;
 
 	constructor({ plan, seed, executor, commands = [], sha256 }: KernelOptions) {
@@ -121,7 +122,7 @@ export class Kernel {
 		this.story = [...plan.story, ...drawHiddenFaults(plan, philox)];
 		for (const { atUs, line } of this.story) this.#control.add({ kind: "command", atUs, line, origin: "lab" });
 		for (const command of commands) {
-			this.#recorded.push(command);
+			this.#recordedCommands.push(command);
 			if (command.origin === "user") this.#control.add({ kind: "command", atUs: command.atUs, line: command.line, origin: "user" });
 		}
 	}
@@ -133,12 +134,12 @@ export class Kernel {
 
 	/** The time at which a command issued now would take effect: after every processed event. */
 	get commandUs(): number {
-		return this.#commandFloorUs;
+		return this.#earliestCommandUs;
 	}
 
 	/** User and watchdog commands in the order issued. With the plan and the seed they determine the run. */
 	get commands(): readonly RecordedCommand[] {
-		return this.#recorded;
+		return this.#recordedCommands;
 	}
 
 	get nodes(): readonly Readonly<NodeState>[] {
@@ -157,8 +158,8 @@ export class Kernel {
 	 */
 	command(line: string, atUs = 0): RecordedCommand {
 		const command = parseCommand(line, this.plan);
-		const recorded: RecordedCommand = { atUs: Math.max(atUs, this.#commandFloorUs), line: formatCommand(command, this.plan), origin: "user" };
-		this.#recorded.push(recorded);
+		const recorded: RecordedCommand = { atUs: Math.max(atUs, this.#earliestCommandUs), line: formatCommand(command, this.plan), origin: "user" };
+		this.#recordedCommands.push(recorded);
 		this.#control.add({ kind: "command", ...recorded });
 		return recorded;
 	}
@@ -175,9 +176,9 @@ export class Kernel {
 	advance({ untilUs, windowsMax = Number.POSITIVE_INFINITY }: AdvanceLimit): "until" | "windows" | "stopped" {
 		assert(untilUs <= Number.MAX_SAFE_INTEGER, "untilUs is finite and within the safe integer range");
 		this.#isStopRequested = false;
-		for (let windows = 0; ; windows++) {
+		for (let windowCount = 0; ; windowCount++) {
 			if (this.#isStopRequested) return "stopped";
-			if (windows >= windowsMax) return "windows";
+			if (windowCount >= windowsMax) return "windows";
 			const nextUs = this.nextUs;
 			if (nextUs >= untilUs) {
 				this.#advanceHorizon(Math.max(this.#horizonUs, untilUs));
@@ -209,10 +210,10 @@ export class Kernel {
 	 * time. This lets a paused run show the effect of a command immediately.
 	 */
 	applyDueCommands(): void {
-		const floorUs = this.#commandFloorUs;
-		if (this.#control.nextUs > floorUs) return;
-		while (this.advance({ untilUs: floorUs }) !== "until");
-		while (this.#control.nextUs <= floorUs) this.#applyControl();
+		const commandUs = this.#earliestCommandUs;
+		if (this.#control.nextUs > commandUs) return;
+		while (this.advance({ untilUs: commandUs }) !== "until");
+		while (this.#control.nextUs <= commandUs) this.#applyControl();
 	}
 
 	/** State of a node's services by service name; null if the node is down. */
@@ -265,7 +266,7 @@ export class Kernel {
 
 	#advanceHorizon(horizonUs: number): void {
 		this.#horizonUs = horizonUs;
-		this.#commandFloorUs = Math.max(this.#commandFloorUs, horizonUs);
+		this.#earliestCommandUs = Math.max(this.#earliestCommandUs, horizonUs);
 	}
 
 	#applyControl(): void {
@@ -297,9 +298,10 @@ export class Kernel {
 		if (node >= 0) this.#runNodes([node], nextUs + 1, 1);
 		else this.#network.advanceHops(nextUs + 1);
 		this.#horizonUs = nextUs;
-		this.#commandFloorUs = nextUs + 1;
+		this.#earliestCommandUs = nextUs + 1;
 	}
 
+	/** Passes the messages that arrive before `endUs` to their nodes, ahead of running them. */
 	#stageDeliveries(endUs: number): void {
 		this.#network.takeDeliveries(endUs, (node, delivery) => this.#cluster.receive(node, delivery));
 	}
@@ -349,10 +351,10 @@ export class Kernel {
 
 	#send(node: number, records: RecordBuffer, start: number): void {
 		if (receiverOf(records, start) === node) return; // the runtime delivers loopback messages itself
-		const flight = messageFromRecord(records, start, this.#bodies);
+		const message = messageFromRecord(records, start, this.#bodies);
 		// Every value encodes to at least one byte, so an empty body marks a message that exceeded the size limit.
-		if (lengthOf(flight.body) === 0) this.#events.messageDropped(flight.sentUs, flight, -1, "tooLarge");
-		else this.#network.send(flight);
+		if (lengthOf(message.body) === 0) this.#events.messageDropped(message.sentUs, message, -1, "tooLarge");
+		else this.#network.send(message);
 	}
 
 	#handleFailure(node: number, failure: NodeFailure): void {
@@ -364,11 +366,11 @@ export class Kernel {
 	/** Records and logs a watchdog halt. In a replay, the command is already recorded. */
 	#recordHalt(atUs: number, halt: WatchdogHalt): void {
 		const line = formatHalt(halt, this.plan);
-		if (!this.#recorded.some((command) => command.line === line)) this.#recorded.push({ atUs, line, origin: "watchdog" });
+		if (!this.#recordedCommands.some((command) => command.line === line)) this.#recordedCommands.push({ atUs, line, origin: "watchdog" });
 		this.#events.commandApplied(atUs, { sequence: ++this.#commandSequence, origin: "watchdog", line });
 	}
 
-	/** Drops the staged messages that a failed node did not get to, with reason `nodeDown`. */
+	/** Drops the staged messages that a failed node did not handle, with reason `nodeDown`. */
 	#dropUnhandled(node: number, records: RecordBuffer, failure: NodeFailure): void {
 		this.#unstageHandled(node, records);
 		const state = this.#cluster.state(node);
@@ -378,10 +380,10 @@ export class Kernel {
 
 	/** Removes from the node's staged messages those that its records show as delivered. */
 	#unstageHandled(node: number, { words, length }: RecordBuffer): void {
-		let handled = 0;
+		let handledCount = 0;
 		for (let start = 0; start < length; start += words[start + recordLengthWord] as number) {
-			if (words[start + recordKindWord] === deliveredId && words[start + deliveredFromOffset] !== node) handled++;
+			if (words[start + recordKindWord] === deliveredId && words[start + deliveredFromOffset] !== node) handledCount++;
 		}
-		this.#cluster.state(node).staged.drop(handled);
+		this.#cluster.state(node).staged.drop(handledCount);
 	}
 }

@@ -36,15 +36,15 @@ const failureTextLengthMax = 500;
 
 type MessageHandler = (message: Message<never>) => Handled;
 
-/** Orders deliveries with the same time by (tie, sender, sequence). */
-function arrivesBefore(a: Delivery, tie: number, from: number, sequence: number): boolean {
-	if (a.tie !== tie) return a.tie < tie;
-	if (a.from !== from) return a.from < from;
-	return a.sequence < sequence;
+/** Orders deliveries with the same time by (tie-breaker, sender, sequence). */
+function arrivesBefore(message: Delivery, tieBreaker: number, from: number, sequence: number): boolean {
+	if (message.tie !== tieBreaker) return message.tie < tieBreaker;
+	if (message.from !== from) return message.from < from;
+	return message.sequence < sequence;
 }
 
 /** Copies the trace context, so that long-lived tasks do not keep the message alive. */
-function traceOf({ traceNode, traceSequence, spanNode, spanSequence }: Delivery): TraceContext {
+function copyTrace({ traceNode, traceSequence, spanNode, spanSequence }: Delivery): TraceContext {
 	return traceNode < 0 ? noTrace : { traceNode, traceSequence, spanNode, spanSequence };
 }
 
@@ -65,7 +65,7 @@ export class NodeRuntime {
 	readonly #gates: OutputGate[] = [];
 	/** Indexed by the message's position in `plan.names`. */
 	readonly #handlers: (MessageHandler | undefined)[];
-	readonly #arrived = new DeliveryQueue();
+	readonly #deliveries = new DeliveryQueue();
 	#pausedAtUs = -1;
 	/** Time of the last resume. Events that fell due during the pause run at this time. */
 	#resumedAtUs = 0;
@@ -90,7 +90,7 @@ export class NodeRuntime {
 
 	/** Stages a message. Must be called in delivery order. */
 	deliver(delivery: Delivery): void {
-		this.#arrived.push(delivery);
+		this.#deliveries.push(delivery);
 	}
 
 	control(control: NodeControl): void {
@@ -113,7 +113,7 @@ export class NodeRuntime {
 				return;
 			case "failDrive": {
 				const drive = machine.drives[control.drive];
-				assert(drive !== undefined, "a drive that fails is one of the node's");
+				assert(drive !== undefined, "the failing drive exists on this node");
 				drive.failPermanently();
 				return;
 			}
@@ -151,10 +151,10 @@ export class NodeRuntime {
 	inspect(): NodeInspection {
 		const services: { [service: string]: Inspection } = {};
 		for (const { name, service } of this.#services) services[name] = service.inspect?.() ?? {};
-		return { services, ...this.#timers() };
+		return { services, ...this.#inspectTimers() };
 	}
 
-	#timers(): Pick<NodeInspection, "timers" | "timersOmitted"> {
+	#inspectTimers(): Pick<NodeInspection, "timers" | "timersOmitted"> {
 		const pending = this.#machine.events.pending().filter(({ deadlineMonoUs }) => deadlineMonoUs >= 0);
 		pending.sort((a, b) => a.atUs - b.atUs || a.sequence - b.sequence);
 		const timers = pending.slice(0, inspectedTimersMax).map(({ name, atUs }) => ({ name, dueUs: Math.min(usMax, atUs) }));
@@ -163,39 +163,39 @@ export class NodeRuntime {
 
 	#nextUs(): number {
 		if (this.#pausedAtUs >= 0 || this.#failure !== null) return Number.POSITIVE_INFINITY;
-		const arrived = this.#arrived.first;
-		const local = this.#machine.events.peek();
-		const nextUs = Math.min(arrived?.atUs ?? Number.POSITIVE_INFINITY, local?.atUs ?? Number.POSITIVE_INFINITY);
+		const delivery = this.#deliveries.first;
+		const localEvent = this.#machine.events.peek();
+		const nextUs = Math.min(delivery?.atUs ?? Number.POSITIVE_INFINITY, localEvent?.atUs ?? Number.POSITIVE_INFINITY);
 		return Math.max(nextUs, this.#resumedAtUs);
 	}
 
 	/** Runs the earliest event if it is before `endUs`. Returns whether one ran. */
 	#runNext(endUs: number): boolean {
-		const arrived = this.#arrived.first;
-		const local = this.#machine.events.peek();
-		if (arrived !== undefined && (local === undefined || this.#arrivesFirst(arrived, local))) {
-			if (Math.max(arrived.atUs, this.#resumedAtUs) >= endUs) return false;
-			this.#arrived.drop(1);
-			this.#step(arrived.atUs, traceOf(arrived), arrived, null);
+		const delivery = this.#deliveries.first;
+		const localEvent = this.#machine.events.peek();
+		if (delivery !== undefined && (localEvent === undefined || this.#isDeliveryFirst(delivery, localEvent))) {
+			if (Math.max(delivery.atUs, this.#resumedAtUs) >= endUs) return false;
+			this.#deliveries.drop(1);
+			this.#step(delivery.atUs, copyTrace(delivery), delivery, null);
 			return true;
 		}
-		if (local === undefined) return false;
-		const atUs = Math.max(local.atUs, this.#resumedAtUs);
+		if (localEvent === undefined) return false;
+		const atUs = Math.max(localEvent.atUs, this.#resumedAtUs);
 		if (atUs >= endUs) return false;
 		this.#machine.events.pop();
-		if (this.#machine.postpone(local, atUs)) return this.#runNext(endUs);
-		this.#step(local.atUs, local.trace, null, local);
+		if (this.#machine.postpone(localEvent, atUs)) return this.#runNext(endUs);
+		this.#step(localEvent.atUs, localEvent.trace, null, localEvent);
 		return true;
 	}
 
-	#arrivesFirst(arrived: Delivery, local: LocalEvent): boolean {
-		if (arrived.atUs !== local.atUs) return arrived.atUs < local.atUs;
-		if (local.rank !== eventRanks.delivery) return eventRanks.delivery < local.rank;
-		return arrivesBefore(arrived, local.tie, this.#machine.node, local.sequence);
+	#isDeliveryFirst(delivery: Delivery, localEvent: LocalEvent): boolean {
+		if (delivery.atUs !== localEvent.atUs) return delivery.atUs < localEvent.atUs;
+		if (localEvent.rank !== eventRanks.delivery) return eventRanks.delivery < localEvent.rank;
+		return arrivesBefore(delivery, localEvent.tie, this.#machine.node, localEvent.sequence);
 	}
 
 	/** Runs one handler atomically, for either an arrived message or a local event. */
-	#step(atUs: number, trace: TraceContext, arrived: Delivery | null, local: LocalEvent | null): void {
+	#step(atUs: number, trace: TraceContext, delivery: Delivery | null, localEvent: LocalEvent | null): void {
 		const { recorder, tasks, sequences } = this.#machine;
 		const nowUs = atUs < this.#resumedAtUs ? this.#resumedAtUs : atUs;
 		const step = ++sequences.step;
@@ -208,10 +208,10 @@ export class NodeRuntime {
 		recorder.nowUs = nowUs;
 		tasks.trace = trace;
 		try {
-			if (arrived !== null) this.#receive(arrived);
-			else if (local !== null) {
-				if (local.deadlineMonoUs >= 0) recorder.timerFired(local.name, local.sequence);
-				local.target.due();
+			if (delivery !== null) this.#receive(delivery);
+			else if (localEvent !== null) {
+				if (localEvent.deadlineMonoUs >= 0) recorder.timerFired(localEvent.name, localEvent.sequence);
+				localEvent.target.due();
 			}
 			tasks.drain();
 			for (const gate of this.#gates) gate.sync();
@@ -266,7 +266,7 @@ export class NodeRuntime {
 			atUs: delivery.atUs,
 			rank: eventRanks.delivery,
 			sequence: delivery.sequence,
-			trace: traceOf(delivery),
+			trace: copyTrace(delivery),
 			target: new DueAction(() => this.#receive(delivery)),
 		});
 	}

@@ -12,7 +12,7 @@ import { type RecordedRun, type Verification, Verifier } from "./verify.ts";
 const seed = 3;
 
 /** Replies after a disk write, and throws on 2% of requests. */
-const server = (replyBody: number) =>
+const createServer = (replyBody: number) =>
 	service("server", ["say", "nap"], (ctx: NodeContext) => ({
 		on: {
 			*say(message: Message) {
@@ -24,7 +24,7 @@ const server = (replyBody: number) =>
 			},
 		},
 	}));
-const client = (periodUs: number) =>
+const createClient = (periodUs: number) =>
 	service("client", ["say", "tick"], (ctx: NodeContext) => ({
 		boot: () =>
 			void ctx.every(periodUs, "tick", function* () {
@@ -32,7 +32,7 @@ const client = (periodUs: number) =>
 			}),
 	}));
 
-const originalRegistry = registryOf(client(1_000), server(1));
+const originalRegistry = registryOf(createClient(1_000), createServer(1));
 const plan = tinyPlan(
 	{
 		nodes: { a: { services: ["client"] }, b: { services: ["server"] }, c: { services: ["server"] } },
@@ -49,8 +49,8 @@ const plan = tinyPlan(
 	originalRegistry,
 );
 
-/** Records a run, including the records of the `played` nodes. `tamper` may alter each record before it is digested. */
-function record(played: readonly number[], tamper: (words: Int32Array) => void = () => {}): RecordedRun {
+/** Records a run and retains the records of `playbackNodes`. `tamper` may alter each record before it is digested. */
+function recordRun(playbackNodes: readonly number[], tamper: (words: Int32Array) => void = () => {}): RecordedRun {
 	const kernel = new Kernel({ plan, seed, executor: new InlineExecutor(originalRegistry) });
 	const log = new EventLog(digestHeader({ labId: plan.labId, labVersion: plan.labVersion, seed }));
 	const digests: string[] = [];
@@ -61,13 +61,22 @@ function record(played: readonly number[], tamper: (words: Int32Array) => void =
 			tamper(record);
 			log.append(record, 0, record.length);
 			if (index % blockEvents === blockEvents - 1) digests.push(log.digest());
-			if (played.includes(record[recordNodeWord] as number) && playedNodes(record, 0)) records.push(record);
+			if (playbackNodes.includes(record[recordNodeWord] as number) && playedNodes(record, 0)) records.push(record);
 		},
 	});
 	kernel.advance({ untilUs: plan.untilUs });
 	if (log.eventCount % blockEvents > 0) digests.push(log.digest());
-	const bytes = Uint8Array.from(Buffer.from(digests.join(""), "hex"));
-	return { plan, seed, commands: [], eventCount: log.eventCount, untilUs: plan.untilUs, finished: true, digests: bytes, played: { nodes: played, records } };
+	const chainValues = Uint8Array.from(Buffer.from(digests.join(""), "hex"));
+	return {
+		plan,
+		seed,
+		commands: [],
+		eventCount: log.eventCount,
+		untilUs: plan.untilUs,
+		finished: true,
+		digests: chainValues,
+		played: { nodes: playbackNodes, records },
+	};
 }
 
 function verify(recorded: RecordedRun, registry: ServiceRegistry): Verification {
@@ -80,15 +89,15 @@ function verify(recorded: RecordedRun, registry: ServiceRegistry): Verification 
 
 describe("nodes played back from their records", () => {
 	test("reproduce the recorded run even if their services have changed", () => {
-		expect(verify(record([1, 2]), registryOf(client(1_000), server(2))).kind).toBe("same");
-		expect(verify(record([0]), registryOf(client(7_777), server(1))).kind).toBe("same");
-		expect(verify(record([0, 1, 2]), new Map()).kind).toBe("same");
+		expect(verify(recordRun([1, 2]), registryOf(createClient(1_000), createServer(2))).kind).toBe("same");
+		expect(verify(recordRun([0]), registryOf(createClient(7_777), createServer(1))).kind).toBe("same");
+		expect(verify(recordRun([0, 1, 2]), new Map()).kind).toBe("same");
 	});
 
 	test("do not hide changes in the nodes that are re-executed", () => {
-		expect(verify(record([0]), registryOf(client(1_000), server(2))).kind).toBe("differs");
-		expect(verify(record([1, 2]), registryOf(client(1_001), server(1))).kind).toBe("differs");
-		expect(verify(record([1]), registryOf(client(1_000), server(2))).kind).toBe("differs");
+		expect(verify(recordRun([0]), registryOf(createClient(1_000), createServer(2))).kind).toBe("differs");
+		expect(verify(recordRun([1, 2]), registryOf(createClient(1_001), createServer(1))).kind).toBe("differs");
+		expect(verify(recordRun([1]), registryOf(createClient(1_000), createServer(2))).kind).toBe("differs");
 	});
 
 	test("expose a recorded delivery of a message that was never sent", () => {
@@ -96,6 +105,6 @@ describe("nodes played back from their records", () => {
 			const isTarget = words[recordKindWord] === kindId("messageDelivered") && words[recordNodeWord] === 1 && readUs(words, recordAtWord) > 200_000;
 			if (isTarget) words[offsetOf("messageDelivered", "sequence")] = 9_999;
 		};
-		expect(verify(record([1, 2], tamper), originalRegistry).kind).toBe("differs");
+		expect(verify(recordRun([1, 2], tamper), originalRegistry).kind).toBe("differs");
 	});
 });

@@ -3,7 +3,7 @@
  * other nodes are re-executed. The kernel simulates network, faults and disks as usual, so the log is byte-identical if the
  * re-executed nodes still behave the same.
  *
- * Deliveries to a played node are logged as actually sent, not as recorded, so a mismatch changes the digest.
+ * Deliveries to a played-back node are logged as actually sent, not as recorded, so a mismatch changes the digest.
  */
 import { decode } from "../shared/codec.ts";
 import {
@@ -26,7 +26,7 @@ import type { BootInput, Delivery, Executor, NodeControl, NodeFailure, NodeInspe
 export interface PlayedNodes {
 	/** Node indices, ascending. */
 	readonly nodes: readonly number[];
-	/** The records selected by `isPlayed`, in log order, in chunks of whole records. */
+	/** The records selected by `isNeededForPlayback`, in log order, in chunks of whole records. */
 	readonly records: readonly Int32Array[];
 }
 
@@ -53,7 +53,7 @@ export function playedNodes(words: Int32Array, start: number): boolean {
 	return isWrittenByNode[kind] === true || (kind === crashedId && words[start + crashReasonOffset] !== commandCrashReason);
 }
 
-class PlayedNode {
+class PlaybackNode {
 	readonly out = new RecordBuffer();
 	readonly result: WindowResult;
 	/** Unhandled messages from other nodes, in arrival order. */
@@ -67,7 +67,7 @@ class PlayedNode {
 
 	play(words: Int32Array, start: number): void {
 		const kind = words[start + recordKindWord];
-		if (kind === crashedId) this.result.failure = this.#failureOf(words, start);
+		if (kind === crashedId) this.result.failure = this.#readFailure(words, start);
 		else if (kind === deliveredId && words[start + deliveredOffsets.from] !== this.#boot.node) this.#receive(words, start);
 		else this.#append(words, start);
 		this.result.lamport = words[start + recordLamportWord] as number;
@@ -90,7 +90,7 @@ class PlayedNode {
 		writeUs(out, outStart + deliveredOffsets.sentUs, delivery.sentUs);
 	}
 
-	#failureOf(words: Int32Array, start: number): NodeFailure {
+	#readFailure(words: Int32Array, start: number): NodeFailure {
 		const reason = crashReasons[words[start + crashReasonOffset] as number] as NodeFailure["reason"];
 		const detail = String(decode(bodyOf(words, start)));
 		return { reason, atUs: readUs(words, start + recordAtWord), step: this.#boot.haltAtStep, detail };
@@ -99,15 +99,15 @@ class PlayedNode {
 
 export class PlaybackExecutor implements Executor {
 	readonly #inner: Executor;
-	readonly #playedNodes: ReadonlySet<number>;
-	readonly #nodes = new Map<number, PlayedNode>();
+	readonly #playbackNodeIndices: ReadonlySet<number>;
+	readonly #playbackNodes = new Map<number, PlaybackNode>();
 	readonly #chunks: readonly Int32Array[];
 	#chunkIndex = 0;
 	#offset = 0;
 
 	constructor(inner: Executor, { nodes, records }: PlayedNodes) {
 		this.#inner = inner;
-		this.#playedNodes = new Set(nodes);
+		this.#playbackNodeIndices = new Set(nodes);
 		this.#chunks = records.filter(({ length }) => length > 0);
 	}
 
@@ -120,62 +120,62 @@ export class PlaybackExecutor implements Executor {
 	}
 
 	boot(input: BootInput): void {
-		if (this.#playedNodes.has(input.node)) this.#nodes.set(input.node, new PlayedNode(input));
+		if (this.#playbackNodeIndices.has(input.node)) this.#playbackNodes.set(input.node, new PlaybackNode(input));
 		else this.#inner.boot(input);
 	}
 
 	stop(node: number): void {
-		if (!this.#nodes.delete(node)) this.#inner.stop(node);
+		if (!this.#playbackNodes.delete(node)) this.#inner.stop(node);
 	}
 
 	deliver(node: number, delivery: Delivery): void {
-		const played = this.#nodes.get(node);
-		if (played === undefined) this.#inner.deliver(node, delivery);
-		else played.arrived.push(delivery);
+		const playbackNode = this.#playbackNodes.get(node);
+		if (playbackNode === undefined) this.#inner.deliver(node, delivery);
+		else playbackNode.arrived.push(delivery);
 	}
 
 	control(node: number, control: NodeControl): void {
-		if (!this.#playedNodes.has(node)) this.#inner.control(node, control);
+		if (!this.#playbackNodeIndices.has(node)) this.#inner.control(node, control);
 	}
 
 	runWindow(nodes: readonly number[], endUs: number, handlersMax: number): void {
-		const running = nodes.filter((node) => !this.#playedNodes.has(node));
-		if (running.length > 0) this.#inner.runWindow(running, endUs, handlersMax);
-		for (const { out } of this.#nodes.values()) out.clear();
-		for (let words = this.#words; words !== undefined && this.#nextUs < endUs; words = this.#words) {
+		const executedNodes = nodes.filter((node) => !this.#playbackNodeIndices.has(node));
+		if (executedNodes.length > 0) this.#inner.runWindow(executedNodes, endUs, handlersMax);
+		for (const { out } of this.#playbackNodes.values()) out.clear();
+		for (let words = this.#currentChunk; words !== undefined && this.#nextUs < endUs; words = this.#currentChunk) {
 			// If the node is down here but was up in the recording, its records are skipped and the logs differ.
-			this.#nodes.get(words[this.#offset + recordNodeWord] as number)?.play(words, this.#offset);
+			this.#playbackNodes.get(words[this.#offset + recordNodeWord] as number)?.play(words, this.#offset);
 			this.#offset += words[this.#offset + recordLengthWord] as number;
 			if (this.#offset < words.length) continue;
 			this.#chunkIndex++;
 			this.#offset = 0;
 		}
-		// Report the next record of any played node; waking a node early is harmless.
-		for (const { result } of this.#nodes.values()) result.nextUs = this.#nextUs;
+		// Report the next record of any played-back node; waking a node early is harmless.
+		for (const { result } of this.#playbackNodes.values()) result.nextUs = this.#nextUs;
 	}
 
 	records(node: number): RecordBuffer {
-		return this.#nodes.get(node)?.out ?? this.#inner.records(node);
+		return this.#playbackNodes.get(node)?.out ?? this.#inner.records(node);
 	}
 
 	result(node: number): WindowResult {
-		return this.#nodes.get(node)?.result ?? this.#inner.result(node);
+		return this.#playbackNodes.get(node)?.result ?? this.#inner.result(node);
 	}
 
 	inspect(node: number): NodeInspection | null {
-		return this.#playedNodes.has(node) ? null : this.#inner.inspect(node);
+		return this.#playbackNodeIndices.has(node) ? null : this.#inner.inspect(node);
 	}
 
 	close(): void {
 		this.#inner.close();
 	}
 
-	get #words(): Int32Array | undefined {
+	get #currentChunk(): Int32Array | undefined {
 		return this.#chunks[this.#chunkIndex];
 	}
 
 	get #nextUs(): number {
-		const words = this.#words;
+		const words = this.#currentChunk;
 		return words === undefined ? Number.POSITIVE_INFINITY : readUs(words, this.#offset + recordAtWord);
 	}
 }

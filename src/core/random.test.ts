@@ -7,7 +7,7 @@ type Words = readonly [number, number, number, number];
 const mask = 0xffff_ffffn;
 
 /** Reference Philox4x32-10 from the paper, in bigints: slow, but accepts any 64-bit key. */
-function reference(counter: Words, key: readonly [number, number]): number[] {
+function referencePhilox(counter: Words, key: readonly [number, number]): number[] {
 	let [x0, x1, x2, x3] = counter.map(BigInt) as [bigint, bigint, bigint, bigint];
 	let [k0, k1] = key.map(BigInt) as [bigint, bigint];
 	for (let round = 0; round < 10; round++) {
@@ -39,16 +39,16 @@ test.each<{ counter: Words; key: readonly [number, number]; words: Words }>([
 		words: [0xd16cfe09, 0x94fdcceb, 0x5001e420, 0x24126ea1],
 	},
 ])("the reference matches the published vector for $counter", ({ counter, key, words }) => {
-	expect(reference(counter, key)).toEqual(words);
+	expect(referencePhilox(counter, key)).toEqual(words);
 });
 
-const word = fc.integer({ min: 0, max: 0xffffffff });
+const wordArbitrary = fc.integer({ min: 0, max: 0xffffffff });
 
 test("Philox agrees with the reference for every seed and counter", () => {
 	fc.assert(
-		fc.property(fc.maxSafeNat(), word, word, word, word, (seed, c0, c1, c2, c3) => {
+		fc.property(fc.maxSafeNat(), wordArbitrary, wordArbitrary, wordArbitrary, wordArbitrary, (seed, c0, c1, c2, c3) => {
 			const key = [seed % 4_294_967_296, Math.floor(seed / 4_294_967_296)] as const;
-			expect(drawWords(new Philox(seed), [c0, c1, c2, c3])).toEqual(reference([c0, c1, c2, c3], key));
+			expect(drawWords(new Philox(seed), [c0, c1, c2, c3])).toEqual(referencePhilox([c0, c1, c2, c3], key));
 		}),
 		{ seed: 1, numRuns: 2_000 },
 	);
@@ -62,7 +62,7 @@ test("a draw depends only on its counter, not on earlier draws", () => {
 });
 
 describe("statistics for counters that differ in one small component", () => {
-	const draws = 1 << 16;
+	const drawCount = 1 << 16;
 
 	/** Chi-square of the top four bits over 16 cells. A uniform stream exceeds 50 about once in 100,000. */
 	function chiSquare(words: readonly number[]): number {
@@ -80,50 +80,50 @@ describe("statistics for counters that differ in one small component", () => {
 	}
 
 	/** The four output streams for consecutive messages of one sender. */
-	function streams(seed: number, purpose: number, from: number): number[][] {
+	function drawStreams(seed: number, purpose: number, sender: number): number[][] {
 		const philox = new Philox(seed);
-		const words = Array.from({ length: draws }, (_, sequence) => drawWords(philox, [purpose, from, sequence, 0]));
+		const words = Array.from({ length: drawCount }, (_, sequence) => drawWords(philox, [purpose, sender, sequence, 0]));
 		return [0, 1, 2, 3].map((index) => words.map((output) => output[index] as number));
 	}
 
-	const base = streams(1, purposes.link, 0);
+	const baseStreams = drawStreams(1, purposes.link, 0);
 
 	test("every word is uniform", () => {
-		for (const stream of base) expect(chiSquare(stream)).toBeLessThan(50);
+		for (const stream of baseStreams) expect(chiSquare(stream)).toBeLessThan(50);
 	});
 
 	test("every bit is set about half of the time", () => {
-		for (const stream of base)
+		for (const stream of baseStreams)
 			for (let bit = 0; bit < 32; bit++) {
 				const setCount = stream.filter((value) => ((value >>> bit) & 1) === 1).length;
-				expect(Math.abs(setCount - draws / 2)).toBeLessThan(5 * Math.sqrt(draws / 4));
+				expect(Math.abs(setCount - drawCount / 2)).toBeLessThan(5 * Math.sqrt(drawCount / 4));
 			}
 	});
 
 	test("the four words of a draw, neighbouring draws, seeds, purposes and senders are uncorrelated", () => {
 		const others = [
-			...base.slice(1),
-			(base[0] as number[]).slice(1).concat(0),
-			...[streams(2, purposes.link, 0), streams(1, purposes.jitter, 0), streams(1, purposes.link, 1), streams(1, purposes.link | 256, 0)].map(
+			...baseStreams.slice(1),
+			(baseStreams[0] as number[]).slice(1).concat(0),
+			...[drawStreams(2, purposes.link, 0), drawStreams(1, purposes.jitter, 0), drawStreams(1, purposes.link, 1), drawStreams(1, purposes.link | 256, 0)].map(
 				([first]) => first as number[],
 			),
 		];
-		for (const other of others) expect(Math.abs(correlation(base[0] as number[], other))).toBeLessThan(5 / Math.sqrt(draws));
+		for (const other of others) expect(Math.abs(correlation(baseStreams[0] as number[], other))).toBeLessThan(5 / Math.sqrt(drawCount));
 	});
 
 	test("each purpose yields different words", () => {
-		const seen = new Set(Object.values(purposes).map((purpose) => drawWords(new Philox(1), [purpose, 0, 0, 0]).join()));
-		expect(seen.size).toBe(Object.values(purposes).length);
+		const distinctOutputs = new Set(Object.values(purposes).map((purpose) => drawWords(new Philox(1), [purpose, 0, 0, 0]).join()));
+		expect(distinctOutputs.size).toBe(Object.values(purposes).length);
 	});
 });
 
-test("ratioOf maps a word into [0, 1) and belowOf into [0, bound)", () => {
+test("wordToRatio maps a word into [0, 1) and wordToIntBelow into [0, bound)", () => {
 	expect([ratioOf(0), ratioOf(0x80000000)]).toEqual([0, 0.5]);
 	expect(ratioOf(0xffffffff)).toBeLessThan(1);
 	fc.assert(
-		fc.property(word, fc.integer({ min: 1, max: 1_000_000 }), (value, below) => {
-			const result = belowOf(value, below);
-			expect(Number.isInteger(result) && result >= 0 && result < below).toBe(true);
+		fc.property(wordArbitrary, fc.integer({ min: 1, max: 1_000_000 }), (value, bound) => {
+			const result = belowOf(value, bound);
+			expect(Number.isInteger(result) && result >= 0 && result < bound).toBe(true);
 		}),
 		{ seed: 2, numRuns: 1_000 },
 	);

@@ -73,7 +73,7 @@ export function ratioOf(word: number): number {
 	return word / 4_294_967_296;
 }
 
-/** Maps a 32-bit word to an integer in [0, below) by multiply-shift; the bias is less than below / 2^32. */
-export function belowOf(word: number, below: number): number {
-	return Math.floor((word / 4_294_967_296) * below);
+/** Maps a 32-bit word to an integer in [0, bound) by multiply-shift; the bias is less than bound / 2^32. */
+export function belowOf(word: number, bound: number): number {
+	return Math.floor((word / 4_294_967_296) * bound);
 }

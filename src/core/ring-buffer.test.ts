@@ -17,7 +17,7 @@ function moveNearWrap(region: RingRegion): void {
 	words[32] = position;
 }
 
-function frame(length: number, tag: number): Int32Array {
+function createFrame(length: number, tag: number): Int32Array {
 	return Int32Array.from({ length }, (_, index) => Math.imul(tag + 1, 2_654_435_761) + index);
 }
 
@@ -51,23 +51,23 @@ describe("a ring", () => {
 				const writer = new RingWriter(region);
 				const reader = new RingReader(region);
 				const committed: number[][] = [];
-				let published = 0;
+				let publishedCount = 0;
 				let hasFrame = false;
 				for (const [tag, { operation, ...rest }] of steps.entries()) {
 					if (operation === "write") {
-						const words = frame(Math.floor(((rest as { share: number }).share / 1_000) * writer.payloadWordsMax), tag);
+						const words = createFrame(Math.floor(((rest as { share: number }).share / 1_000) * writer.payloadWordsMax), tag);
 						if (writer.tryWrite(words, 0, words.length)) committed.push([...words]);
 					} else if (operation === "publish") {
 						writer.publish();
-						published = committed.length;
+						publishedCount = committed.length;
 					} else if (operation === "read") {
 						const payload = peek(reader);
 						hasFrame = payload !== null;
-						expect(payload).toEqual(published > 0 ? committed[0] : null);
+						expect(payload).toEqual(publishedCount > 0 ? committed[0] : null);
 					} else if (hasFrame) {
 						reader.release();
 						committed.shift();
-						published--;
+						publishedCount--;
 						hasFrame = false;
 					}
 				}
@@ -86,8 +86,8 @@ describe("a ring", () => {
 		const region = makeRing(ringBytesMin);
 		const writer = new RingWriter(region);
 		const reader = new RingReader(region);
-		for (let shift = 0; shift < 200; shift++) {
-			const words = frame(shift % 3 === 0 ? writer.payloadWordsMax : shift % 5, shift);
+		for (let round = 0; round < 200; round++) {
+			const words = createFrame(round % 3 === 0 ? writer.payloadWordsMax : round % 5, round);
 			expect(writer.tryWrite(words, 0, words.length)).toBe(true);
 			writer.publish();
 			expect(peek(reader)).toEqual([...words]);
@@ -99,9 +99,9 @@ describe("a ring", () => {
 	test("writes a frame completely or not at all", () => {
 		const writer = new RingWriter(makeRing(ringBytesMin));
 		const reader = new RingReader(makeRing(ringBytesMin));
-		expect(writer.tryWrite(frame(15, 0), 0, 15)).toBe(true);
-		expect(writer.tryWrite(frame(15, 1), 0, 15)).toBe(true);
-		expect(writer.tryWrite(frame(0, 2), 0, 0)).toBe(false);
+		expect(writer.tryWrite(createFrame(15, 0), 0, 15)).toBe(true);
+		expect(writer.tryWrite(createFrame(15, 1), 0, 15)).toBe(true);
+		expect(writer.tryWrite(createFrame(0, 2), 0, 0)).toBe(false);
 		expect(reader.next()).toBe(-1);
 	});
 
@@ -173,7 +173,7 @@ describe("a ring", () => {
 					expect(start + reader.length).toBeLessThanOrEqual(ringHeaderWords + sizeWords);
 					reader.release();
 				}
-				throw new Error("a ring of garbage never ends");
+				throw new Error("the reader returned more frames than the ring can hold");
 			}),
 			{ seed, numRuns: 2_000 },
 		);

@@ -44,7 +44,7 @@ export interface RingRegion {
 	readonly dataBytes: number;
 }
 
-function wordsOf({ memory, offsetBytes, dataBytes }: RingRegion): Int32Array {
+function createWordView({ memory, offsetBytes, dataBytes }: RingRegion): Int32Array {
 	return new Int32Array(memory, offsetBytes, ringFootprintBytes(dataBytes) / 4);
 }
 
@@ -81,7 +81,7 @@ export class RingWriter {
 	#reservedWords = 0;
 
 	constructor(region: RingRegion) {
-		this.words = wordsOf(region);
+		this.words = createWordView(region);
 		this.bytes = new Uint8Array(this.words.buffer, this.words.byteOffset, this.words.byteLength);
 		const sizeWords = region.dataBytes / 4;
 		this.#mask = sizeWords - 1;
@@ -167,7 +167,7 @@ export class RingReader {
 	#cachedHead: number;
 
 	constructor(region: RingRegion) {
-		this.words = wordsOf(region);
+		this.words = createWordView(region);
 		this.bytes = new Uint8Array(this.words.buffer, this.words.byteOffset, this.words.byteLength);
 		this.#mask = region.dataBytes / 4 - 1;
 		this.#tail = Atomics.load(this.words, tailWord);

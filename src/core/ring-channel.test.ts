@@ -10,11 +10,11 @@ function makeChannel(dataBytes: number): { readonly sender: RingSender; readonly
 	return { sender: new RingSender(region), receiver: new RingReceiver(region) };
 }
 
-function message(length: number, tag: number): Int32Array {
+function createMessage(length: number, tag: number): Int32Array {
 	return Int32Array.from({ length }, (_, index) => Math.imul(tag + 1, 40_503) ^ index);
 }
 
-function received({ words, start, length }: RingReceiver): number[] {
+function currentMessage({ words, start, length }: RingReceiver): number[] {
 	return [...words.subarray(start, start + length)];
 }
 
@@ -31,15 +31,15 @@ describe("a channel", () => {
 				const expected: number[][] = [];
 				for (const [tag, { operation, length }] of steps.entries()) {
 					if (operation === "send") {
-						const words = message(length, tag);
+						const words = createMessage(length, tag);
 						sender.send(words, 0, length);
 						expected.push([...words]);
 					} else if (operation === "flush") sender.flush();
-					else if (receiver.receive()) expect(received(receiver)).toEqual(expected.shift());
+					else if (receiver.receive()) expect(currentMessage(receiver)).toEqual(expected.shift());
 				}
 				for (let turns = 0; expected.length > 0 && turns < 1_000_000; turns++) {
 					sender.flush();
-					while (receiver.receive()) expect(received(receiver)).toEqual(expected.shift());
+					while (receiver.receive()) expect(currentMessage(receiver)).toEqual(expected.shift());
 				}
 				expect(expected).toEqual([]);
 				expect(sender.hasBacklog).toBe(false);
@@ -50,16 +50,16 @@ describe("a channel", () => {
 
 	test("sends a 1 MiB message through a 4 KiB ring", () => {
 		const { sender, receiver } = makeChannel(4_096);
-		const words = message(262_144, 1);
+		const words = createMessage(262_144, 1);
 		sender.send(words, 0, words.length);
 		sender.send(words, 0, 3);
 		let turns = 0;
 		for (sender.flush(); !receiver.receive(); sender.flush()) turns++;
 		expect(turns).toBeGreaterThan(200);
-		expect(received(receiver)).toEqual([...words]);
+		expect(currentMessage(receiver)).toEqual([...words]);
 		sender.flush();
 		expect(receiver.receive()).toBe(true);
-		expect(received(receiver)).toEqual([...words.subarray(0, 3)]);
+		expect(currentMessage(receiver)).toEqual([...words.subarray(0, 3)]);
 	});
 
 	test("rejects fragments whose lengths do not add up", () => {

@@ -157,7 +157,7 @@ export class RingReceiver {
 	/** Length of the message in words. */
 	length = 0;
 	readonly #ring: RingReader;
-	#holdsFrame = false;
+	#hasUnreleasedFrame = false;
 	#assembly: Int32Array | null = null;
 	#assembledWords = 0;
 
@@ -169,9 +169,9 @@ export class RingReceiver {
 
 	/** Advances to the next complete message and invalidates the previous one. Returns false if there is none. */
 	receive(): boolean {
-		if (this.#holdsFrame) {
+		if (this.#hasUnreleasedFrame) {
 			this.#ring.release();
-			this.#holdsFrame = false;
+			this.#hasUnreleasedFrame = false;
 		}
 		for (;;) {
 			const frame = this.#ring.next();
@@ -180,7 +180,7 @@ export class RingReceiver {
 			assert(length >= 0, "a frame has a header");
 			const remainingWords = this.#ring.words[frame] as number;
 			if (remainingWords === 0 && this.#assembly === null) {
-				this.#holdsFrame = true;
+				this.#hasUnreleasedFrame = true;
 				this.#setCurrent(this.#ring.words, this.#ring.bytes, frame + frameHeaderWords, length);
 				return true;
 			}

@@ -33,7 +33,7 @@ interface Recorded extends RecordedRun {
 }
 
 /** Records a run, optionally truncated after `eventsMax` events. */
-function record({ seed = 1, eventsMax = Number.POSITIVE_INFINITY, of = plan }: { seed?: number; eventsMax?: number; of?: Plan } = {}): Recorded {
+function recordRun({ seed = 1, eventsMax = Number.POSITIVE_INFINITY, of = plan }: { seed?: number; eventsMax?: number; of?: Plan } = {}): Recorded {
 	const kernel = new Kernel({ plan: of, seed, executor: new InlineExecutor(registry), commands });
 	const digests: string[] = [];
 	const records: string[] = [];
@@ -60,15 +60,15 @@ function record({ seed = 1, eventsMax = Number.POSITIVE_INFINITY, of = plan }: {
 	};
 }
 
-function verify(recorded: RecordedRun, windows = 64): Verification {
+function verify(recorded: RecordedRun, windowsPerSlice = 64): Verification {
 	const verifier = new Verifier(recorded, new InlineExecutor(registry));
 	for (;;) {
-		const verification = verifier.advance(windows);
+		const verification = verifier.advance(windowsPerSlice);
 		if (verification !== null) return verification;
 	}
 }
 
-function recordsOf(words: Int32Array): string[] {
+function splitRecords(words: Int32Array): string[] {
 	const records: string[] = [];
 	for (let start = 0; start < words.length; start += words[start + recordLengthWord] as number)
 		records.push(words.subarray(start, start + (words[start + recordLengthWord] as number)).join(" "));
@@ -76,7 +76,7 @@ function recordsOf(words: Int32Array): string[] {
 }
 
 describe("a recorded run", () => {
-	const fullRun = record();
+	const fullRun = recordRun();
 
 	test("spans several blocks and ends in a partial one (test precondition)", () => {
 		expect(fullRun.eventCount).toBeGreaterThan(2 * blockEvents);
@@ -85,23 +85,23 @@ describe("a recorded run", () => {
 
 	test("verifies as the same for any slice size", () => {
 		const digest = Buffer.from(fullRun.digests.subarray(-digestBytes)).toString("hex");
-		for (const windows of [1, 7, 100_000]) expect(verify(fullRun, windows)).toMatchObject({ kind: "same", events: fullRun.eventCount, digest });
+		for (const windowsPerSlice of [1, 7, 100_000]) expect(verify(fullRun, windowsPerSlice)).toMatchObject({ kind: "same", events: fullRun.eventCount, digest });
 	});
 
 	test.each([1, 2, 700, blockEvents - 1, blockEvents, blockEvents + 1, 2 * blockEvents, 2 * blockEvents + 77])(
 		"verifies as the same when truncated after %i events",
 		(eventsMax) => {
-			expect(verify(record({ eventsMax }))).toMatchObject({ kind: "same", events: eventsMax });
+			expect(verify(recordRun({ eventsMax }))).toMatchObject({ kind: "same", events: eventsMax });
 		},
 	);
 
-	test.each([700, blockEvents + 300])("differs when truncated after %i events, within a block, with the digests of another seed", (eventsMax) => {
-		const verification = verify({ ...record({ eventsMax }), digests: record({ eventsMax, seed: 2 }).digests });
+	test.each([700, blockEvents + 300])("differs when truncated mid-block after %i events and given the digests of another seed", (eventsMax) => {
+		const verification = verify({ ...recordRun({ eventsMax }), digests: recordRun({ eventsMax, seed: 2 }).digests });
 		expect(verification.kind).toBe("differs");
 	});
 
 	test("differs in its partial last block if that digest is altered", () => {
-		const truncated = record({ eventsMax: blockEvents + 300 });
+		const truncated = recordRun({ eventsMax: blockEvents + 300 });
 		const digests = truncated.digests.slice();
 		digests[digestBytes] = (digests[digestBytes] as number) ^ 1;
 		expect(verify({ ...truncated, digests })).toMatchObject({ kind: "differs", firstIndex: blockEvents, eventCount: 300 });
@@ -115,7 +115,7 @@ describe("a recorded run", () => {
 		const verification = verify({ ...fullRun, seed: 2 });
 		expect(verification).toMatchObject({ kind: "differs", firstIndex: 0, eventCount: blockEvents });
 		if (verification.kind !== "differs") return;
-		expect(recordsOf(verification.words)).toEqual(record({ seed: 2 }).records.slice(0, blockEvents));
+		expect(splitRecords(verification.words)).toEqual(recordRun({ seed: 2 }).records.slice(0, blockEvents));
 	});
 
 	test.each([0, 1, 2])("differs in the block whose chain value is altered (%i)", (block) => {
@@ -128,19 +128,19 @@ describe("a recorded run", () => {
 			eventCount: Math.min(blockEvents, fullRun.eventCount - block * blockEvents),
 		});
 		if (verification.kind !== "differs") return;
-		expect(recordsOf(verification.words)[0]).toBe(fullRun.records[block * blockEvents]);
+		expect(splitRecords(verification.words)[0]).toBe(fullRun.records[block * blockEvents]);
 	});
 
-	test("differs from the block in which a command is missing", () => {
+	test("differs at the block of a command that is omitted from the replay", () => {
 		const verification = verify({ ...fullRun, commands: [] });
-		const firstAfter = fullRun.records.findIndex((words) => Number(words.split(" ")[2]) === 500_000);
+		const commandEventIndex = fullRun.records.findIndex((words) => Number(words.split(" ")[2]) === 500_000);
 		expect(verification.kind).toBe("differs");
 		if (verification.kind !== "differs") return;
-		expect(verification.firstIndex).toBe(Math.floor(firstAfter / blockEvents) * blockEvents);
+		expect(verification.firstIndex).toBe(Math.floor(commandEventIndex / blockEvents) * blockEvents);
 	});
 
 	test("is reported as otherLength if its end time does not match its event count", () => {
-		const truncated = record({ eventsMax: 700 });
+		const truncated = recordRun({ eventsMax: 700 });
 		const longer = verify({ ...truncated, finished: true, untilUs: plan.untilUs });
 		expect(longer).toMatchObject({ kind: "otherLength", recordedEvents: 700 });
 		const early = verify({ ...fullRun, untilUs: 400_000 });
@@ -149,7 +149,7 @@ describe("a recorded run", () => {
 	});
 
 	test("has its checks re-evaluated", () => {
-		const checked = record({ of: { ...plan, checks: [{ id: "calm", expression: "crashes of * == 0", shows: "Nobody crashes." }] } });
+		const checked = recordRun({ of: { ...plan, checks: [{ id: "calm", expression: "crashes of * == 0", shows: "Nobody crashes." }] } });
 		const verification = verify(checked);
 		expect(verification.kind === "same" && verification.verdicts.map(({ id, ok }) => [id, ok])).toEqual([["calm", false]]);
 	});

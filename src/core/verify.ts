@@ -61,7 +61,7 @@ export class Verifier implements LogSink, EventObserver {
 	/** @param services supplies the invariants for `holds` checks */
 	constructor(recorded: RecordedRun, executor: Executor, services: ServiceRegistry = new Map(), sha256?: Sha256) {
 		const { plan, seed, commands, eventCount, digests, played } = recorded;
-		assert(digests.length === Math.ceil(eventCount / blockEvents) * digestBytes, "a chain value for each recorded block");
+		assert(digests.length === Math.ceil(eventCount / blockEvents) * digestBytes, "the recording has one chain value per block");
 		this.#recorded = recorded;
 		this.#fullBlockCount = Math.floor(eventCount / blockEvents);
 		this.#kernel = new Kernel({ plan, seed, executor: played === undefined ? executor : new PlaybackExecutor(executor, played), commands, sha256 });
@@ -90,7 +90,7 @@ export class Verifier implements LogSink, EventObserver {
 	onBlock(block: LogBlock): void {
 		if (this.#difference !== null) return;
 		if (this.#isOpenBlockDifferent) this.#recordDifference(block);
-		else if (block.complete && block.block < this.#fullBlockCount && !this.#matches(block.block, block.digest)) this.#recordDifference(block);
+		else if (block.complete && block.block < this.#fullBlockCount && !this.#hasRecordedDigest(block.block, block.digest)) this.#recordDifference(block);
 	}
 
 	/** Compares a partial last block exactly at the last recorded event. */
@@ -104,7 +104,7 @@ export class Verifier implements LogSink, EventObserver {
 		this.#kernel.flush();
 	}
 
-	#matches(block: number, digest: Uint8Array): boolean {
+	#hasRecordedDigest(block: number, digest: Uint8Array): boolean {
 		return toHex(digest) === toHex(this.#recordedDigest(block));
 	}
 

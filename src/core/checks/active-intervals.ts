@@ -19,15 +19,16 @@ const intervalsMax = 256;
 /** Longer node lists are described by their count. */
 const namedNodesMax = 3;
 
+/** An interval bound that is tied to an event, such as "crash of web-3 + 500ms". */
 class EventBound {
 	readonly kindId: number;
 	readonly offsetUs: number;
 	readonly #mask: NodeMask;
 
-	constructor(moment: Extract<TimePoint, { kind: "event" }>, plan: Plan) {
-		this.kindId = kindId(anchorEvents[moment.word]);
-		this.offsetUs = moment.offsetUs;
-		this.#mask = new NodeMask(moment.nodes, plan.nodes.length);
+	constructor(timePoint: Extract<TimePoint, { kind: "event" }>, plan: Plan) {
+		this.kindId = kindId(anchorEvents[timePoint.word]);
+		this.offsetUs = timePoint.offsetUs;
+		this.#mask = new NodeMask(timePoint.nodes, plan.nodes.length);
 	}
 
 	matches(words: Int32Array, start: number): boolean {
@@ -35,8 +36,8 @@ class EventBound {
 	}
 }
 
-function fixedTimeUs(moment: TimePoint): number {
-	return moment.kind === "at" ? moment.us : Number.POSITIVE_INFINITY;
+function fixedTimeUs(timePoint: TimePoint): number {
+	return timePoint.kind === "at" ? timePoint.us : Number.POSITIVE_INFINITY;
 }
 
 /** `crash of web-3`, `cut`, `restart of any of 5 nodes`. */
@@ -46,10 +47,10 @@ function describeEvent({ word, nodes }: Extract<TimePoint, { kind: "event" }>, p
 	return `${word} of ${nodes.map((node) => plan.nodes[node]?.name ?? "?").join(" or ")}`;
 }
 
-function describeBound(moment: TimePoint, plan: Plan): string {
-	if (moment.kind === "end") return "the end";
-	if (moment.kind === "at") return formatDurationUs(moment.us);
-	return moment.offsetUs === 0 ? describeEvent(moment, plan) : `${describeEvent(moment, plan)} + ${formatDurationUs(moment.offsetUs)}`;
+function describeBound(timePoint: TimePoint, plan: Plan): string {
+	if (timePoint.kind === "end") return "the end";
+	if (timePoint.kind === "at") return formatDurationUs(timePoint.us);
+	return timePoint.offsetUs === 0 ? describeEvent(timePoint, plan) : `${describeEvent(timePoint, plan)} + ${formatDurationUs(timePoint.offsetUs)}`;
 }
 
 function isSameEvent({ from, to }: CheckInterval): boolean {
@@ -60,30 +61,30 @@ function isSameEvent({ from, to }: CheckInterval): boolean {
 export class ActiveIntervals {
 	/** Event kinds that open or close intervals. */
 	readonly kindIds: ReadonlySet<number>;
-	readonly #from: EventBound | null;
-	readonly #to: EventBound | null;
+	readonly #openingEvent: EventBound | null;
+	readonly #closingEvent: EventBound | null;
 	readonly #toUs: number;
 	/** Both bounds use the same event, so each interval's end is known when it opens. */
 	readonly #isSameEvent: boolean;
 	#intervals: Interval[] = [];
 	#isOpen = false;
 	#hasOpeningEventOccurred = false;
-	readonly #when: CheckInterval;
+	readonly #clause: CheckInterval;
 	readonly #plan: Plan;
 
-	constructor(when: CheckInterval, plan: Plan) {
-		this.#when = when;
+	constructor(clause: CheckInterval, plan: Plan) {
+		this.#clause = clause;
 		this.#plan = plan;
-		this.#from = when.from.kind === "event" ? new EventBound(when.from, plan) : null;
-		this.#to = when.to.kind === "event" ? new EventBound(when.to, plan) : null;
-		this.#toUs = fixedTimeUs(when.to);
-		this.#isSameEvent = isSameEvent(when);
-		this.kindIds = new Set([this.#from, this.#to].flatMap((moment) => (moment === null ? [] : [moment.kindId])));
-		if (this.#from === null) this.#open(fixedTimeUs(when.from));
+		this.#openingEvent = clause.from.kind === "event" ? new EventBound(clause.from, plan) : null;
+		this.#closingEvent = clause.to.kind === "event" ? new EventBound(clause.to, plan) : null;
+		this.#toUs = fixedTimeUs(clause.to);
+		this.#isSameEvent = isSameEvent(clause);
+		this.kindIds = new Set([this.#openingEvent, this.#closingEvent].flatMap((bound) => (bound === null ? [] : [bound.kindId])));
+		if (this.#openingEvent === null) this.#open(fixedTimeUs(clause.from));
 	}
 
 	clone(): ActiveIntervals {
-		const copy = new ActiveIntervals(this.#when, this.#plan);
+		const copy = new ActiveIntervals(this.#clause, this.#plan);
 		copy.#intervals = this.#intervals.map((interval) => ({ ...interval }));
 		copy.#isOpen = this.#isOpen;
 		copy.#hasOpeningEventOccurred = this.#hasOpeningEventOccurred;
@@ -102,36 +103,37 @@ export class ActiveIntervals {
 
 	/** Whether `onEvent` needs this kind. Called for every event, so it avoids a set lookup. */
 	watches(kind: number): boolean {
-		return this.#from?.kindId === kind || this.#to?.kindId === kind;
+		return this.#openingEvent?.kindId === kind || this.#closingEvent?.kindId === kind;
 	}
 
 	/** Whether this event discards the earlier intervals (`after last`). */
 	isResetBy(words: Int32Array, start: number): boolean {
-		return this.#when.isLastOnly === true && (this.#from?.matches(words, start) ?? false);
+		return this.#clause.isLastOnly === true && (this.#openingEvent?.matches(words, start) ?? false);
 	}
 
 	/** Updates the intervals. Call for each watched event before the check counts it. */
 	onEvent(words: Int32Array, start: number): void {
 		const atUs = readUs(words, start + recordAtWord);
-		const isFrom = this.#from?.matches(words, start) ?? false;
-		if (isFrom) this.#hasOpeningEventOccurred = true;
+		const isOpeningEvent = this.#openingEvent?.matches(words, start) ?? false;
+		if (isOpeningEvent) this.#hasOpeningEventOccurred = true;
 		if (this.isResetBy(words, start)) {
 			this.#intervals = [];
 			this.#isOpen = false;
 		}
 		if (this.#isSameEvent) {
-			if (this.#from !== null && isFrom) this.#push({ fromUs: atUs + this.#from.offsetUs, toUs: atUs + (this.#to?.offsetUs ?? 0) });
+			if (this.#openingEvent !== null && isOpeningEvent)
+				this.#push({ fromUs: atUs + this.#openingEvent.offsetUs, toUs: atUs + (this.#closingEvent?.offsetUs ?? 0) });
 			return;
 		}
-		if (this.#isOpen && this.#to?.matches(words, start)) {
+		if (this.#isOpen && this.#closingEvent?.matches(words, start)) {
 			const interval = this.#intervals[this.#intervals.length - 1] as Interval;
 			// An interval with a fixed start ignores closing events before that start.
-			if (this.#from !== null || atUs >= interval.fromUs) {
-				interval.toUs = atUs + this.#to.offsetUs;
+			if (this.#openingEvent !== null || atUs >= interval.fromUs) {
+				interval.toUs = atUs + this.#closingEvent.offsetUs;
 				this.#isOpen = false;
 			}
 		}
-		if (this.#from !== null && isFrom && !this.#isOpen) this.#open(atUs + this.#from.offsetUs);
+		if (this.#openingEvent !== null && isOpeningEvent && !this.#isOpen) this.#open(atUs + this.#openingEvent.offsetUs);
 	}
 
 	contains(atUs: number): boolean {
@@ -167,7 +169,7 @@ export class ActiveIntervals {
 	/** Explains why no interval has been active by `endUs`; empty if one has. */
 	inactiveReason(endUs: number): string {
 		if (this.#intervals.some(({ fromUs, toUs }) => fromUs <= endUs && fromUs <= toUs)) return "";
-		const { from, to } = this.#when;
+		const { from, to } = this.#clause;
 		if (from.kind !== "event") return `the run did not reach ${describeBound(from, this.#plan)}`;
 		if (!this.#hasOpeningEventOccurred) return `no ${describeEvent(from, this.#plan)} happened`;
 		const [fromText, toText] = [describeBound(from, this.#plan), describeBound(to, this.#plan)];
@@ -176,6 +178,6 @@ export class ActiveIntervals {
 
 	/** Whether no time after `endUs` can be active. */
 	isOver(endUs: number): boolean {
-		return this.#from === null && this.#intervals.every(({ toUs }) => toUs < endUs);
+		return this.#openingEvent === null && this.#intervals.every(({ toUs }) => toUs < endUs);
 	}
 }

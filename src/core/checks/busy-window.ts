@@ -7,6 +7,7 @@
  */
 
 export const windowSteps = 100;
+/** On several cores, how many steps back a finishing computation may still add CPU time. */
 const lateStepsMax = 9 * windowSteps;
 /** A power of two that holds one window plus `lateStepsMax`. */
 const ringSteps = 1_024;
@@ -30,7 +31,7 @@ export class BusyWindow {
 	#nextStep = 0;
 	/** The latest step that contains work. */
 	#latestBusyStep = -1;
-	/** CPU time of the window that ends before `#next`. */
+	/** CPU time of the final steps in the window that ends at `#nextStep`. */
 	#sumUs = 0;
 
 	constructor(stepUs: number, cores: number) {
@@ -48,31 +49,31 @@ export class BusyWindow {
 		return copy;
 	}
 
-	/** Adds a computation that ran from `startedUs` to `atUs` and has the log index `index`. Call in order of `atUs`. */
-	add(startedUs: number, atUs: number, index: number, sink: WindowSink): void {
-		if (atUs <= startedUs) return;
+	/** Adds a computation that ran from `startedUs` to `finishedUs`. Call in order of `finishedUs`. */
+	add(startedUs: number, finishedUs: number, logIndex: number, sink: WindowSink): void {
+		if (finishedUs <= startedUs) return;
 		const stepUs = this.#stepUs;
-		const last = Math.floor((atUs - 1) / stepUs);
-		const first = Math.max(Math.floor(startedUs / stepUs), last - lateStepsMax);
-		const finalBefore = last - this.#lateSteps;
+		const lastStep = Math.floor((finishedUs - 1) / stepUs);
+		const firstStep = Math.max(Math.floor(startedUs / stepUs), lastStep - lateStepsMax);
+		const firstOpenStep = lastStep - this.#lateSteps;
 		// Finalise earlier steps first to free ring slots; the steps that this computation completes follow below.
-		this.#finalise(Math.min(first, finalBefore), sink);
-		for (let step = Math.max(first, this.#nextStep); step <= last; step++) {
+		this.#finalise(Math.min(firstStep, firstOpenStep), sink);
+		for (let step = Math.max(firstStep, this.#nextStep); step <= lastStep; step++) {
 			const slot = step & ringMask;
 			const fromUs = Math.max(startedUs, step * stepUs);
-			const toUs = Math.min(atUs, (step + 1) * stepUs);
+			const toUs = Math.min(finishedUs, (step + 1) * stepUs);
 			this.#busyUs[slot] = (this.#busyUs[slot] as number) + toUs - fromUs;
 		}
-		this.#logIndexes[last & ringMask] = index;
-		if (last > this.#latestBusyStep) this.#latestBusyStep = last;
-		this.#finalise(finalBefore, sink);
+		this.#logIndexes[lastStep & ringMask] = logIndex;
+		if (lastStep > this.#latestBusyStep) this.#latestBusyStep = lastStep;
+		this.#finalise(firstOpenStep, sink);
 	}
 
-	/** Finalises every step before `until`. */
-	#finalise(until: number, sink: WindowSink): void {
+	/** Finalises every step before `endStep`. */
+	#finalise(endStep: number, sink: WindowSink): void {
 		// Windows that start after the latest work are idle and can be skipped.
-		const busyUntil = Math.min(until, this.#latestBusyStep + 1 + windowSteps);
-		while (this.#nextStep < busyUntil) {
+		const busyEndStep = Math.min(endStep, this.#latestBusyStep + 1 + windowSteps);
+		while (this.#nextStep < busyEndStep) {
 			const step = this.#nextStep;
 			this.#sumUs = this.#slide(step, this.#sumUs, sink);
 			const leavingSlot = (step - windowSteps + 1) & ringMask;
@@ -84,7 +85,7 @@ export class BusyWindow {
 			}
 			this.#nextStep++;
 		}
-		if (this.#nextStep < until) this.#nextStep = until;
+		if (this.#nextStep < endStep) this.#nextStep = endStep;
 	}
 
 	/** Adds a step to the sum, emits the window that ends with it, and returns the new sum. */
@@ -98,17 +99,17 @@ export class BusyWindow {
 	/** Log index of the last computation that finished in the window ending at `lastStep`, or -1. Valid only during `onWindow`. */
 	lastIndexIn(lastStep: number): number {
 		for (let step = Math.min(lastStep, this.#latestBusyStep); step > lastStep - windowSteps && step >= 0; step--) {
-			const index = this.#logIndexes[step & ringMask] as number;
-			if (index >= 0) return index;
+			const logIndex = this.#logIndexes[step & ringMask] as number;
+			if (logIndex >= 0) return logIndex;
 		}
 		return -1;
 	}
 
 	/** Emits the windows that end by `endUs` and are not final yet, without changing state. */
 	peek(endUs: number, sink: WindowSink): void {
-		const until = Math.min(Math.floor(endUs / this.#stepUs), this.#latestBusyStep + 1 + windowSteps);
+		const endStep = Math.min(Math.floor(endUs / this.#stepUs), this.#latestBusyStep + 1 + windowSteps);
 		let sumUs = this.#sumUs;
-		for (let step = this.#nextStep; step < until; step++) {
+		for (let step = this.#nextStep; step < endStep; step++) {
 			sumUs = this.#slide(step, sumUs, sink);
 			if (step + 1 >= windowSteps) sumUs -= this.#busyUs[(step - windowSteps + 1) & ringMask] as number;
 		}

@@ -1,6 +1,7 @@
 /**
- * Common interface and helpers of check folds. A fold observes the log, keeps a bounded summary, and can report its verdict at any
- * time. It works the same on a live log and on one read from a file.
+ * Common interface and helpers of check folds. A fold evaluates one check incrementally: it observes the log, keeps a bounded
+ * summary, and can report its verdict (the check's result with evidence) at any time. It works the same on a live log and on one
+ * read from a file.
  */
 import type { Operator } from "../../shared/check/check.ts";
 import type { CheckResult } from "../../shared/check/result.ts";
@@ -60,7 +61,7 @@ export interface Evaluation {
 	readonly evidence: readonly Evidence[];
 }
 
-/** A check that does not hold but still could is undecided until the lab's end time, and fails only then. */
+/** A check that is not satisfied but still could be is undecided until the lab's end time, and fails only then. */
 export function buildVerdict({ id, expression }: Pick<CheckPlan, "id" | "expression">, plan: Plan, evaluation: Evaluation): CheckVerdict {
 	const { endUs, holds, noDataReason, isFinal, observed, evidence } = evaluation;
 	const labUntilUs = plan.labUntilUs ?? plan.untilUs;

@@ -1,4 +1,7 @@
-/** Parses the checks of a plan and folds them over a live or recorded log. Runs on the kernel's thread. */
+/**
+ * Creates a fold (an incremental evaluator) for each check of a plan and feeds them a live or recorded log. Runs on the kernel's
+ * thread.
+ */
 import { type Check, programErrorsCheck } from "../../shared/check/check.ts";
 import { parseCheck } from "../../shared/check/check-grammar.ts";
 import type { CheckPlan, Plan } from "../../shared/plan.ts";

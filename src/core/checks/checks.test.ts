@@ -11,167 +11,167 @@ const names = plan.names;
 const [client, balancer, web1, web3] = [0, 1, 2, 4];
 const second = 1_000_000;
 
-function verdict(expression: string, log: LogBuilder, endUs = 20 * second): CheckVerdict {
+function evaluate(expression: string, log: LogBuilder, endUs = 20 * second): CheckVerdict {
 	const fold = createCheckFold({ id: "check", expression, shows: "" }, plan);
 	log.feed(fold);
 	return fold.verdict(endUs);
 }
 
-const request = (log: LogBuilder, atUs: number, to: number, name = "http.request"): number =>
+const addRequest = (log: LogBuilder, atUs: number, to: number, name = "http.request"): number =>
 	log.add("messageSent", { atUs, node: balancer }, { sequence: log.starts.length + 1, to, name: names.indexOf(name), expects: "reply" });
 
-const visit = (log: LogBuilder, startedUs: number, atUs: number, status: "ok" | "error" = "ok", node = client): number =>
+const addVisit = (log: LogBuilder, startedUs: number, atUs: number, status: "ok" | "error" = "ok", node = client): number =>
 	log.add("spanFinished", { atUs, node }, { name: names.indexOf("visit"), status, startedUs });
 
-const work = (log: LogBuilder, startedUs: number, atUs: number, node = web1): number =>
+const addComputation = (log: LogBuilder, startedUs: number, atUs: number, node = web1): number =>
 	log.add("computeFinished", { atUs, node }, { askedUs: startedUs, startedUs });
 
 describe("requests", () => {
 	const log = new LogBuilder();
-	request(log, 5 * second, web3);
-	const late = request(log, 7 * second, web3);
-	request(log, 7 * second, web1);
-	const probe = request(log, 8 * second, web3, "health.probe");
+	addRequest(log, 5 * second, web3);
+	const lateRequestIndex = addRequest(log, 7 * second, web3);
+	addRequest(log, 7 * second, web1);
+	const probeIndex = addRequest(log, 8 * second, web3, "health.probe");
 	log.add("messageSent", { atUs: 8 * second, node: balancer }, { sequence: 9, to: web3, name: names.indexOf("http.request"), expects: "nothing" });
 
 	test("passes if no request is sent in the active interval", () => {
-		expect(verdict("requests http.request to web-3 == 0 between 7500ms and end", log)).toMatchObject({ ok: true, observed: "0", evidence: [] });
-		expect(verdict("requestsTo web-3 == 0 after 9s", log).ok).toBe(true);
+		expect(evaluate("requests http.request to web-3 == 0 between 7500ms and end", log)).toMatchObject({ ok: true, observed: "0", evidence: [] });
+		expect(evaluate("requestsTo web-3 == 0 after 9s", log).ok).toBe(true);
 	});
 
 	test("fails with the matching requests as evidence, filtered by message name", () => {
-		const failed = verdict("requests http.request to web-3 == 0 between 6s and end", log);
+		const failed = evaluate("requests http.request to web-3 == 0 between 6s and end", log);
 		expect(failed).toMatchObject({ ok: false, final: true, observed: "1" });
-		expect(failed.evidence).toEqual([{ index: late, atUs: 7 * second, text: "balancer sent http.request to web-3 (balancer#2)" }]);
-		expect(verdict("requestsTo web-3 == 0 between 6s and end", log).evidence.map(({ index }) => index)).toEqual([late, probe]);
-		expect(verdict("requests from client-1 == 0", log).ok).toBe(true);
+		expect(failed.evidence).toEqual([{ index: lateRequestIndex, atUs: 7 * second, text: "balancer sent http.request to web-3 (balancer#2)" }]);
+		expect(evaluate("requestsTo web-3 == 0 between 6s and end", log).evidence.map(({ index }) => index)).toEqual([lateRequestIndex, probeIndex]);
+		expect(evaluate("requests from client-1 == 0", log).ok).toBe(true);
 	});
 
 	test("an interval includes both of its ends", () => {
-		expect(verdict("requests to web-3 == 1 between 7s and 7s", log).ok).toBe(true);
-		expect(verdict("requests to web-3 == 1 before 5s", log).ok).toBe(true);
+		expect(evaluate("requests to web-3 == 1 between 7s and 7s", log).ok).toBe(true);
+		expect(evaluate("requests to web-3 == 1 before 5s", log).ok).toBe(true);
 	});
 
 	test("the evidence is the first five events beyond the limit", () => {
 		const longLog = new LogBuilder();
-		for (let i = 0; i < 10; i++) request(longLog, i * second, web3);
-		expect(verdict("requests to web-3 <= 2", longLog).evidence.map(({ index }) => index)).toEqual([2, 3, 4, 5, 6]);
-		expect(verdict("requests to web-3 < 2", longLog).evidence.map(({ index }) => index)).toEqual([1, 2, 3, 4, 5]);
-		expect(verdict("requests to web-3 >= 11", longLog)).toMatchObject({ ok: false, final: false, evidence: [] });
-		expect(verdict("requests to web-3 >= 10", longLog)).toMatchObject({ ok: true, final: true });
+		for (let i = 0; i < 10; i++) addRequest(longLog, i * second, web3);
+		expect(evaluate("requests to web-3 <= 2", longLog).evidence.map(({ index }) => index)).toEqual([2, 3, 4, 5, 6]);
+		expect(evaluate("requests to web-3 < 2", longLog).evidence.map(({ index }) => index)).toEqual([1, 2, 3, 4, 5]);
+		expect(evaluate("requests to web-3 >= 11", longLog)).toMatchObject({ ok: false, final: false, evidence: [] });
+		expect(evaluate("requests to web-3 >= 10", longLog)).toMatchObject({ ok: true, final: true });
 	});
 });
 
 describe("event-based interval bounds", () => {
 	const log = new LogBuilder();
-	const crash = (atUs: number, node: number): number => log.add("nodeCrashed", { atUs, node }, { reason: "command" });
-	const restart = (atUs: number, node: number): number => log.add("nodeRestarting", { atUs, node });
-	request(log, 1 * second, web3);
-	crash(2 * second, web1);
-	crash(6 * second, web3);
-	request(log, 6.3 * second, web3);
-	const firstViolation = request(log, 6.7 * second, web3);
-	restart(9 * second, web3);
-	request(log, 10 * second, web3);
-	crash(12 * second, web3);
-	const secondViolation = request(log, 13 * second, web3);
-	restart(14 * second, web3);
-	request(log, 15 * second, web3);
+	const addCrash = (atUs: number, node: number): number => log.add("nodeCrashed", { atUs, node }, { reason: "command" });
+	const addRestart = (atUs: number, node: number): number => log.add("nodeRestarting", { atUs, node });
+	addRequest(log, 1 * second, web3);
+	addCrash(2 * second, web1);
+	addCrash(6 * second, web3);
+	addRequest(log, 6.3 * second, web3);
+	const firstViolation = addRequest(log, 6.7 * second, web3);
+	addRestart(9 * second, web3);
+	addRequest(log, 10 * second, web3);
+	addCrash(12 * second, web3);
+	const secondViolation = addRequest(log, 13 * second, web3);
+	addRestart(14 * second, web3);
+	addRequest(log, 15 * second, web3);
 
 	test("an interval opens and closes on every occurrence at the given nodes", () => {
-		const failed = verdict("requests to web-3 == 0 between crash web-3 + 600ms and restart web-3", log);
+		const failed = evaluate("requests to web-3 == 0 between crash web-3 + 600ms and restart web-3", log);
 		expect(failed.evidence.map(({ index }) => index)).toEqual([firstViolation, secondViolation]);
-		expect(verdict("requests to web-3 == 2 after crash web-1 + 9s", log).observed).toBe("2");
-		expect(verdict("requests to web-3 == 1 before crash web-3", log).ok).toBe(true);
-		expect(verdict("requests to web-3 == 3 between 6s and crash of web-3 +1s", log).observed).toBe("2");
+		expect(evaluate("requests to web-3 == 2 after crash web-1 + 9s", log).observed).toBe("2");
+		expect(evaluate("requests to web-3 == 1 before crash web-3", log).ok).toBe(true);
+		expect(evaluate("requests to web-3 == 3 between 6s and crash of web-3 +1s", log).observed).toBe("2");
 	});
 
 	test("the same event at both ends opens one fixed-length interval per occurrence", () => {
-		expect(verdict("requests to web-3 == 3 between crash web-3 and crash web-3 + 1s", log).ok).toBe(true);
+		expect(evaluate("requests to web-3 == 3 between crash web-3 and crash web-3 + 1s", log).ok).toBe(true);
 	});
 
 	test("an interval that would close before it opens is empty", () => {
-		expect(verdict("requests to web-3 == 0 between crash web-3 + 5s and restart web-3", log).result).toBe("undecided");
+		expect(evaluate("requests to web-3 == 0 between crash web-3 + 5s and restart web-3", log).result).toBe("undecided");
 	});
 
 	test("a check is undecided if its opening event never occurs, and the reason names the nodes", () => {
 		const undecided = { ok: false, result: "undecided", final: false };
-		expect(verdict("requests to web-3 == 0 after crash web-5", log)).toMatchObject({ ...undecided, reason: "no crash of web-5 happened" });
-		expect(verdict("requests to web-3 >= 1 after crash web-5", log)).toMatchObject({ ...undecided, reason: "no crash of web-5 happened" });
-		expect(verdict("requests to web-3 == 0 after crash web-2 web-4", log).reason).toBe("no crash of web-2 or web-4 happened");
-		expect(verdict("requests to web-3 == 0 after cut", log).reason).toBe("no cut happened");
-		expect(verdict("requests to web-3 == 0 after 30s", log)).toMatchObject({ ...undecided, reason: "the run did not reach 30s" });
-		expect(verdict("maxUtilisation <= 0.5 after crash web-5", log)).toMatchObject({ ...undecided, reason: "no crash of web-5 happened" });
+		expect(evaluate("requests to web-3 == 0 after crash web-5", log)).toMatchObject({ ...undecided, reason: "no crash of web-5 happened" });
+		expect(evaluate("requests to web-3 >= 1 after crash web-5", log)).toMatchObject({ ...undecided, reason: "no crash of web-5 happened" });
+		expect(evaluate("requests to web-3 == 0 after crash web-2 web-4", log).reason).toBe("no crash of web-2 or web-4 happened");
+		expect(evaluate("requests to web-3 == 0 after cut", log).reason).toBe("no cut happened");
+		expect(evaluate("requests to web-3 == 0 after 30s", log)).toMatchObject({ ...undecided, reason: "the run did not reach 30s" });
+		expect(evaluate("maxUtilisation <= 0.5 after crash web-5", log)).toMatchObject({ ...undecided, reason: "no crash of web-5 happened" });
 	});
 
 	test("the reason distinguishes an interval that has not opened yet from one that closed first", () => {
 		const expression = "requests to web-3 == 0 between crash web-3 + 500ms and restart web-3";
-		const short = new LogBuilder();
-		short.add("nodeCrashed", { atUs: 6 * second, node: web3 }, { reason: "command" });
-		expect(verdict(expression, short, 6.2 * second)).toMatchObject({ result: "undecided", reason: "crash of web-3 + 500ms has not happened yet" });
-		short.add("nodeRestarting", { atUs: 6.3 * second, node: web3 });
+		const briefCrashLog = new LogBuilder();
+		briefCrashLog.add("nodeCrashed", { atUs: 6 * second, node: web3 }, { reason: "command" });
+		expect(evaluate(expression, briefCrashLog, 6.2 * second)).toMatchObject({ result: "undecided", reason: "crash of web-3 + 500ms has not happened yet" });
+		briefCrashLog.add("nodeRestarting", { atUs: 6.3 * second, node: web3 });
 		const emptyIntervalReason = "restart of web-3 happened before crash of web-3 + 500ms";
-		expect(verdict(expression, short)).toMatchObject({ result: "undecided", reason: emptyIntervalReason });
+		expect(evaluate(expression, briefCrashLog)).toMatchObject({ result: "undecided", reason: emptyIntervalReason });
 		const fold = createCheckFold({ id: "check", expression, shows: "" }, plan);
-		short.feed(fold);
+		briefCrashLog.feed(fold);
 		expect(fold.clone().verdict(20 * second).reason).toBe(emptyIntervalReason);
-		expect(verdict("requests to web-3 == 0 between crash web-3 and 5s", short).reason).toBe("5s happened before crash of web-3");
+		expect(evaluate("requests to web-3 == 0 between crash web-3 and 5s", briefCrashLog).reason).toBe("5s happened before crash of web-3");
 	});
 });
 
 describe("errors", () => {
 	const log = new LogBuilder();
-	const early = visit(log, 0, second, "error");
-	visit(log, second, 2 * second);
-	const elsewhere = visit(log, second, 3 * second, "error", web1);
+	const clientErrorIndex = addVisit(log, 0, second, "error");
+	addVisit(log, second, 2 * second);
+	const serverErrorIndex = addVisit(log, second, 3 * second, "error", web1);
 
 	test("noClientErrors considers only clients, from the given time on", () => {
-		expect(verdict("noClientErrors after 2s", log).ok).toBe(true);
-		expect(verdict("noClientErrors", log)).toMatchObject({ ok: false, evidence: [{ index: early, text: "visit at client-1 failed after 1 s" }] });
+		expect(evaluate("noClientErrors after 2s", log).ok).toBe(true);
+		expect(evaluate("noClientErrors", log)).toMatchObject({ ok: false, evidence: [{ index: clientErrorIndex, text: "visit at client-1 failed after 1 s" }] });
 	});
 
 	test("errors can be filtered by span name and node", () => {
-		expect(verdict("errors of visit == 0 after 2s", log).evidence.map(({ index }) => index)).toEqual([elsewhere]);
-		expect(verdict("errors of visit at web-1 web-3 == 1", log).ok).toBe(true);
-		expect(verdict("spanErrors visit == 2", log).ok).toBe(true);
-		expect(verdict("errors at role:client <= 0", log).ok).toBe(false);
+		expect(evaluate("errors of visit == 0 after 2s", log).evidence.map(({ index }) => index)).toEqual([serverErrorIndex]);
+		expect(evaluate("errors of visit at web-1 web-3 == 1", log).ok).toBe(true);
+		expect(evaluate("spanErrors visit == 2", log).ok).toBe(true);
+		expect(evaluate("errors at role:client <= 0", log).ok).toBe(false);
 	});
 });
 
 describe("passed, failed and undecided", () => {
 	const log = new LogBuilder();
-	request(log, second, web3);
+	addRequest(log, second, web3);
 
 	test("a count of 0 is undecided if there was no activity to count", () => {
 		const empty = new LogBuilder();
-		expect(verdict("errors of visit == 0", empty)).toMatchObject({ result: "undecided", reason: "no visit was finished" });
-		expect(verdict("noClientErrors", empty)).toMatchObject({ result: "undecided", reason: "no request was finished" });
-		expect(verdict("dropped http.request to web-1 == 0", log)).toMatchObject({ result: "undecided", reason: "no http.request was sent" });
-		expect(verdict("dropped http.request to web-3 == 0", log).result).toBe("passed");
+		expect(evaluate("errors of visit == 0", empty)).toMatchObject({ result: "undecided", reason: "no visit was finished" });
+		expect(evaluate("noClientErrors", empty)).toMatchObject({ result: "undecided", reason: "no request was finished" });
+		expect(evaluate("dropped http.request to web-1 == 0", log)).toMatchObject({ result: "undecided", reason: "no http.request was sent" });
+		expect(evaluate("dropped http.request to web-3 == 0", log).result).toBe("passed");
 		// For plain event counts, 0 is meaningful by itself.
-		expect(verdict("crashes == 0", empty).result).toBe("passed");
-		expect(verdict("requests to web-1 == 0", log).result).toBe("passed");
-		expect(verdict("delivered to web-3 >= 1", log).result).toBe("failed");
+		expect(evaluate("crashes == 0", empty).result).toBe("passed");
+		expect(evaluate("requests to web-1 == 0", log).result).toBe("passed");
+		expect(evaluate("delivered to web-3 >= 1", log).result).toBe("failed");
 	});
 
 	test("zero throughput fails if a span was started and is undecided otherwise", () => {
 		const spanLog = new LogBuilder();
-		expect(verdict("throughput of visit >= 1", spanLog)).toMatchObject({ result: "undecided", reason: "no visit was begun" });
+		expect(evaluate("throughput of visit >= 1", spanLog)).toMatchObject({ result: "undecided", reason: "no visit was begun" });
 		spanLog.add("spanStarted", { atUs: second, node: client }, { name: names.indexOf("visit") });
-		expect(verdict("throughput of visit >= 1 after 5s", spanLog)).toMatchObject({ result: "failed", reason: "" });
+		expect(evaluate("throughput of visit >= 1 after 5s", spanLog)).toMatchObject({ result: "failed", reason: "" });
 	});
 
 	test("a check that can still pass does not fail before the lab's end", () => {
-		expect(verdict("requests to web-3 >= 2", log, 19 * second)).toMatchObject({ result: "undecided", reason: "the lab runs until 20 s", final: false });
-		expect(verdict("requests to web-3 >= 2", log, 20 * second)).toMatchObject({ result: "failed", reason: "" });
-		expect(verdict("requests to web-3 == 0", log, 2 * second)).toMatchObject({ result: "failed", final: true });
-		expect(verdict("requests to web-1 == 0", log, 2 * second)).toMatchObject({ result: "passed", final: false });
+		expect(evaluate("requests to web-3 >= 2", log, 19 * second)).toMatchObject({ result: "undecided", reason: "the lab runs until 20 s", final: false });
+		expect(evaluate("requests to web-3 >= 2", log, 20 * second)).toMatchObject({ result: "failed", reason: "" });
+		expect(evaluate("requests to web-3 == 0", log, 2 * second)).toMatchObject({ result: "failed", final: true });
+		expect(evaluate("requests to web-1 == 0", log, 2 * second)).toMatchObject({ result: "passed", final: false });
 	});
 
 	test("a run that ends early fails only the checks that can no longer pass", () => {
-		const short = frontPlan({ untilUs: 5 * second, labUntilUs: 20 * second });
+		const shortPlan = frontPlan({ untilUs: 5 * second, labUntilUs: 20 * second });
 		const shortRunResult = (expression: string): readonly string[] => {
-			const fold = createCheckFold({ id: "check", expression, shows: "" }, short);
+			const fold = createCheckFold({ id: "check", expression, shows: "" }, shortPlan);
 			log.feed(fold);
 			const { result, reason } = fold.verdict(5 * second);
 			return [result, reason];
@@ -183,30 +183,30 @@ describe("passed, failed and undecided", () => {
 
 	test("a violated p100 limit is final, but a violated p99 limit is not", () => {
 		const spanLog = new LogBuilder();
-		visit(spanLog, 0, 2 * second);
-		expect(verdict("p100 of visit <= 1s", spanLog, 3 * second)).toMatchObject({ result: "failed", final: true });
-		expect(verdict("p99 of visit <= 1s", spanLog, 3 * second)).toMatchObject({ result: "undecided", final: false });
+		addVisit(spanLog, 0, 2 * second);
+		expect(evaluate("p100 of visit <= 1s", spanLog, 3 * second)).toMatchObject({ result: "failed", final: true });
+		expect(evaluate("p99 of visit <= 1s", spanLog, 3 * second)).toMatchObject({ result: "undecided", final: false });
 	});
 
 	test("utilisation is undecided if the active interval is shorter than its window", () => {
-		expect(verdict("maxUtilisation <= 0.5 after 19500ms", log)).toMatchObject({ result: "undecided", reason: "the checked period is shorter than 1 s" });
+		expect(evaluate("maxUtilisation <= 0.5 after 19500ms", log)).toMatchObject({ result: "undecided", reason: "the checked period is shorter than 1 s" });
 	});
 });
 
 describe("program errors", () => {
 	const log = new LogBuilder();
-	const crash = (node: number, reason: string, thrown = ""): number => log.add("nodeCrashed", { atUs: log.starts.length, node }, { reason }, thrown);
-	crash(web1, "command");
-	const thrown = crash(web3, "exception", "TypeError: no such thing");
-	crash(balancer, "exception", "Error: raft cannot append to its journal: dead");
-	crash(balancer, "exception", "Error: the drive has failed, and what the node has yet to say depends on it");
-	const hung = crash(client, "hung");
+	const addCrash = (node: number, reason: string, errorText = ""): number => log.add("nodeCrashed", { atUs: log.starts.length, node }, { reason }, errorText);
+	addCrash(web1, "command");
+	const exceptionIndex = addCrash(web3, "exception", "TypeError: no such thing");
+	addCrash(balancer, "exception", "Error: raft cannot append to its journal: dead");
+	addCrash(balancer, "exception", "Error: the drive has failed, and what the node has yet to say depends on it");
+	const hungIndex = addCrash(client, "hung");
 
 	test("count exceptions and hangs, but not crash commands or disk failures", () => {
-		const failed = verdict("programErrors == 0", log);
-		expect(failed.evidence.map(({ index }) => index)).toEqual([thrown, hung]);
+		const failed = evaluate("programErrors == 0", log);
+		expect(failed.evidence.map(({ index }) => index)).toEqual([exceptionIndex, hungIndex]);
 		expect(failed.evidence[0]?.text).toBe("web-3 crashed because of a program error: TypeError: no such thing");
-		expect(verdict("programErrors of web-* == 1", log).ok).toBe(true);
+		expect(evaluate("programErrors of web-* == 1", log).ok).toBe(true);
 	});
 
 	test("fail any run through a built-in check that is hidden while it passes", () => {
@@ -226,45 +226,45 @@ describe("program errors", () => {
 
 describe("percentiles", () => {
 	const log = new LogBuilder();
-	for (let i = 1; i <= 100; i++) visit(log, 0, i * 1_000);
+	for (let i = 1; i <= 100; i++) addVisit(log, 0, i * 1_000);
 
 	test("use the nearest rank and are exact at the limit", () => {
-		expect(verdict("p99 of visit <= 99ms", log).ok).toBe(true);
-		expect(verdict("p99 of visit < 99ms", log).ok).toBe(false);
-		expect(verdict("p99 of visit == 99ms", log).ok).toBe(true);
-		expect(verdict("p99 of visit >= 99ms", log).ok).toBe(true);
-		expect(verdict("p99 of visit > 99ms", log).ok).toBe(false);
-		expect(verdict("p99 of visit != 99ms", log).ok).toBe(false);
-		expect(verdict("p100 of visit <= 100ms", log).ok).toBe(true);
-		expect(verdict("p99.9 of visit <= 99ms", log).ok).toBe(false);
+		expect(evaluate("p99 of visit <= 99ms", log).ok).toBe(true);
+		expect(evaluate("p99 of visit < 99ms", log).ok).toBe(false);
+		expect(evaluate("p99 of visit == 99ms", log).ok).toBe(true);
+		expect(evaluate("p99 of visit >= 99ms", log).ok).toBe(true);
+		expect(evaluate("p99 of visit > 99ms", log).ok).toBe(false);
+		expect(evaluate("p99 of visit != 99ms", log).ok).toBe(false);
+		expect(evaluate("p100 of visit <= 100ms", log).ok).toBe(true);
+		expect(evaluate("p99.9 of visit <= 99ms", log).ok).toBe(false);
 	});
 
 	test("fail with the offending spans as evidence", () => {
-		const failed = verdict("p50 of visit <= 40ms", log);
+		const failed = evaluate("p50 of visit <= 40ms", log);
 		expect(failed.ok).toBe(false);
 		expect(failed.evidence.map(({ index }) => index)).toEqual([40, 41, 42, 43, 44]);
 		expect(failed.evidence[0]?.text).toBe("visit at client-1 succeeded after 41 ms");
-		expect(verdict("p50 of visit >= 60ms", log).evidence.map(({ index }) => index)).toEqual([0, 1, 2, 3, 4]);
+		expect(evaluate("p50 of visit >= 60ms", log).evidence.map(({ index }) => index)).toEqual([0, 1, 2, 3, 4]);
 	});
 
 	test("are undecided without spans", () => {
 		const log = new LogBuilder();
-		expect(verdict("p99 of visit <= 1s", log)).toMatchObject({ ok: false, result: "undecided", reason: "no visit was finished" });
-		visit(log, 0, second);
-		expect(verdict("p99 of visit <= 1s after 2s", log)).toMatchObject({ result: "undecided", reason: "no visit was finished" });
+		expect(evaluate("p99 of visit <= 1s", log)).toMatchObject({ ok: false, result: "undecided", reason: "no visit was finished" });
+		addVisit(log, 0, second);
+		expect(evaluate("p99 of visit <= 1s after 2s", log)).toMatchObject({ result: "undecided", reason: "no visit was finished" });
 	});
 
 	test("agree with a sorted list, and the reported value is at most 1/128 too high", () => {
 		const durations = fc.array(fc.integer({ min: 0, max: 10_000_000 }), { minLength: 1, maxLength: 60 });
 		fc.assert(
-			fc.property(durations, fc.integer({ min: 1, max: 100 }), fc.integer({ min: 0, max: 10_000_000 }), (list, percent, limit) => {
+			fc.property(durations, fc.integer({ min: 1, max: 100 }), fc.integer({ min: 0, max: 10_000_000 }), (durationsUs, percent, limit) => {
 				const spanLog = new LogBuilder();
-				for (const us of list) visit(spanLog, 0, us);
-				const sorted = [...list].sort((a, b) => a - b);
-				const exact = sorted[Math.ceil((list.length * percent) / 100) - 1] as number;
-				expect(verdict(`p${percent} of visit <= ${limit}us`, spanLog).ok).toBe(exact <= limit);
-				expect(verdict(`p${percent} of visit <= ${exact}us`, spanLog).ok).toBe(true);
-				const reported = /^([\d.]+) (µs|ms|s) \(/.exec(verdict(`p${percent} of visit <= ${limit}us`, spanLog).observed);
+				for (const us of durationsUs) addVisit(spanLog, 0, us);
+				const sorted = [...durationsUs].sort((a, b) => a - b);
+				const exact = sorted[Math.ceil((durationsUs.length * percent) / 100) - 1] as number;
+				expect(evaluate(`p${percent} of visit <= ${limit}us`, spanLog).ok).toBe(exact <= limit);
+				expect(evaluate(`p${percent} of visit <= ${exact}us`, spanLog).ok).toBe(true);
+				const reported = /^([\d.]+) (µs|ms|s) \(/.exec(evaluate(`p${percent} of visit <= ${limit}us`, spanLog).observed);
 				const reportedUs = Math.round(Number(reported?.[1]) * (reported?.[2] === "s" ? 1e6 : reported?.[2] === "ms" ? 1e3 : 1));
 				expect(reportedUs).toBeGreaterThanOrEqual(exact);
 				expect(reportedUs).toBeLessThanOrEqual(exact + exact / 128);
@@ -277,46 +277,46 @@ describe("percentiles", () => {
 describe("utilisation", () => {
 	test("finds the busiest window of any server at any offset", () => {
 		const log = new LogBuilder();
-		work(log, 200_000, 700_000);
-		const last = work(log, 900_000, 1_200_000);
-		expect(verdict("maxUtilisation of web-* <= 0.8", log)).toMatchObject({ ok: true, observed: "web-1 was busy 80% of the time from 200 ms to 1.2 s" });
-		const failed = verdict("maxUtilisation of web-* <= 79%", log);
+		addComputation(log, 200_000, 700_000);
+		const lastIndex = addComputation(log, 900_000, 1_200_000);
+		expect(evaluate("maxUtilisation of web-* <= 0.8", log)).toMatchObject({ ok: true, observed: "web-1 was busy 80% of the time from 200 ms to 1.2 s" });
+		const failed = evaluate("maxUtilisation of web-* <= 79%", log);
 		expect(failed).toMatchObject({ ok: false, final: true });
-		expect(failed.evidence).toEqual([{ index: last, atUs: 1_200_000, text: "web-1 was busy 80% of the time from 200 ms to 1.2 s" }]);
-		expect(verdict("maxUtilisation of web-2 <= 0", log)).toMatchObject({ ok: true, observed: "no work in any 1 s" });
+		expect(failed.evidence).toEqual([{ index: lastIndex, atUs: 1_200_000, text: "web-1 was busy 80% of the time from 200 ms to 1.2 s" }]);
+		expect(evaluate("maxUtilisation of web-2 <= 0", log)).toMatchObject({ ok: true, observed: "no work in any 1 s" });
 	});
 
 	test("considers only windows within the active interval", () => {
 		const log = new LogBuilder();
-		work(log, 0, 2 * second);
-		expect(verdict("maxUtilisation <= 0.5 after 1500ms", log).ok).toBe(true);
-		expect(verdict("maxUtilisation <= 0.5 before 1500ms", log).ok).toBe(false);
-		expect(verdict("maxUtilisation <= 0.5 over 4s", log).ok).toBe(true);
-		expect(verdict("maxUtilisation <= 0.4 over 4s", log).ok).toBe(false);
-		expect(verdict("maxUtilisation >= 1", log).ok).toBe(true);
+		addComputation(log, 0, 2 * second);
+		expect(evaluate("maxUtilisation <= 0.5 after 1500ms", log).ok).toBe(true);
+		expect(evaluate("maxUtilisation <= 0.5 before 1500ms", log).ok).toBe(false);
+		expect(evaluate("maxUtilisation <= 0.5 over 4s", log).ok).toBe(true);
+		expect(evaluate("maxUtilisation <= 0.4 over 4s", log).ok).toBe(false);
+		expect(evaluate("maxUtilisation >= 1", log).ok).toBe(true);
 	});
 
 	test("evidence windows of one server do not overlap", () => {
 		const log = new LogBuilder();
-		for (let i = 0; i < 300; i++) work(log, i * 10_000, (i + 1) * 10_000);
-		const { evidence } = verdict("maxUtilisation <= 0.8", log);
+		for (let i = 0; i < 300; i++) addComputation(log, i * 10_000, (i + 1) * 10_000);
+		const { evidence } = evaluate("maxUtilisation <= 0.8", log);
 		expect(evidence.map(({ atUs }) => atUs)).toEqual([second, 2 * second, 3 * second]);
 		expect(evidence.map(({ index }) => index)).toEqual([99, 199, 299]);
 	});
 
 	test("skips a long idle period and retains the earlier peak", () => {
 		const log = new LogBuilder();
-		work(log, 0, 900_000);
-		work(log, 3_000_000_000_000, 3_000_000_100_000);
-		expect(verdict("maxUtilisation == 90%", log, 4_000_000_000_000).ok).toBe(true);
+		addComputation(log, 0, 900_000);
+		addComputation(log, 3_000_000_000_000, 3_000_000_100_000);
+		expect(evaluate("maxUtilisation == 90%", log, 4_000_000_000_000).ok).toBe(true);
 	});
 
 	test("ignores stale ring slots from the previous lap", () => {
 		const multiCorePlan = frontPlan({ nodes: plan.nodes.map((node) => ({ ...node, cores: 2 })) });
 		const fold = createCheckFold({ id: "x", expression: "maxUtilisation <= 0 over 100us", shows: "" }, multiCorePlan);
 		const log = new LogBuilder();
-		work(log, 1_000, 1_026);
-		work(log, 1_950, 2_000);
+		addComputation(log, 1_000, 1_026);
+		addComputation(log, 1_950, 2_000);
 		log.feed(fold);
 		expect(fold.verdict(3_000).observed).toContain("busy 25%");
 	});
@@ -337,14 +337,14 @@ describe("utilisation", () => {
 	test.each([1, 3])("agrees with a brute-force sum over every window, with %i cores", (cores) => {
 		const multiCorePlan = frontPlan({ nodes: plan.nodes.map((node) => ({ ...node, cores })) });
 		fc.assert(
-			fc.property(intervals(cores), fc.constantFrom(100, 300, 1_000, 5_000), fc.integer({ min: 0, max: 12_000 }), (list, overUs, endUs) => {
+			fc.property(intervals(cores), fc.constantFrom(100, 300, 1_000, 5_000), fc.integer({ min: 0, max: 12_000 }), (busyIntervals, overUs, endUs) => {
 				const fold = createCheckFold({ id: "x", expression: `maxUtilisation of web-1 <= 0 over ${overUs}us`, shows: "" }, multiCorePlan);
 				const log = new LogBuilder();
-				for (const { from, to } of list) if (to <= endUs) work(log, from, to);
+				for (const { from, to } of busyIntervals) if (to <= endUs) addComputation(log, from, to);
 				log.feed(fold);
 				let peakBusyUs = 0;
 				for (let from = 0; from + overUs <= endUs; from += overUs / 100) {
-					const busy = list.reduce(
+					const busy = busyIntervals.reduce(
 						(sum, interval) => (interval.to > endUs ? sum : sum + Math.max(0, Math.min(interval.to, from + overUs) - Math.max(interval.from, from))),
 						0,
 					);
@@ -354,7 +354,7 @@ describe("utilisation", () => {
 				expect(result).toBe(peakBusyUs > 0 ? "failed" : endUs < overUs ? "undecided" : "passed");
 				const reported = /busy ([\d.]+)%/.exec(observed)?.[1];
 				// On several cores, a computation counts for at most its last nine windows.
-				const isLong = list.some(({ from, to }) => to - from > overUs * 9);
+				const isLong = busyIntervals.some(({ from, to }) => to - from > overUs * 9);
 				if (!isLong || cores === 1) expect(reported ?? "0").toBe(String(Math.floor((peakBusyUs / (overUs * cores)) * 10_000) / 100));
 			}),
 			{ seed: 11, numRuns: 400 },
@@ -365,51 +365,51 @@ describe("utilisation", () => {
 describe("rates, measures, events", () => {
 	test("throughput is the rate of successful spans over the active interval", () => {
 		const log = new LogBuilder();
-		for (let i = 0; i < 40; i++) visit(log, i * 250_000, (i + 1) * 250_000, i % 4 === 0 ? "error" : "ok");
-		expect(verdict("throughput of visit >= 3", log, 10 * second)).toMatchObject({ ok: true, observed: "3 per second" });
-		expect(verdict("throughput of visit >= 3.1", log, 10 * second)).toMatchObject({ ok: false, evidence: [] });
-		expect(verdict("throughput of visit >= 3 between 0s and 5s", log, 10 * second).observed).toBe("3 per second");
+		for (let i = 0; i < 40; i++) addVisit(log, i * 250_000, (i + 1) * 250_000, i % 4 === 0 ? "error" : "ok");
+		expect(evaluate("throughput of visit >= 3", log, 10 * second)).toMatchObject({ ok: true, observed: "3 per second" });
+		expect(evaluate("throughput of visit >= 3.1", log, 10 * second)).toMatchObject({ ok: false, evidence: [] });
+		expect(evaluate("throughput of visit >= 3 between 0s and 5s", log, 10 * second).observed).toBe("3 per second");
 	});
 
 	test("highest and lowest check the extremes of a measurement", () => {
 		const log = new LogBuilder();
-		const report = (atUs: number, value: number): number => log.add("measured", { atUs, node: client }, { name: names.indexOf("visit"), value });
-		report(1, 5);
-		const high = report(2, 9_000_000_000);
-		const low = report(3, -4);
-		expect(verdict("highest visit <= 9000000000", log).ok).toBe(true);
-		expect(verdict("highest visit of client-1 <= 10", log)).toMatchObject({ ok: false, final: true, evidence: [{ index: high }] });
-		expect(verdict("lowest visit >= 0", log)).toMatchObject({ ok: false, observed: "-4", evidence: [{ index: low }] });
-		expect(verdict("highest visit == 5", log).evidence.map(({ index }) => index)).toEqual([high]);
-		expect(verdict("highest visit of web-1 <= 1", log)).toMatchObject({ ok: false, result: "undecided", reason: "no visit was reported" });
+		const addMeasurement = (atUs: number, value: number): number => log.add("measured", { atUs, node: client }, { name: names.indexOf("visit"), value });
+		addMeasurement(1, 5);
+		const highIndex = addMeasurement(2, 9_000_000_000);
+		const lowIndex = addMeasurement(3, -4);
+		expect(evaluate("highest visit <= 9000000000", log).ok).toBe(true);
+		expect(evaluate("highest visit of client-1 <= 10", log)).toMatchObject({ ok: false, final: true, evidence: [{ index: highIndex }] });
+		expect(evaluate("lowest visit >= 0", log)).toMatchObject({ ok: false, observed: "-4", evidence: [{ index: lowIndex }] });
+		expect(evaluate("highest visit == 5", log).evidence.map(({ index }) => index)).toEqual([highIndex]);
+		expect(evaluate("highest visit of web-1 <= 1", log)).toMatchObject({ ok: false, result: "undecided", reason: "no visit was reported" });
 	});
 
 	test("counts deliveries, drops by reason and events of any kind", () => {
 		const log = new LogBuilder();
 		const name = names.indexOf("http.request");
 		log.add("messageDelivered", { atUs: 1, node: web3 }, { from: balancer, sequence: 1, name });
-		const lost = log.add("messageDropped", { atUs: 2, node: balancer }, { sequence: 2, to: web3, name, reason: "loss" });
-		request(log, 3, web1);
+		const lostIndex = log.add("messageDropped", { atUs: 2, node: balancer }, { sequence: 2, to: web3, name, reason: "loss" });
+		addRequest(log, 3, web1);
 		log.add("messageDropped", { atUs: 3, node: balancer }, { sequence: 3, to: web1, name, reason: "nodeDown" });
-		const crashed = log.add("nodeCrashed", { atUs: 4, node: web3 }, { reason: "command" });
-		expect(verdict("delivered http.request to web-3 from balancer == 1", log).ok).toBe(true);
-		expect(verdict("delivered to web-1 >= 1", log).ok).toBe(false);
-		expect(verdict("dropped because loss == 0", log).evidence).toEqual([
-			{ index: lost, atUs: 2, text: "http.request from balancer to web-3 was lost: random loss (balancer#2)" },
+		const crashIndex = log.add("nodeCrashed", { atUs: 4, node: web3 }, { reason: "command" });
+		expect(evaluate("delivered http.request to web-3 from balancer == 1", log).ok).toBe(true);
+		expect(evaluate("delivered to web-1 >= 1", log).ok).toBe(false);
+		expect(evaluate("dropped because loss == 0", log).evidence).toEqual([
+			{ index: lostIndex, atUs: 2, text: "http.request from balancer to web-3 was lost: random loss (balancer#2)" },
 		]);
-		expect(verdict("dropped to web-1 because loss == 0", log).ok).toBe(true);
-		expect(verdict("dropped == 2", log).ok).toBe(true);
-		expect(verdict("crashes of web-* == 0", log).evidence.map(({ index, text }) => [index, text])).toEqual([[crashed, "web-3 crashed by a command"]]);
-		expect(verdict("crashes of web-1 == 0", log).ok).toBe(true);
-		expect(verdict("count messageDropped == 2 before crash web-3", log).ok).toBe(true);
-		expect(verdict("count nodeCrashed == 1 after crash web-3", log).ok).toBe(true);
+		expect(evaluate("dropped to web-1 because loss == 0", log).ok).toBe(true);
+		expect(evaluate("dropped == 2", log).ok).toBe(true);
+		expect(evaluate("crashes of web-* == 0", log).evidence.map(({ index, text }) => [index, text])).toEqual([[crashIndex, "web-3 crashed by a command"]]);
+		expect(evaluate("crashes of web-1 == 0", log).ok).toBe(true);
+		expect(evaluate("count messageDropped == 2 before crash web-3", log).ok).toBe(true);
+		expect(evaluate("count nodeCrashed == 1 after crash web-3", log).ok).toBe(true);
 	});
 });
 
 test("CheckSet returns the verdict of each check in plan order", () => {
 	const log = new LogBuilder();
-	visit(log, 0, second, "error");
-	work(log, 0, second);
+	addVisit(log, 0, second, "error");
+	addComputation(log, 0, second);
 	const checks = ["errors of visit == 0", "maxUtilisation <= 0.8", "crashes == 0"].map((expression, i) => ({ id: `c${i}`, expression, shows: "" }));
 	const checkSet = new CheckSet(frontPlan({ checks }));
 	expect(checkSet.kindIds).toEqual(new Set([kindId("spanFinished"), kindId("computeFinished"), kindId("nodeCrashed")]));
@@ -424,14 +424,14 @@ test("CheckSet returns the verdict of each check in plan order", () => {
 test("reading a verdict has no side effects", () => {
 	const fold = createCheckFold({ id: "x", expression: "maxUtilisation <= 0.5", shows: "" }, plan);
 	const [firstPart, secondPart] = [new LogBuilder(), new LogBuilder()];
-	work(firstPart, 0, 800_000);
-	work(secondPart, 900_000, 1_700_000);
+	addComputation(firstPart, 0, 800_000);
+	addComputation(secondPart, 900_000, 1_700_000);
 	firstPart.feed(fold);
 	fold.verdict(20 * second);
 	fold.verdict(20 * second);
 	secondPart.feed(fold);
 	const fullLog = new LogBuilder();
-	work(fullLog, 0, 800_000);
-	work(fullLog, 900_000, 1_700_000);
-	expect(fold.verdict(3 * second).observed).toBe(verdict("maxUtilisation <= 0.5", fullLog, 3 * second).observed);
+	addComputation(fullLog, 0, 800_000);
+	addComputation(fullLog, 900_000, 1_700_000);
+	expect(fold.verdict(3 * second).observed).toBe(evaluate("maxUtilisation <= 0.5", fullLog, 3 * second).observed);
 });

@@ -1,6 +1,6 @@
 /**
- * Fold for checks that count events (requests, deliveries, drops, errors, facts, events of a kind) and for throughput, the rate of
- * successful spans.
+ * Incrementally evaluates checks that count events (requests, deliveries, drops, errors, facts, events of a kind) and checks on
+ * throughput, the rate of successful spans.
  */
 import { type Check, compare } from "../../shared/check/check.ts";
 import type { CheckPlan, Plan } from "../../shared/plan.ts";
@@ -21,7 +21,7 @@ export class CountFold implements CheckFold {
 	readonly #services: ServiceRegistry;
 	readonly #check: Check & { readonly subject: CountedSubject };
 	readonly #isRate: boolean;
-	#events: MatchedEvents;
+	#filter: MatchedEvents;
 	#evidence = new EvidenceList();
 	/** One-based count from which matching events become evidence. */
 	readonly #evidenceFrom: number;
@@ -37,21 +37,21 @@ export class CountFold implements CheckFold {
 		this.#services = services;
 		this.#check = check;
 		this.#isRate = check.subject.kind === "throughput";
-		this.#events = new MatchedEvents(createMatcher(check.subject, plan, services), new ActiveIntervals(check.when, plan));
+		this.#filter = new MatchedEvents(createMatcher(check.subject, plan, services), new ActiveIntervals(check.when, plan));
 		this.#precondition = countPrecondition(check.subject, plan);
-		this.kindIds = new Set([...this.#events.kindIds, ...(this.#precondition === null ? [] : [this.#precondition.kindId])]);
+		this.kindIds = new Set([...this.#filter.kindIds, ...(this.#precondition === null ? [] : [this.#precondition.kindId])]);
 		const isCountLimit = isUpperBound(check.operator) && !this.#isRate;
 		this.#evidenceFrom = isCountLimit ? (check.operator === "<" ? check.value : check.value + 1) : Number.POSITIVE_INFINITY;
 	}
 
 	onEvent(words: Int32Array, start: number, index: number): void {
-		if (this.#events.intervals.isResetBy(words, start)) {
+		if (this.#filter.intervals.isResetBy(words, start)) {
 			this.#count = 0;
 			this.#preconditionCount = 0;
 			this.#evidence = new EvidenceList();
 		}
-		const atUs = this.#events.accept(words, start);
-		if (this.#preconditionCount === 0 && this.#precondition?.isMetBy(words, start, this.#events.intervals)) this.#preconditionCount++;
+		const atUs = this.#filter.accept(words, start);
+		if (this.#preconditionCount === 0 && this.#precondition?.isMetBy(words, start, this.#filter.intervals)) this.#preconditionCount++;
 		if (atUs < 0) return;
 		this.#count++;
 		if (this.#count < this.#evidenceFrom || this.#evidence.isFull) return;
@@ -60,7 +60,7 @@ export class CountFold implements CheckFold {
 
 	clone(): CountFold {
 		const copy = new CountFold({ id: this.id, expression: this.#expression, shows: "" }, this.#check, this.#plan, this.#services);
-		copy.#events = this.#events.clone();
+		copy.#filter = this.#filter.clone();
 		copy.#evidence = new EvidenceList(this.#evidence.items);
 		copy.#count = this.#count;
 		copy.#preconditionCount = this.#preconditionCount;
@@ -69,20 +69,20 @@ export class CountFold implements CheckFold {
 
 	/** Why there is no data: no interval was active, or the precondition was not met. Otherwise empty. */
 	#noDataReason(endUs: number): string {
-		const inactiveReason = this.#events.intervals.inactiveReason(endUs);
+		const inactiveReason = this.#filter.intervals.inactiveReason(endUs);
 		return inactiveReason !== "" || this.#count > 0 || this.#precondition === null || this.#preconditionCount > 0
 			? inactiveReason
 			: this.#precondition.unmetReason;
 	}
 
 	value(endUs: number): number {
-		const lengthUs = this.#isRate ? this.#events.intervals.lengthUs(endUs) : 0;
+		const lengthUs = this.#isRate ? this.#filter.intervals.lengthUs(endUs) : 0;
 		return !this.#isRate ? this.#count : lengthUs === 0 ? 0 : (this.#count * usPerSecond) / lengthUs;
 	}
 
 	verdict(endUs: number): CheckVerdict {
 		const { operator, value } = this.#check;
-		const { intervals } = this.#events;
+		const { intervals } = this.#filter;
 		const observedValue = this.value(endUs);
 		const holds = compare(observedValue, operator, value);
 		const isMonotonic = !this.#isRate && !this.#check.when.isLastOnly;

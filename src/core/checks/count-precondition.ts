@@ -13,29 +13,30 @@ export interface CountPrecondition {
 	readonly kindId: number;
 	/** The reason shown while the precondition is not met. */
 	readonly unmetReason: string;
-	isMetBy(words: Int32Array, start: number, when: ActiveIntervals): boolean;
+	isMetBy(words: Int32Array, start: number, intervals: ActiveIntervals): boolean;
 }
 
 function withinIntervals(matcher: Matcher, unmetReason: string): CountPrecondition {
 	return {
 		kindId: matcher.kindId,
 		unmetReason,
-		isMetBy: (words, start, when) => words[start] === matcher.kindId && matcher.matches(words, start) && when.contains(readUs(words, start + recordAtWord)),
+		isMetBy: (words, start, intervals) =>
+			words[start] === matcher.kindId && matcher.matches(words, start) && intervals.contains(readUs(words, start + recordAtWord)),
 	};
 }
 
 /** Returns null if a count of 0 is meaningful by itself. */
 export function countPrecondition(subject: CountedSubject, plan: Plan): CountPrecondition | null {
-	const nameOr = (name: NameFilter, fallback: string): string => (name < 0 ? fallback : (plan.names[name] ?? fallback));
+	const nameOrDefault = (nameIndex: NameFilter, fallback: string): string => (nameIndex < 0 ? fallback : (plan.names[nameIndex] ?? fallback));
 	switch (subject.kind) {
 		case "errors":
-			return withinIntervals(spanMatcher("spanFinished", subject, plan), `no ${nameOr(subject.name, "request")} was finished`);
+			return withinIntervals(spanMatcher("spanFinished", subject, plan), `no ${nameOrDefault(subject.name, "request")} was finished`);
 		case "dropped":
-			return withinIntervals(sentMatcher(subject, plan), `no ${nameOr(subject.name, "message")} was sent`);
+			return withinIntervals(sentMatcher(subject, plan), `no ${nameOrDefault(subject.name, "message")} was sent`);
 		case "throughput": {
 			// Spans started before the active interval count too, because they may finish within it.
 			const { kindId, matches } = spanMatcher("spanStarted", subject, plan);
-			const unmetReason = `no ${nameOr(subject.name, "request")} was begun`;
+			const unmetReason = `no ${nameOrDefault(subject.name, "request")} was begun`;
 			return { kindId, unmetReason, isMetBy: (words, start) => words[start] === kindId && matches(words, start) };
 		}
 		default:

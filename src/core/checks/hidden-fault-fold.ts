@@ -1,4 +1,7 @@
-/** Fold for checks on the time of the first hidden fault at given nodes: "hiddenFault of web-* >= 6s". */
+/**
+ * Incrementally evaluates checks on the time of the first hidden fault at given nodes: "hiddenFault of web-* >= 6s". A hidden fault
+ * is a scenario command whose time and target are drawn from the seed.
+ */
 import { type Check, compare, type Subject } from "../../shared/check/check.ts";
 import { bodyOf, kindId, offsetOf, readUs, recordAtWord } from "../../shared/event-record.ts";
 import { commandOrigins } from "../../shared/event-schema.ts";
@@ -18,7 +21,7 @@ type HiddenFaultSubject = Extract<Subject, { kind: "hiddenFault" }>;
 const originOffset = offsetOf("commandApplied", "origin");
 const labOrigin = commandOrigins.indexOf("lab");
 
-function matcherOf({ nodes }: HiddenFaultSubject, plan: Plan): Matcher {
+function createHiddenFaultMatcher({ nodes }: HiddenFaultSubject, plan: Plan): Matcher {
 	const mask = new NodeMask(nodes, plan.nodes.length);
 	return {
 		kindId: kindId("commandApplied"),
@@ -36,7 +39,7 @@ export class HiddenFaultFold implements CheckFold {
 	readonly #expression: string;
 	readonly #plan: Plan;
 	readonly #check: Check & { readonly subject: HiddenFaultSubject };
-	#events: MatchedEvents;
+	#filter: MatchedEvents;
 	#firstFault: Evidence | null = null;
 
 	constructor({ id, expression }: CheckPlan, check: Check & { readonly subject: HiddenFaultSubject }, plan: Plan) {
@@ -44,18 +47,18 @@ export class HiddenFaultFold implements CheckFold {
 		this.#expression = expression;
 		this.#plan = plan;
 		this.#check = check;
-		this.#events = new MatchedEvents(matcherOf(check.subject, plan), new ActiveIntervals(check.when, plan));
-		this.kindIds = this.#events.kindIds;
+		this.#filter = new MatchedEvents(createHiddenFaultMatcher(check.subject, plan), new ActiveIntervals(check.when, plan));
+		this.kindIds = this.#filter.kindIds;
 	}
 
 	onEvent(words: Int32Array, start: number, index: number): void {
-		const atUs = this.#events.accept(words, start);
+		const atUs = this.#filter.accept(words, start);
 		if (atUs >= 0) this.#firstFault ??= { index, atUs, text: describeRecord(words, start, this.#plan) };
 	}
 
 	clone(): HiddenFaultFold {
 		const copy = new HiddenFaultFold({ id: this.id, expression: this.#expression, shows: "" }, this.#check, this.#plan);
-		copy.#events = this.#events.clone();
+		copy.#filter = this.#filter.clone();
 		copy.#firstFault = this.#firstFault;
 		return copy;
 	}
@@ -70,8 +73,8 @@ export class HiddenFaultFold implements CheckFold {
 		return buildVerdict({ id: this.id, expression: this.#expression }, this.#plan, {
 			endUs,
 			holds: this.#firstFault !== null && compare(this.#firstFault.atUs, operator, value),
-			noDataReason: this.#events.intervals.inactiveReason(endUs) || noDataReason,
-			isFinal: this.#firstFault !== null || this.#events.intervals.isOver(endUs),
+			noDataReason: this.#filter.intervals.inactiveReason(endUs) || noDataReason,
+			isFinal: this.#firstFault !== null || this.#filter.intervals.isOver(endUs),
 			observed: this.#firstFault === null ? noDataReason : formatDurationText(this.#firstFault.atUs),
 			evidence: this.#firstFault === null ? [] : [this.#firstFault],
 		});

@@ -3,11 +3,12 @@
  *
  * @source Gil Tene's HdrHistogram: linear buckets within powers of two
  */
+/** Values below this have one bucket each. */
 const exactBelow = 256;
 const bucketsPerOctave = 128;
 const exponentMax = 53;
 
-const powers = Array.from({ length: exponentMax + 1 }, (_, exponent) => {
+const powersOfTwo = Array.from({ length: exponentMax + 1 }, (_, exponent) => {
 	let power = 1;
 	for (let step = 0; step < exponent; step++) power *= 2;
 	return power;
@@ -35,15 +36,15 @@ export class Histogram {
 
 	/** @param value a non-negative safe integer */
 	add(value: number): void {
-		this.#counts[this.#bucketOf(value)] = (this.#counts[this.#bucketOf(value)] as number) + 1;
+		this.#counts[this.#bucketIndex(value)] = (this.#counts[this.#bucketIndex(value)] as number) + 1;
 		this.count++;
 		if (value > this.#max) this.#max = value;
 	}
 
-	#bucketOf(value: number): number {
+	#bucketIndex(value: number): number {
 		if (value < exactBelow) return value;
 		const shift = highestBit(value) - 7;
-		return exactBelow + (shift - 1) * bucketsPerOctave + (Math.floor(value / (powers[shift] as number)) - bucketsPerOctave);
+		return exactBelow + (shift - 1) * bucketsPerOctave + (Math.floor(value / (powersOfTwo[shift] as number)) - bucketsPerOctave);
 	}
 
 	/** The largest value in a bucket. */
@@ -51,7 +52,7 @@ export class Histogram {
 		if (bucket < exactBelow) return bucket;
 		const shift = Math.floor((bucket - exactBelow) / bucketsPerOctave) + 1;
 		const subBucket = ((bucket - exactBelow) % bucketsPerOctave) + bucketsPerOctave;
-		return (subBucket + 1) * (powers[shift] as number) - 1;
+		return (subBucket + 1) * (powersOfTwo[shift] as number) - 1;
 	}
 
 	/** The value at a one-based rank, overestimated by at most 1/128. */

@@ -1,6 +1,6 @@
 /**
- * Fold for `holds NAME`: delegates to a service's invariant, which evaluates published facts. End conditions (such as
- * linearizability of the history) are evaluated only when the run reaches its end.
+ * Incrementally evaluates `holds NAME` checks by delegating to a service's invariant, which examines published facts. End conditions
+ * (such as linearizability of the history) are evaluated only when the run reaches its end.
  */
 import { assert } from "../../shared/errors.ts";
 import type { CheckPlan, Plan } from "../../shared/plan.ts";
@@ -36,7 +36,6 @@ export class InvariantCheckFold implements CheckFold {
 		return new InvariantFoldView(this, this.#lastIndex);
 	}
 
-	/** Whether the run has ended, so that end conditions can be evaluated. */
 	isOver(endUs: number): boolean {
 		return endUs >= this.#plan.untilUs;
 	}
@@ -47,8 +46,8 @@ export class InvariantCheckFold implements CheckFold {
 	}
 
 	verdict(endUs: number): CheckVerdict {
-		const isOver = this.isOver(endUs);
-		return this.#toVerdict(this.#monitor?.verdicts(isOver)[0] ?? unknownInvariantResult, isOver);
+		const hasRunEnded = this.isOver(endUs);
+		return this.#toVerdict(this.#monitor?.verdicts(hasRunEnded)[0] ?? unknownInvariantResult, hasRunEnded);
 	}
 
 	/** The verdict as of the event at `index`, without end conditions. */
@@ -56,13 +55,13 @@ export class InvariantCheckFold implements CheckFold {
 		return this.#toVerdict(this.#monitor?.verdictsAfter(index)[0] ?? unknownInvariantResult, false);
 	}
 
-	#toVerdict({ violation, undecided }: Pick<InvariantResult, "violation" | "undecided">, isOver: boolean): CheckVerdict {
+	#toVerdict({ violation, undecided }: Pick<InvariantResult, "violation" | "undecided">, hasRunEnded: boolean): CheckVerdict {
 		const evidence = violation === null || violation.event < 0 ? [] : [{ index: violation.event, atUs: violation.atUs, text: violation.what }];
 		return buildVerdict({ id: this.id, expression: this.#expression }, this.#plan, {
 			endUs: this.#plan.untilUs,
 			holds: violation === null,
 			noDataReason: undecided,
-			isFinal: violation !== null || isOver || this.#monitor === null,
+			isFinal: violation !== null || hasRunEnded || this.#monitor === null,
 			observed: violation?.what ?? (undecided === "" ? "no violation" : undecided),
 			evidence,
 		});

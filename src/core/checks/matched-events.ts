@@ -1,5 +1,5 @@
 /**
- * Filters the log for a check: accepts events that satisfy its matcher within its active intervals, and updates those intervals as
+ * Filters the log for a check: selects events that satisfy its matcher within its active intervals, and updates those intervals as
  * events pass.
  */
 import { readUs, recordAtWord } from "../../shared/event-record.ts";
@@ -11,15 +11,15 @@ export class MatchedEvents {
 	readonly intervals: ActiveIntervals;
 	readonly #matcher: Matcher;
 
-	constructor(matcher: Matcher, when: ActiveIntervals) {
+	constructor(matcher: Matcher, intervals: ActiveIntervals) {
 		this.#matcher = matcher;
-		this.intervals = when;
-		this.kindIds = new Set([matcher.kindId, ...when.kindIds]);
+		this.intervals = intervals;
+		this.kindIds = new Set([matcher.kindId, ...intervals.kindIds]);
 	}
 
 	/**
-	 * Call for every event of `kindIds`, in log order.
-	 * @returns the event's time, or -1 if the check ignores it
+	 * Updates the intervals and tests the event. Call for every event of `kindIds`, in log order.
+	 * @returns the event's time if it matches, otherwise -1
 	 */
 	accept(words: Int32Array, start: number): number {
 		const kind = words[start] as number;

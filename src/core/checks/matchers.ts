@@ -1,4 +1,7 @@
-/** Builds the matcher for each check subject: one event kind and a test on the record's raw words. */
+/**
+ * Builds the matcher for each check subject (the quantity that a check measures): one event kind and a test on the encoded record. A
+ * negative name index matches any name.
+ */
 import type { Subject } from "../../shared/check/check.ts";
 import { unreachable } from "../../shared/errors.ts";
 import { kindId, offsetOf, recordNodeWord } from "../../shared/event-record.ts";
@@ -31,11 +34,11 @@ type Route = Pick<Extract<Subject, { kind: "requests" }>, "name" | "to" | "from"
 
 /** Matches sent messages by name, sender and receiver. */
 export function sentMatcher(route: Route, plan: Plan): Matcher {
-	const [to, from, name] = [new NodeMask(route.to, plan.nodes.length), new NodeMask(route.from, plan.nodes.length), route.name];
+	const [to, from, nameIndex] = [new NodeMask(route.to, plan.nodes.length), new NodeMask(route.from, plan.nodes.length), route.name];
 	return {
 		kindId: kindId("messageSent"),
 		matches: (words, start) =>
-			(name < 0 || words[start + sentOffsets.name] === name) &&
+			(nameIndex < 0 || words[start + sentOffsets.name] === nameIndex) &&
 			to.has(words[start + sentOffsets.to] as number) &&
 			from.has(words[start + recordNodeWord] as number),
 	};
@@ -43,10 +46,10 @@ export function sentMatcher(route: Route, plan: Plan): Matcher {
 
 /** Matches span starts or finishes of any status, by node and optionally by name. */
 export function spanMatcher(kind: "spanStarted" | "spanFinished", subject: NamedSubject, plan: Plan): Matcher {
-	const [nodes, name, nameOffset] = [new NodeMask(subject.nodes, plan.nodes.length), subject.name, offsetOf(kind, "name")];
+	const [nodes, nameIndex, nameOffset] = [new NodeMask(subject.nodes, plan.nodes.length), subject.name, offsetOf(kind, "name")];
 	return {
 		kindId: kindId(kind),
-		matches: (words, start) => (name < 0 || words[start + nameOffset] === name) && nodes.has(words[start + recordNodeWord] as number),
+		matches: (words, start) => (nameIndex < 0 || words[start + nameOffset] === nameIndex) && nodes.has(words[start + recordNodeWord] as number),
 	};
 }
 
@@ -61,22 +64,22 @@ export function createMatcher(subject: CountedSubject, plan: Plan, services: Ser
 			return { kindId: sentId, matches: (words, start) => words[start + sentOffsets.expects] === expectsReply && matches(words, start) };
 		}
 		case "delivered": {
-			const [to, from, name] = [new NodeMask(subject.to, nodeCount), new NodeMask(subject.from, nodeCount), subject.name];
+			const [to, from, nameIndex] = [new NodeMask(subject.to, nodeCount), new NodeMask(subject.from, nodeCount), subject.name];
 			return {
 				kindId: kindId("messageDelivered"),
 				matches: (words, start) =>
-					(name < 0 || words[start + deliveredOffsets.name] === name) &&
+					(nameIndex < 0 || words[start + deliveredOffsets.name] === nameIndex) &&
 					to.has(words[start + recordNodeWord] as number) &&
 					from.has(words[start + deliveredOffsets.from] as number),
 			};
 		}
 		case "dropped": {
-			const [to, from, name] = [new NodeMask(subject.to, nodeCount), new NodeMask(subject.from, nodeCount), subject.name];
+			const [to, from, nameIndex] = [new NodeMask(subject.to, nodeCount), new NodeMask(subject.from, nodeCount), subject.name];
 			const reason = subject.reason === null ? -1 : dropReasons.indexOf(subject.reason);
 			return {
 				kindId: kindId("messageDropped"),
 				matches: (words, start) =>
-					(name < 0 || words[start + droppedOffsets.name] === name) &&
+					(nameIndex < 0 || words[start + droppedOffsets.name] === nameIndex) &&
 					(reason < 0 || words[start + droppedOffsets.reason] === reason) &&
 					to.has(words[start + droppedOffsets.to] as number) &&
 					from.has(words[start + recordNodeWord] as number),

@@ -1,4 +1,4 @@
-/** Fold for checks on the highest or lowest value of a measurement: "highest crowd.waiting <= 500". */
+/** Incrementally evaluates checks on the highest or lowest value of a measurement: "highest crowd.waiting <= 500". */
 import { type Check, compare, type Subject } from "../../shared/check/check.ts";
 import { offsetOf, readUs } from "../../shared/event-record.ts";
 import type { CheckPlan, Plan } from "../../shared/plan.ts";
@@ -19,7 +19,7 @@ export class MeasuredFold implements CheckFold {
 	readonly #plan: Plan;
 	readonly #check: Check & { readonly subject: MeasuredSubject };
 	readonly #subject: MeasuredSubject;
-	#events: MatchedEvents;
+	#filter: MatchedEvents;
 	#evidence = new EvidenceList();
 	#extreme: number | null = null;
 	#extremeEvidence: Evidence | null = null;
@@ -30,12 +30,12 @@ export class MeasuredFold implements CheckFold {
 		this.#plan = plan;
 		this.#check = check;
 		this.#subject = check.subject;
-		this.#events = new MatchedEvents(namedMatcher("measured", check.subject, plan), new ActiveIntervals(check.when, plan));
-		this.kindIds = this.#events.kindIds;
+		this.#filter = new MatchedEvents(namedMatcher("measured", check.subject, plan), new ActiveIntervals(check.when, plan));
+		this.kindIds = this.#filter.kindIds;
 	}
 
 	onEvent(words: Int32Array, start: number, index: number): void {
-		const atUs = this.#events.accept(words, start);
+		const atUs = this.#filter.accept(words, start);
 		if (atUs < 0) return;
 		const value = readUs(words, start + valueOffset);
 		const isExtreme = this.#extreme === null || (this.#subject.extreme === "highest" ? value > this.#extreme : value < this.#extreme);
@@ -50,7 +50,7 @@ export class MeasuredFold implements CheckFold {
 
 	clone(): MeasuredFold {
 		const copy = new MeasuredFold({ id: this.id, expression: this.#expression, shows: "" }, this.#check, this.#plan);
-		copy.#events = this.#events.clone();
+		copy.#filter = this.#filter.clone();
 		copy.#evidence = new EvidenceList(this.#evidence.items);
 		copy.#extreme = this.#extreme;
 		copy.#extremeEvidence = this.#extremeEvidence;
@@ -58,7 +58,7 @@ export class MeasuredFold implements CheckFold {
 	}
 
 	/** Whether any single value can violate the check: an upper bound on `highest` or a lower bound on `lowest`. */
-	get #isLimit(): boolean {
+	get #appliesToEveryValue(): boolean {
 		const { operator } = this.#check;
 		return this.#subject.extreme === "highest" ? operator === "<=" || operator === "<" : operator === ">=" || operator === ">";
 	}
@@ -75,10 +75,10 @@ export class MeasuredFold implements CheckFold {
 		return buildVerdict({ id: this.id, expression: this.#expression }, this.#plan, {
 			endUs,
 			holds,
-			noDataReason: this.#events.intervals.inactiveReason(endUs) || noDataReason,
-			isFinal: (this.#isLimit && !holds && this.#extreme !== null) || this.#events.intervals.isOver(endUs),
+			noDataReason: this.#filter.intervals.inactiveReason(endUs) || noDataReason,
+			isFinal: (this.#appliesToEveryValue && !holds && this.#extreme !== null) || this.#filter.intervals.isOver(endUs),
 			observed: this.#extreme === null ? noDataReason : String(this.#extreme),
-			evidence: this.#isLimit ? [...this.#evidence.items] : evidence,
+			evidence: this.#appliesToEveryValue ? [...this.#evidence.items] : evidence,
 		});
 	}
 }

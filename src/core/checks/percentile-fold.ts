@@ -1,6 +1,6 @@
 /**
- * Fold for checks on span durations: "p99 of visit <= 250ms". The verdict is exact, because it needs only the number of spans on
- * each side of the limit. The reported percentile comes from a histogram and may be up to 1/128 too high.
+ * Incrementally evaluates checks on span durations: "p99 of visit <= 250ms". The verdict is exact, because it needs only the number
+ * of spans on each side of the limit. The reported percentile comes from a histogram and may be up to 1/128 too high.
  */
 import type { Check, Subject } from "../../shared/check/check.ts";
 import { offsetOf, readUs } from "../../shared/event-record.ts";
@@ -24,9 +24,10 @@ export class PercentileFold implements CheckFold {
 	readonly #plan: Plan;
 	readonly #check: Check & { readonly subject: PercentileSubject };
 	readonly #subject: PercentileSubject;
-	#events: MatchedEvents;
+	#filter: MatchedEvents;
 	#histogram = new Histogram();
 	#evidence = new EvidenceList();
+	/** Numbers of spans shorter than the check's limit, and exactly at it. */
 	#belowCount = 0;
 	#equalCount = 0;
 
@@ -36,12 +37,12 @@ export class PercentileFold implements CheckFold {
 		this.#plan = plan;
 		this.#check = check;
 		this.#subject = check.subject;
-		this.#events = new MatchedEvents(namedMatcher("spanFinished", check.subject, plan), new ActiveIntervals(check.when, plan));
-		this.kindIds = this.#events.kindIds;
+		this.#filter = new MatchedEvents(namedMatcher("spanFinished", check.subject, plan), new ActiveIntervals(check.when, plan));
+		this.kindIds = this.#filter.kindIds;
 	}
 
 	onEvent(words: Int32Array, start: number, index: number): void {
-		const atUs = this.#events.accept(words, start);
+		const atUs = this.#filter.accept(words, start);
 		if (atUs < 0) return;
 		const durationUs = Math.max(0, atUs - readUs(words, start + startedOffset));
 		this.#histogram.add(durationUs);
@@ -58,7 +59,7 @@ export class PercentileFold implements CheckFold {
 
 	clone(): PercentileFold {
 		const copy = new PercentileFold({ id: this.id, expression: this.#expression, shows: "" }, this.#check, this.#plan);
-		copy.#events = this.#events.clone();
+		copy.#filter = this.#filter.clone();
 		copy.#histogram = this.#histogram.clone();
 		copy.#evidence = new EvidenceList(this.#evidence.items);
 		copy.#belowCount = this.#belowCount;
@@ -66,12 +67,12 @@ export class PercentileFold implements CheckFold {
 		return copy;
 	}
 
-	/** One-based rank of the percentile, by the nearest-rank method. */
+	/** One-based rank of the percentile, by the nearest-rank method. `rankMilli` is in thousandths of a percent: 99,000 for p99. */
 	#rank(): number {
 		return Math.max(1, Math.ceil((this.#histogram.count * this.#subject.rankMilli) / 100_000));
 	}
 
-	#holds(): boolean {
+	#isSatisfied(): boolean {
 		const rank = this.#rank();
 		const isBelow = this.#belowCount >= rank;
 		const isAtMost = this.#belowCount + this.#equalCount >= rank;
@@ -92,9 +93,9 @@ export class PercentileFold implements CheckFold {
 	}
 
 	/** The maximum (p100) never decreases, so exceeding an upper bound is final. */
-	#isFinalFailure(holds: boolean): boolean {
+	#isFinalFailure(isSatisfied: boolean): boolean {
 		const { operator } = this.#check;
-		return !holds && this.#histogram.count > 0 && this.#subject.rankMilli === 100_000 && (operator === "<=" || operator === "<");
+		return !isSatisfied && this.#histogram.count > 0 && this.#subject.rankMilli === 100_000 && (operator === "<=" || operator === "<");
 	}
 
 	value(): number | null {
@@ -104,13 +105,13 @@ export class PercentileFold implements CheckFold {
 	verdict(endUs: number): CheckVerdict {
 		const { count } = this.#histogram;
 		const name = this.#plan.names[this.#subject.name] ?? "span";
-		const holds = count > 0 && this.#holds();
+		const holds = count > 0 && this.#isSatisfied();
 		const noDataReason = count === 0 ? `no ${name} was finished` : "";
 		return buildVerdict({ id: this.id, expression: this.#expression }, this.#plan, {
 			endUs,
 			holds,
-			noDataReason: this.#events.intervals.inactiveReason(endUs) || noDataReason,
-			isFinal: this.#isFinalFailure(holds) || this.#events.intervals.isOver(endUs),
+			noDataReason: this.#filter.intervals.inactiveReason(endUs) || noDataReason,
+			isFinal: this.#isFinalFailure(holds) || this.#filter.intervals.isOver(endUs),
 			observed: count === 0 ? noDataReason : `${formatDurationText(this.#histogram.atRank(this.#rank()))} (${formatCount(count, "span")})`,
 			evidence: [...this.#evidence.items],
 		});

@@ -1,7 +1,7 @@
 /**
- * Fold for checks on current state. "nodes pair.role with role=active <= 1" counts the nodes whose latest fact matches (a crash
- * clears a node's fact); "latest jobs.checkpoint step >= 40" reads a field of the last matching fact. The check must hold throughout
- * its active intervals. Changes at the same time are applied atomically.
+ * Incrementally evaluates checks on current state. "nodes pair.role with role=active <= 1" counts the nodes whose latest fact
+ * matches (a crash clears a node's fact); "latest jobs.checkpoint step >= 40" reads a field of the last matching fact. The check
+ * must hold throughout its active intervals. Changes at the same time are applied atomically.
  */
 import { type Check, compare, type Subject } from "../../shared/check/check.ts";
 import { fieldOf, matchesFields } from "../../shared/check/fact-fields.ts";
@@ -17,7 +17,7 @@ import { NodeMask } from "./node-mask.ts";
 type StateSubject = Extract<Subject, { kind: "nodes" | "latest" }>;
 type State = number | string | null;
 
-const [factStated, nodeCrashed] = [kindId("factStated"), kindId("nodeCrashed")];
+const [factKindId, crashKindId] = [kindId("factStated"), kindId("nodeCrashed")];
 const nameOffset = offsetOf("factStated", "name");
 
 /** A time at which the check did not hold. */
@@ -36,9 +36,9 @@ export class StateFold implements CheckFold {
 	readonly #mask: NodeMask;
 	#intervals: ActiveIntervals;
 	/** Nodes whose latest fact matches. */
-	#nodes = new Set<number>();
+	#matchingNodes = new Set<number>();
 	/** The field's value in the last matching fact. */
-	#latest: State = null;
+	#latestFieldValue: State = null;
 	#hasFacts = false;
 	/** Time of the latest observed event; the current state has held at least since then. */
 	#sinceUs = 0;
@@ -53,7 +53,7 @@ export class StateFold implements CheckFold {
 		this.#check = check;
 		this.#mask = new NodeMask(check.subject.nodes, plan.nodes.length);
 		this.#intervals = new ActiveIntervals(check.when, plan);
-		this.kindIds = new Set([factStated, nodeCrashed, ...this.#intervals.kindIds]);
+		this.kindIds = new Set([factKindId, crashKindId, ...this.#intervals.kindIds]);
 	}
 
 	onEvent(words: Int32Array, start: number, index: number): void {
@@ -66,8 +66,8 @@ export class StateFold implements CheckFold {
 		if (this.#intervals.watches(kind)) this.#intervals.onEvent(words, start);
 		const node = words[start + recordNodeWord] as number;
 		const previousValue = this.value();
-		if (kind === nodeCrashed) this.#nodes.delete(node);
-		else if (kind === factStated && words[start + nameOffset] === this.#check.subject.name && this.#mask.has(node)) this.#applyFact(words, start, node);
+		if (kind === crashKindId) this.#matchingNodes.delete(node);
+		else if (kind === factKindId && words[start + nameOffset] === this.#check.subject.name && this.#mask.has(node)) this.#applyFact(words, start, node);
 		else return;
 		if (this.value() !== previousValue) this.#cause = { index, atUs, text: describeRecord(words, start, this.#plan) };
 	}
@@ -76,16 +76,16 @@ export class StateFold implements CheckFold {
 		const { subject } = this.#check;
 		const value = decodeOrNull(bodyOf(words, start));
 		this.#hasFacts = true;
-		this.#nodes.delete(node);
+		this.#matchingNodes.delete(node);
 		if (!matchesFields(value, subject.fields)) return;
-		this.#nodes.add(node);
+		this.#matchingNodes.add(node);
 		if (subject.kind === "nodes") return;
 		const field = fieldOf(value, subject.field) ?? null;
-		this.#latest = typeof field === "number" || field === null ? field : String(field);
+		this.#latestFieldValue = typeof field === "number" || field === null ? field : String(field);
 	}
 
 	value(): State {
-		return this.#check.subject.kind === "nodes" ? this.#nodes.size : this.#latest;
+		return this.#check.subject.kind === "nodes" ? this.#matchingNodes.size : this.#latestFieldValue;
 	}
 
 	/** Whether the current state satisfies the comparison. */
@@ -104,8 +104,8 @@ export class StateFold implements CheckFold {
 	clone(): StateFold {
 		const copy = new StateFold({ id: this.id, expression: this.#expression, shows: "" }, this.#check, this.#plan);
 		copy.#intervals = this.#intervals.clone();
-		copy.#nodes = new Set(this.#nodes);
-		copy.#latest = this.#latest;
+		copy.#matchingNodes = new Set(this.#matchingNodes);
+		copy.#latestFieldValue = this.#latestFieldValue;
 		copy.#hasFacts = this.#hasFacts;
 		copy.#sinceUs = this.#sinceUs;
 		copy.#cause = this.#cause;

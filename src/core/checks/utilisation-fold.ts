@@ -1,6 +1,6 @@
 /**
- * Fold for checks on CPU utilisation: "maxUtilisation of web-* <= 0.8 over 1s". Considers every window that lies within an active
- * interval. Work aborted by a crash is not counted.
+ * Incrementally evaluates checks on CPU utilisation: "maxUtilisation of web-* <= 0.8 over 1s". Considers every sliding window that
+ * lies within an active interval. Work aborted by a crash is not counted.
  */
 import { type Check, compare, type Subject } from "../../shared/check/check.ts";
 import { kindId, offsetOf, readUs, recordAtWord, recordNodeWord } from "../../shared/event-record.ts";
@@ -14,7 +14,7 @@ import { NodeMask } from "./node-mask.ts";
 
 type UtilisationSubject = Extract<Subject, { kind: "utilisation" }>;
 
-const computeFinished = kindId("computeFinished");
+const computeKindId = kindId("computeFinished");
 const startedOffset = offsetOf("computeFinished", "startedUs");
 
 /** The busiest window so far, and the evidence collected. */
@@ -90,6 +90,7 @@ class NodeTracker implements WindowSink {
 export class UtilisationFold implements CheckFold {
 	readonly id: string;
 	readonly kindIds: ReadonlySet<number>;
+	/** Length of the sliding window, from the check's `over` clause. */
 	readonly overUs: number;
 	readonly #expression: string;
 	readonly #plan: Plan;
@@ -108,12 +109,12 @@ export class UtilisationFold implements CheckFold {
 		this.#nodes = new NodeMask(check.subject.nodes, plan.nodes.length);
 		this.#intervals = new ActiveIntervals(check.when, plan);
 		this.#trackers = plan.nodes.map(() => undefined);
-		this.kindIds = new Set([computeFinished, ...this.#intervals.kindIds]);
+		this.kindIds = new Set([computeKindId, ...this.#intervals.kindIds]);
 	}
 
 	onEvent(words: Int32Array, start: number, index: number): void {
 		if (this.#intervals.watches(words[start] as number)) this.#intervals.onEvent(words, start);
-		if (words[start] !== computeFinished) return;
+		if (words[start] !== computeKindId) return;
 		const node = words[start + recordNodeWord] as number;
 		if (!this.#nodes.has(node)) return;
 		const tracker = this.#trackers[node] ?? this.#createTracker(node);
@@ -147,8 +148,8 @@ export class UtilisationFold implements CheckFold {
 	}
 
 	describe(node: number, ratio: number, toUs: number): string {
-		const span = `from ${formatDurationText(toUs - this.overUs)} to ${formatDurationText(toUs)}`;
-		return `${this.#plan.nodes[node]?.name ?? "a node"} was busy ${percentText(ratio)} of the time ${span}`;
+		const periodText = `from ${formatDurationText(toUs - this.overUs)} to ${formatDurationText(toUs)}`;
+		return `${this.#plan.nodes[node]?.name ?? "a node"} was busy ${percentText(ratio)} of the time ${periodText}`;
 	}
 
 	#peakAt(endUs: number): Peak {

@@ -29,14 +29,14 @@ const placeholderComparison = { operator: ">=", value: 0 } as const;
 
 export class ValueFold implements EventObserver {
 	readonly kindIds: ReadonlySet<number>;
-	readonly #value: ParsedValue;
+	readonly #expression: ParsedValue;
 	/** Unit used for formatting. */
 	readonly #unit: Unit;
 	readonly #fold: CheckFold;
 
 	constructor(value: ParsedValue, plan: Plan, services: ServiceRegistry) {
 		const { subject, unit, when, comparison } = value;
-		this.#value = value;
+		this.#expression = value;
 		this.#unit = displayUnit(value, plan);
 		this.#fold = createFoldForCheck(
 			{ subject, unit, when, ...(comparison ?? placeholderComparison) },
@@ -53,7 +53,7 @@ export class ValueFold implements EventObserver {
 
 	/** @param endUs the time up to which the log has been fed */
 	read(endUs: number): ReadValue {
-		if (this.#value.comparison !== null) {
+		if (this.#expression.comparison !== null) {
 			const isTrue = this.#isTrue(endUs);
 			return { text: isTrue ? "yes" : "no", number: isTrue ? 1 : 0 };
 		}
@@ -63,7 +63,7 @@ export class ValueFold implements EventObserver {
 	}
 
 	#isTrue(endUs: number): boolean {
-		const { subject, when, comparison, isNegated } = this.#value;
+		const { subject, when, comparison, isNegated } = this.#expression;
 		if (subject.kind === "nodes" || subject.kind === "latest") {
 			// State expressions use the current value only, not the whole active interval.
 			const value = this.#fold.value(endUs);

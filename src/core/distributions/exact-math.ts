@@ -11,7 +11,7 @@ const sqrtHalf = 0.707106781186547524401;
 
 /** Natural logarithm of a positive finite number, accurate to about 2 ulp. */
 export function naturalLog(x: number): number {
-	assert(x > 0 && x < Number.POSITIVE_INFINITY, `the logarithm of ${x}`);
+	assert(x > 0 && x < Number.POSITIVE_INFINITY, `the logarithm needs a positive finite argument, got ${x}`);
 	let exponent = 0;
 	let mantissa = x;
 	for (; mantissa < sqrtHalf; exponent--) mantissa *= 2;

@@ -60,7 +60,7 @@ function evaluate({ numeratorCoefficients, denominatorCoefficients }: Rational, 
 
 /** @param p 0 < p < 1 */
 export function normalQuantile(p: number): number {
-	assert(p > 0 && p < 1, `the normal quantile at ${p}`);
+	assert(p > 0 && p < 1, `the normal quantile needs 0 < p < 1, got ${p}`);
 	const q = p - 0.5;
 	if (Math.abs(q) <= 0.425) return q * evaluate(central, 0.180625 - q * q);
 	const r = Math.sqrt(-naturalLog(q < 0 ? p : 1 - p));

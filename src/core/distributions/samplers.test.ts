@@ -7,10 +7,10 @@ const wordCount = 4_294_967_296;
 /** Large scales, so that rounding to whole numbers does not hide the tables' own error. */
 const scale = 1_000_000_000;
 
-const wordAt = (probability: number): number => Math.floor(probability * wordCount);
+const probabilityToWord = (probability: number): number => Math.floor(probability * wordCount);
 
 /** Mean of a sampler over the midpoints of `steps` equal cells. */
-function meanOf(sampler: (word: number) => number, steps = 1 << 18): number {
+function computeMean(sampler: (word: number) => number, steps = 1 << 18): number {
 	let sum = 0;
 	for (let i = 0; i < steps; i++) sum += sampler(Math.floor(((i + 0.5) / steps) * wordCount));
 	return sum / steps;
@@ -19,7 +19,7 @@ function meanOf(sampler: (word: number) => number, steps = 1 << 18): number {
 describe("quantiles against closed forms, within 1 part in 10,000", () => {
 	const probabilities = [0.0001, 0.01, 0.1, 0.25, 0.5, 0.75, 0.9, 0.95, 0.99, 0.999, 0.9999, 0.999_999];
 	/** Tabulated normal quantiles, to ten digits. */
-	const normalAt: { readonly [probability: number]: number } = {
+	const normalQuantiles: { readonly [probability: number]: number } = {
 		0.5: 0,
 		0.75: 0.6744897502,
 		0.9: 1.2815515655,
@@ -31,19 +31,19 @@ describe("quantiles against closed forms, within 1 part in 10,000", () => {
 	test.each(probabilities)("exponential at %d", (probability) => {
 		const expected = -Math.log(1 - probability) * scale;
 		// For short delays the tolerance is absolute: 1e-5 of the mean.
-		expect(Math.abs(sampleExponential(scale, wordAt(probability)) - expected)).toBeLessThan(Math.max(1e-4 * expected, 1e-5 * scale));
+		expect(Math.abs(sampleExponential(scale, probabilityToWord(probability)) - expected)).toBeLessThan(Math.max(1e-4 * expected, 1e-5 * scale));
 	});
 
-	test.each(Object.entries(normalAt))("normal at %s", (probability, z) => {
-		expect(Math.abs(sampleNormal(0, scale, wordAt(Number(probability))) - z * scale)).toBeLessThan(1e-4 * scale);
-		expect(Math.abs(sampleNormal(0, scale, wordAt(1 - Number(probability))) + z * scale)).toBeLessThan(1e-4 * scale);
+	test.each(Object.entries(normalQuantiles))("normal at %s", (probability, z) => {
+		expect(Math.abs(sampleNormal(0, scale, probabilityToWord(Number(probability))) - z * scale)).toBeLessThan(1e-4 * scale);
+		expect(Math.abs(sampleNormal(0, scale, probabilityToWord(1 - Number(probability))) + z * scale)).toBeLessThan(1e-4 * scale);
 	});
 
-	test.each(Object.entries(normalAt))("lognormal at %s", (probability, z) => {
+	test.each(Object.entries(normalQuantiles))("lognormal at %s", (probability, z) => {
 		for (const sigma of [0.1, 0.5, 2]) {
 			const expected = scale * Math.exp(sigma * z);
 			const sampler = createJitterSampler({ kind: "lognormal", medianUs: scale, sigma });
-			expect(Math.abs(sampler(wordAt(Number(probability))) - expected)).toBeLessThan(1e-4 * expected);
+			expect(Math.abs(sampler(probabilityToWord(Number(probability))) - expected)).toBeLessThan(1e-4 * expected);
 		}
 	});
 
@@ -56,7 +56,7 @@ describe("quantiles against closed forms, within 1 part in 10,000", () => {
 
 	test("empirical quantiles are equally spaced and interpolated", () => {
 		const sampler = createJitterSampler({ kind: "empirical", quantilesUs: [100, 200, 1_000] });
-		expect([0, wordAt(0.25), wordAt(0.5), wordAt(0.75), wordCount - 1].map(sampler)).toEqual([100, 150, 200, 600, 1_000]);
+		expect([0, probabilityToWord(0.25), probabilityToWord(0.5), probabilityToWord(0.75), wordCount - 1].map(sampler)).toEqual([100, 150, 200, 600, 1_000]);
 		expect(createJitterSampler({ kind: "empirical", quantilesUs: [7] })(wordCount - 1)).toBe(7);
 		expect(createJitterSampler({ kind: "empirical", quantilesUs: [0, 1_000 * scale] })(wordCount - 1)).toBe(1_000 * scale);
 	});
@@ -69,7 +69,7 @@ describe("quantiles against closed forms, within 1 part in 10,000", () => {
 	});
 
 	test("no sample is a negative zero", () => {
-		for (let i = 0; i < 1_000; i++) expect(Object.is(sampleNormal(0, 1, wordAt(i / 1_000)), -0)).toBe(false);
+		for (let i = 0; i < 1_000; i++) expect(Object.is(sampleNormal(0, 1, probabilityToWord(i / 1_000)), -0)).toBe(false);
 	});
 
 	test("a constant model ignores the word", () => {
@@ -88,15 +88,15 @@ describe("means, within 1 part in 1,000", () => {
 		[{ kind: "normal", meanUs: 0, deviationUs: scale }, scale * Math.sqrt(1 / (2 * Math.PI))],
 		[{ kind: "empirical", quantilesUs: [0, scale, 4 * scale] }, 1.5 * scale],
 	])("%j", (model, mean) => {
-		expect(Math.abs(meanOf(createJitterSampler(model)) - mean)).toBeLessThan(1e-3 * mean);
+		expect(Math.abs(computeMean(createJitterSampler(model)) - mean)).toBeLessThan(1e-3 * mean);
 	});
 
 	test("rounding to whole microseconds keeps the mean of short delays", () => {
-		expect(Math.abs(meanOf((word) => sampleExponential(20, word)) - 20)).toBeLessThan(0.02);
+		expect(Math.abs(computeMean((word) => sampleExponential(20, word)) - 20)).toBeLessThan(0.02);
 	});
 
 	test("the normal sampler has the requested standard deviation", () => {
-		const variance = meanOf((word) => sampleNormal(0, 1_000, word) ** 2);
+		const variance = computeMean((word) => sampleNormal(0, 1_000, word) ** 2);
 		expect(Math.abs(Math.sqrt(variance) - 1_000)).toBeLessThan(1);
 	});
 });

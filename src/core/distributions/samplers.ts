@@ -64,21 +64,21 @@ export class JitterSamplers {
 export function createJitterSampler(model: JitterModel): JitterSampler {
 	switch (model.kind) {
 		case "constant": {
-			const us = wholeUs(model.us);
+			const us = roundJitterUs(model.us);
 			return () => us;
 		}
 		case "uniform": {
-			const valueCount = wholeUs(model.maxUs) + 1;
+			const valueCount = roundJitterUs(model.maxUs) + 1;
 			return (word) => Math.floor((word / 4_294_967_296) * valueCount);
 		}
 		case "exponential": {
 			const mean = model.meanUs;
-			assert(mean >= 0, `an exponential jitter of mean ${mean}`);
+			assert(mean >= 0, `the jitter mean is non-negative, got ${mean}`);
 			return (word) => sampleExponential(mean, word);
 		}
 		case "normal": {
 			const { meanUs, deviationUs } = model;
-			assert(deviationUs >= 0, `a normal jitter of deviation ${deviationUs}`);
+			assert(deviationUs >= 0, `the jitter deviation is non-negative, got ${deviationUs}`);
 			return (word) => Math.max(0, sampleNormal(meanUs, deviationUs, word));
 		}
 		case "lognormal":
@@ -90,29 +90,29 @@ export function createJitterSampler(model: JitterModel): JitterSampler {
 	}
 }
 
-function wholeUs(us: number): number {
-	assert(us >= 0, `a jitter of ${us} us`);
+function roundJitterUs(us: number): number {
+	assert(us >= 0, `jitter is non-negative, got ${us} us`);
 	return Math.round(us);
 }
 
 function createLognormal(medianUs: number, sigma: number): JitterSampler {
-	assert(medianUs >= 0 && sigma >= 0, `a lognormal jitter of median ${medianUs} and sigma ${sigma}`);
+	assert(medianUs >= 0 && sigma >= 0, `the jitter median and sigma are non-negative, got ${medianUs} and ${sigma}`);
 	const lower = normalTable().map((z) => medianUs * exponential(sigma * z));
 	const upper = normalTable().map((z) => medianUs * exponential(-sigma * z));
 	return (word) => Math.round(word < twoTo31 ? lookUp(lower, word) : lookUp(upper, wordMax - word));
 }
 
 function createEmpirical(quantilesUs: readonly number[]): JitterSampler {
-	assert(quantilesUs.length > 0, "an empirical jitter without quantiles");
+	assert(quantilesUs.length > 0, "an empirical jitter has at least one quantile");
 	const table = Float64Array.from(quantilesUs);
 	table.forEach((us, index) => {
-		assert(us >= (index === 0 ? 0 : (table[index - 1] as number)), "an empirical jitter whose quantiles do not ascend from zero");
+		assert(us >= (index === 0 ? 0 : (table[index - 1] as number)), "empirical jitter quantiles are non-negative and ascending");
 	});
-	const last = table.length - 1;
+	const lastIndex = table.length - 1;
 	return (word) => {
-		const position = (word / wordMax) * last;
+		const position = (word / wordMax) * lastIndex;
 		const index = Math.floor(position);
 		const low = table[index] as number;
-		return index === last ? Math.round(low) : Math.round(low + ((table[index + 1] as number) - low) * (position - index));
+		return index === lastIndex ? Math.round(low) : Math.round(low + ((table[index + 1] as number) - low) * (position - index));
 	};
 }

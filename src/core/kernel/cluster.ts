@@ -39,7 +39,7 @@ export class Cluster {
 	/** Kept here because clocks keep running while their nodes are down. */
 	readonly #clocks: readonly NodeClock[];
 	/** Nodes crashed by a command, whose drives may fail to spin up at the next boot. */
-	readonly #lostPower = new Set<number>();
+	readonly #nodesWithPowerLoss = new Set<number>();
 	#askSequence = 0;
 
 	constructor(dependencies: ClusterDependencies) {
@@ -80,7 +80,7 @@ export class Cluster {
 	boot(atUs: number, node: number): void {
 		const { events, executor, disks } = this.#dependencies;
 		const state = this.state(node);
-		assert(state.status !== "up" && state.status !== "paused", "only a node that does not run boots");
+		assert(state.status !== "up" && state.status !== "paused", "a node is stopped before it boots");
 		state.status = "up";
 		state.incarnation++;
 		events.nodeBooted(atUs, node, state.incarnation);
@@ -110,7 +110,7 @@ export class Cluster {
 		state.nextUs = never;
 		state.bootToken++;
 		events.nodeCrashed(atUs, node, { incarnation: state.incarnation, reason, detail });
-		if (reason === "command") this.#lostPower.add(node);
+		if (reason === "command") this.#nodesWithPowerLoss.add(node);
 		if (!wasRunning) return;
 		executor.stop(node);
 		const writeLoss = disks.onCrash(node);
@@ -180,7 +180,7 @@ export class Cluster {
 	#startDrives(atUs: number, node: number, incarnation: number): void {
 		const { drives, startFailureRatio = 0 } = this.#plan(node).disk;
 		const { disks, events, philox } = this.#dependencies;
-		if (!this.#lostPower.delete(node) || startFailureRatio === 0) return;
+		if (!this.#nodesWithPowerLoss.delete(node) || startFailureRatio === 0) return;
 		for (let drive = 0; drive < drives; drive++) {
 			philox.draw(purposes.disk, (node << 12) | drive, incarnation, 3);
 			if (ratioOf(philox.w0) >= startFailureRatio || disks.isDead(node, drive)) continue;
@@ -232,9 +232,9 @@ export class Cluster {
 
 	/** Returns a staged or held message to the network, which drops it as `nodeDown` no earlier than `atUs`. */
 	dropAsNodeDown(delivery: Delivery, atUs: number): void {
-		const flight = delivery as InFlightMessage; // every delivery from the network is an InFlightMessage
-		flight.atUs = Math.max(flight.atUs, atUs);
-		this.#dependencies.network.returnDelivery(flight);
+		const message = delivery as InFlightMessage; // every delivery from the network is an InFlightMessage
+		message.atUs = Math.max(message.atUs, atUs);
+		this.#dependencies.network.returnDelivery(message);
 	}
 
 	/** Updates a node's state from its window result. */

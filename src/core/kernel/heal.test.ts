@@ -18,10 +18,10 @@ function run(...story: readonly (readonly [atUs: number, line: string])[]) {
 	const nodes = { a: { services: ["sender"] }, b: { services: ["listener"] } };
 	const plan = tinyPlan({ nodes, physics: { floorUs: 50, lossRatio: 0, jitter }, story, untilUs: 100_000 }, registry);
 	const kernel = new Kernel({ plan, seed: 1, executor: new InlineExecutor(registry) });
-	const list = new EventList(plan);
+	const events = new EventList(plan);
 	const bands = new BandFold(plan);
 	let index = 0;
-	kernel.log.observe(list);
+	kernel.log.observe(events);
 	kernel.log.observe({
 		onEvent(words, start) {
 			const event = decodeRecord(words, start);
@@ -29,17 +29,17 @@ function run(...story: readonly (readonly [atUs: number, line: string])[]) {
 		},
 	});
 	kernel.advance({ untilUs: plan.untilUs });
-	const arrivals = list.of("messageDelivered", "b").map(({ atUs }) => atUs);
+	const arrivals = events.of("messageDelivered", "b").map(({ atUs }) => atUs);
 	const openBands = bands.bands.filter(({ toUs }) => toUs === undefined || toUs === null);
-	return { list, arrivals, openBands };
+	return { events, arrivals, openBands };
 }
 
 test.each(["heal all", "heal a b"])("%s restores the properties changed by set link", (heal) => {
 	const changes = ["lossRatio 1", "floorUs 5ms", "jitterUs 1ms", "bitsPerSecond 1kbit/s", "duplicateRatio 0.5"];
-	const { list, arrivals, openBands } = run(...changes.map((change) => [30_000, `set link a b ${change}`] as const), [60_000, heal]);
+	const { events, arrivals, openBands } = run(...changes.map((change) => [30_000, `set link a b ${change}`] as const), [60_000, heal]);
 	const baseline = run().arrivals;
 	expect(arrivals).toEqual(baseline.filter((atUs) => atUs < 30_000 || atUs > 60_000));
-	const healed = list.of("linkChanged").filter(({ atUs }) => atUs === 60_000);
+	const healed = events.of("linkChanged").filter(({ atUs }) => atUs === 60_000);
 	expect(healed).toHaveLength(changes.length);
 	expect(openBands).toEqual([]);
 });
@@ -50,5 +50,5 @@ test("healing one direction leaves the other unchanged", () => {
 });
 
 test("healing an unmodified link logs no linkChanged event", () => {
-	expect(run([30_000, "cut a b"], [60_000, "heal all"]).list.of("linkChanged")).toEqual([]);
+	expect(run([30_000, "cut a b"], [60_000, "heal all"]).events.of("linkChanged")).toEqual([]);
 });

@@ -106,26 +106,26 @@ export class KernelEvents implements NetworkLog {
 
 	// --- network (NetworkLog)
 
-	messageDropped(atUs: number, flight: InFlightMessage, link: number, reason: DropReason): void {
-		const { sequence, copy, to, name } = flight;
-		this.#write("messageDropped", { atUs, node: flight.from }, { sequence, copy, to, name, link, reason: dropReasons.indexOf(reason) });
+	messageDropped(atUs: number, message: InFlightMessage, link: number, reason: DropReason): void {
+		const { sequence, copy, to, name } = message;
+		this.#write("messageDropped", { atUs, node: message.from }, { sequence, copy, to, name, link, reason: dropReasons.indexOf(reason) });
 	}
 
-	messageDuplicated(atUs: number, flight: InFlightMessage, link: number): void {
-		this.#write("messageDuplicated", { atUs, node: flight.from }, { sequence: flight.sequence, copy: flight.copy, link });
+	messageDuplicated(atUs: number, message: InFlightMessage, link: number): void {
+		this.#write("messageDuplicated", { atUs, node: message.from }, { sequence: message.sequence, copy: message.copy, link });
 	}
 
-	messageHeld(atUs: number, flight: InFlightMessage, link: number): void {
-		this.#write("messageHeld", { atUs, node: flight.from }, { sequence: flight.sequence, copy: flight.copy, link });
+	messageHeld(atUs: number, message: InFlightMessage, link: number): void {
+		this.#write("messageHeld", { atUs, node: message.from }, { sequence: message.sequence, copy: message.copy, link });
 	}
 
-	messageForwarded(atUs: number, flight: InFlightMessage, vertex: number, link: number): void {
-		this.#write("messageForwarded", { atUs, node: flight.from }, { sequence: flight.sequence, copy: flight.copy, vertex, link });
+	messageForwarded(atUs: number, message: InFlightMessage, vertex: number, link: number): void {
+		this.#write("messageForwarded", { atUs, node: message.from }, { sequence: message.sequence, copy: message.copy, vertex, link });
 	}
 
-	#write<K extends EventKind>(kind: K, at: { readonly atUs: number; readonly node: number }, values: FieldValues<K>, body?: PlainValue): void {
+	#write<K extends EventKind>(kind: K, header: { readonly atUs: number; readonly node: number }, values: FieldValues<K>, body?: PlainValue): void {
 		const layout = layoutOf(kind);
-		this.#log.write(layout, at, body === undefined ? undefined : encode(body), (words, start) => {
+		this.#log.write(layout, header, body === undefined ? undefined : encode(body), (words, start) => {
 			for (const { name, type, offset } of layout.fields) {
 				const value = (values as { readonly [field: string]: number })[name] as number;
 				if (type === "us") writeUs(words, start + offset, value);

@@ -7,8 +7,8 @@ import { Kernel } from "../kernel.ts";
 
 const sender = service("sender", ["word", "sender.next"], (ctx) => ({
 	boot(): void {
-		let number = 0;
-		ctx.every(1_000, "sender.next", () => ctx.send("b", "word", ++number));
+		let counter = 0;
+		ctx.every(1_000, "sender.next", () => ctx.send("b", "word", ++counter));
 	},
 }));
 /** Throws on the tenth message. */
@@ -28,15 +28,15 @@ test("a crash during resume drops the remaining queued messages, and time never 
 	] as const;
 	const plan = tinyPlan({ nodes: { a: { services: ["sender"] }, b: { services: ["listener"] } }, physics: { floorUs: 50 }, story, untilUs: 22_000 }, registry);
 	const kernel = new Kernel({ plan, seed: 1, executor: new InlineExecutor(registry) });
-	const list = new EventList(plan);
-	kernel.log.observe(list);
+	const events = new EventList(plan);
+	kernel.log.observe(events);
 	let horizonUs = 0;
 	while (kernel.advance({ untilUs: plan.untilUs, windowsMax: 1 }) !== "until") {
 		expect(kernel.nowUs).toBeGreaterThanOrEqual(horizonUs);
 		horizonUs = kernel.nowUs;
 	}
-	const sent = list.of("messageSent", "a").filter(({ atUs }) => atUs < 20_450).length;
-	expect(list.of("messageDelivered", "b")).toHaveLength(9);
-	expect(list.of("nodeCrashed").map(({ atUs }) => atUs)).toEqual([20_500]);
-	expect(list.of("messageDropped").filter(({ atUs, fields }) => atUs === 20_500 && fields.reason === "nodeDown")).toHaveLength(sent - 9);
+	const sentCount = events.of("messageSent", "a").filter(({ atUs }) => atUs < 20_450).length;
+	expect(events.of("messageDelivered", "b")).toHaveLength(9);
+	expect(events.of("nodeCrashed").map(({ atUs }) => atUs)).toEqual([20_500]);
+	expect(events.of("messageDropped").filter(({ atUs, fields }) => atUs === 20_500 && fields.reason === "nodeDown")).toHaveLength(sentCount - 9);
 });

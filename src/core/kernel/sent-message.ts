@@ -10,20 +10,20 @@ export function receiverOf({ words }: RecordBuffer, start: number): number {
 
 /** @param bodies receives a copy of the body, because the record buffer is reused */
 export function messageFromRecord({ words, bytes }: RecordBuffer, start: number, bodies: ByteArena): InFlightMessage {
-	const flight = new InFlightMessage();
-	flight.from = words[start + recordNodeWord] as number;
-	flight.to = words[start + sentOffsets.to] as number;
-	flight.sequence = words[start + sentOffsets.sequence] as number;
-	flight.name = words[start + sentOffsets.name] as number;
-	flight.expectsReply = words[start + sentOffsets.expects] === 1;
-	flight.inReplyTo = words[start + sentOffsets.inReplyTo] as number;
-	flight.sentUs = readUs(words, start + recordAtWord);
-	flight.lamport = words[start + recordLamportWord] as number;
-	flight.traceNode = words[start + sentOffsets.trace] as number;
-	flight.traceSequence = words[start + sentOffsets.trace + 1] as number;
-	flight.spanNode = words[start + sentOffsets.trace + 2] as number;
-	flight.spanSequence = words[start + sentOffsets.trace + 3] as number;
+	const message = new InFlightMessage();
+	message.from = words[start + recordNodeWord] as number;
+	message.to = words[start + sentOffsets.to] as number;
+	message.sequence = words[start + sentOffsets.sequence] as number;
+	message.name = words[start + sentOffsets.name] as number;
+	message.expectsReply = words[start + sentOffsets.expects] === 1;
+	message.inReplyTo = words[start + sentOffsets.inReplyTo] as number;
+	message.sentUs = readUs(words, start + recordAtWord);
+	message.lamport = words[start + recordLamportWord] as number;
+	message.traceNode = words[start + sentOffsets.trace] as number;
+	message.traceSequence = words[start + sentOffsets.trace + 1] as number;
+	message.spanNode = words[start + sentOffsets.trace + 2] as number;
+	message.spanSequence = words[start + sentOffsets.trace + 3] as number;
 	const bodyOffset = (start + sentLayout.fixedWords) * 4;
-	flight.body = bodies.store(bytes, bodyOffset, bodyOffset + (words[start + sentLayout.bodyLengthWord] as number));
-	return flight;
+	message.body = bodies.store(bytes, bodyOffset, bodyOffset + (words[start + sentLayout.bodyLengthWord] as number));
+	return message;
 }

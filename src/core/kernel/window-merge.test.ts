@@ -11,7 +11,7 @@ interface WindowStream {
 }
 
 /** One node's records in time order, each with its index in the Lamport field. */
-function stream(node: number, times: readonly number[], failureUs?: number): WindowStream {
+function createStream(node: number, times: readonly number[], failureUs?: number): WindowStream {
 	const records = new RecordBuffer();
 	const sorted = [...times].sort((a, b) => a - b);
 	sorted.forEach((atUs, index) => void records.begin(layoutOf("nodePaused"), atUs, node, index));
@@ -19,7 +19,7 @@ function stream(node: number, times: readonly number[], failureUs?: number): Win
 	return { node, records, failure: failureUs === undefined ? null : { reason: "exception", atUs: Math.max(last, failureUs), step: 1, detail: "" } };
 }
 
-function merged(streams: readonly WindowStream[]): {
+function mergeStreams(streams: readonly WindowStream[]): {
 	readonly order: [number, number, number][];
 	readonly instants: number[];
 	readonly failures: [number, number][];
@@ -33,7 +33,7 @@ function merged(streams: readonly WindowStream[]): {
 		onFailure: (node, { atUs }) => failures.push([atUs, node]),
 	});
 	// Merge an earlier window first, to check that reused cursors retain no state.
-	merge.add(3, stream(3, [2, 7]).records, null);
+	merge.add(3, createStream(3, [2, 7]).records, null);
 	merge.run();
 	for (const list of [order, instants]) list.length = 0;
 	for (const { node, records, failure } of streams) merge.add(node, records, failure);
@@ -46,9 +46,9 @@ const timesArbitrary = fc.array(fc.nat(20), { maxLength: 12 });
 test("records are ordered by time, node and per-node order, regardless of the order in which nodes are added", () => {
 	fc.assert(
 		fc.property(fc.array(timesArbitrary, { maxLength: 12 }), fc.nat(), (perNode, shift) => {
-			const streams = perNode.map((nodeTimes, node) => stream(node, nodeTimes));
+			const streams = perNode.map((nodeTimes, node) => createStream(node, nodeTimes));
 			const rotated = streams.map((_, index) => streams[(index + shift) % streams.length] as WindowStream);
-			const { order } = merged(rotated);
+			const { order } = mergeStreams(rotated);
 			const expected = perNode.flatMap((nodeTimes, node) => [...nodeTimes].sort((a, b) => a - b).map((atUs, index) => [atUs, node, index]));
 			expected.sort((a, b) => (a[0] as number) - (b[0] as number) || (a[1] as number) - (b[1] as number) || (a[2] as number) - (b[2] as number));
 			expect(order).toEqual(expected);
@@ -58,11 +58,11 @@ test("records are ordered by time, node and per-node order, regardless of the or
 });
 
 test("each distinct time is announced once, before its first record", () => {
-	expect(merged([stream(0, [1, 1, 5]), stream(1, [1, 3])]).instants).toEqual([1, 3, 5]);
+	expect(mergeStreams([createStream(0, [1, 1, 5]), createStream(1, [1, 3])]).instants).toEqual([1, 3, 5]);
 });
 
 test("a failure follows its node's last record and precedes later nodes at the same time", () => {
-	const { order, failures } = merged([stream(1, [4], 4), stream(0, [4]), stream(2, [], 2)]);
+	const { order, failures } = mergeStreams([createStream(1, [4], 4), createStream(0, [4]), createStream(2, [], 2)]);
 	expect(failures).toEqual([
 		[2, 2],
 		[4, 1],

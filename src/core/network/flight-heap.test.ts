@@ -3,14 +3,7 @@ import { expect, test } from "vitest";
 import { compareFlights, InFlightMessage } from "./flight.ts";
 import { InFlightHeap } from "./flight-heap.ts";
 
-interface Key {
-	readonly atUs: number;
-	readonly vertex: number;
-	readonly tie: number;
-	readonly from: number;
-	readonly sequence: number;
-	readonly copy: number;
-}
+type Key = Pick<InFlightMessage, "atUs" | "vertex" | "tie" | "from" | "sequence" | "copy">;
 
 /** Small ranges, so that every key component gets to break a tie. */
 const key = fc.record({
@@ -22,16 +15,16 @@ const key = fc.record({
 	copy: fc.integer({ min: 0, max: 1 }),
 });
 
-const partsOf = ({ atUs, vertex, tie, from, sequence, copy }: Key): number[] => [atUs, vertex, tie, from, sequence, copy];
-const distinctKeys = fc.uniqueArray(key, { selector: (messageKey) => partsOf(messageKey).join(), maxLength: 80 });
+const keyToTuple = ({ atUs, vertex, tie, from, sequence, copy }: Key): number[] => [atUs, vertex, tie, from, sequence, copy];
+const distinctKeys = fc.uniqueArray(key, { selector: (messageKey) => keyToTuple(messageKey).join(), maxLength: 80 });
 
 function drain(heap: InFlightHeap): number[][] {
 	const out: number[][] = [];
-	while (heap.size > 0) out.push(partsOf(heap.pop()));
+	while (heap.size > 0) out.push(keyToTuple(heap.pop()));
 	return out;
 }
 
-function byParts(a: number[], b: number[]): number {
+function compareTuples(a: number[], b: number[]): number {
 	for (let i = 0; i < a.length; i++) if (a[i] !== b[i]) return (a[i] as number) - (b[i] as number);
 	return 0;
 }
@@ -44,7 +37,7 @@ test("pops messages in key order regardless of insertion order", () => {
 				const heap = new InFlightHeap();
 				for (const messageKey of shuffled) heap.push(Object.assign(new InFlightMessage(), messageKey));
 				expect(heap.nextUs).toBe(Math.min(Number.POSITIVE_INFINITY, ...keys.map(({ atUs }) => atUs)));
-				expect(drain(heap)).toEqual(keys.map(partsOf).sort(byParts));
+				expect(drain(heap)).toEqual(keys.map(keyToTuple).sort(compareTuples));
 			},
 		),
 		{ seed: 11, numRuns: 300 },
@@ -56,18 +49,18 @@ test("extract leaves the remaining messages in order", () => {
 		fc.property(distinctKeys, fc.integer({ min: 0, max: 3 }), (keys, sequence) => {
 			const heap = new InFlightHeap();
 			for (const messageKey of keys) heap.push(Object.assign(new InFlightMessage(), messageKey));
-			const extracted = heap.extract((flight) => flight.sequence === sequence);
-			expect(extracted.sort(compareFlights).map(partsOf)).toEqual(
+			const extracted = heap.extract((message) => message.sequence === sequence);
+			expect(extracted.sort(compareFlights).map(keyToTuple)).toEqual(
 				keys
 					.filter((messageKey) => messageKey.sequence === sequence)
-					.map(partsOf)
-					.sort(byParts),
+					.map(keyToTuple)
+					.sort(compareTuples),
 			);
 			expect(drain(heap)).toEqual(
 				keys
 					.filter((messageKey) => messageKey.sequence !== sequence)
-					.map(partsOf)
-					.sort(byParts),
+					.map(keyToTuple)
+					.sort(compareTuples),
 			);
 		}),
 		{ seed: 12, numRuns: 300 },

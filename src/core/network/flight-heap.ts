@@ -1,5 +1,5 @@
 /**
- * Binary min-heap of in-flight messages, ordered by `compareFlights`. Arrival times are mirrored in a typed array, so most
+ * Binary min-heap of in-flight messages, ordered by `compareByArrival`. Arrival times are mirrored in a typed array, so most
  * comparisons touch no object. The order is total, so it does not depend on insertion order.
  */
 import { assert } from "../../shared/errors.ts";
@@ -10,7 +10,7 @@ const placeholder = new InFlightMessage();
 
 export class InFlightHeap {
 	#times = new Float64Array(256);
-	#flights: InFlightMessage[] = new Array<InFlightMessage>(256).fill(placeholder);
+	#messages: InFlightMessage[] = new Array<InFlightMessage>(256).fill(placeholder);
 	#size = 0;
 
 	get size(): number {
@@ -22,60 +22,60 @@ export class InFlightHeap {
 		return this.#size === 0 ? Number.POSITIVE_INFINITY : (this.#times[0] as number);
 	}
 
-	push(flight: InFlightMessage): void {
-		if (this.#size === this.#flights.length) this.#grow();
-		const atUs = flight.atUs;
+	push(message: InFlightMessage): void {
+		if (this.#size === this.#messages.length) this.#grow();
+		const atUs = message.atUs;
 		const times = this.#times;
-		const flights = this.#flights;
+		const messages = this.#messages;
 		let hole = this.#size++;
 		while (hole > 0) {
 			const parent = (hole - 1) >> 1;
 			const parentUs = times[parent] as number;
-			if (parentUs < atUs || (parentUs === atUs && compareAtSameTime(flights[parent] as InFlightMessage, flight) < 0)) break;
+			if (parentUs < atUs || (parentUs === atUs && compareAtSameTime(messages[parent] as InFlightMessage, message) < 0)) break;
 			times[hole] = parentUs;
-			flights[hole] = flights[parent] as InFlightMessage;
+			messages[hole] = messages[parent] as InFlightMessage;
 			hole = parent;
 		}
 		times[hole] = atUs;
-		flights[hole] = flight;
+		messages[hole] = message;
 	}
 
 	/** Removes the earliest message. The heap must not be empty. */
 	pop(): InFlightMessage {
 		assert(this.#size > 0, "the heap is not empty");
-		const first = this.#flights[0] as InFlightMessage;
+		const first = this.#messages[0] as InFlightMessage;
 		const last = --this.#size;
-		const moved = this.#flights[last] as InFlightMessage;
-		this.#flights[last] = placeholder;
+		const moved = this.#messages[last] as InFlightMessage;
+		this.#messages[last] = placeholder;
 		if (last > 0) this.#siftDown(0, moved, this.#times[last] as number);
 		return first;
 	}
 
 	/** All messages, in heap order. */
 	flights(): InFlightMessage[] {
-		return this.#flights.slice(0, this.#size);
+		return this.#messages.slice(0, this.#size);
 	}
 
 	/** Removes and returns all matching messages, unsorted. O(n), so only for commands. */
-	extract(matches: (flight: InFlightMessage) => boolean): InFlightMessage[] {
+	extract(matches: (message: InFlightMessage) => boolean): InFlightMessage[] {
 		const extracted: InFlightMessage[] = [];
 		let remaining = 0;
 		for (let i = 0; i < this.#size; i++) {
-			const flight = this.#flights[i] as InFlightMessage;
-			if (matches(flight)) extracted.push(flight);
-			else this.#flights[remaining++] = flight;
+			const message = this.#messages[i] as InFlightMessage;
+			if (matches(message)) extracted.push(message);
+			else this.#messages[remaining++] = message;
 		}
 		if (extracted.length === 0) return extracted;
-		this.#flights.fill(placeholder, remaining, this.#size);
+		this.#messages.fill(placeholder, remaining, this.#size);
 		this.#size = remaining;
-		for (let i = 0; i < remaining; i++) this.#times[i] = (this.#flights[i] as InFlightMessage).atUs;
-		for (let i = (remaining >> 1) - 1; i >= 0; i--) this.#siftDown(i, this.#flights[i] as InFlightMessage, this.#times[i] as number);
+		for (let i = 0; i < remaining; i++) this.#times[i] = (this.#messages[i] as InFlightMessage).atUs;
+		for (let i = (remaining >> 1) - 1; i >= 0; i--) this.#siftDown(i, this.#messages[i] as InFlightMessage, this.#times[i] as number);
 		return extracted;
 	}
 
-	#siftDown(from: number, flight: InFlightMessage, atUs: number): void {
+	#siftDown(from: number, message: InFlightMessage, atUs: number): void {
 		const times = this.#times;
-		const flights = this.#flights;
+		const messages = this.#messages;
 		const size = this.#size;
 		let hole = from;
 		for (;;) {
@@ -85,25 +85,25 @@ export class InFlightHeap {
 			const right = child + 1;
 			if (right < size) {
 				const rightUs = times[right] as number;
-				if (rightUs < childUs || (rightUs === childUs && compareAtSameTime(flights[right] as InFlightMessage, flights[child] as InFlightMessage) < 0)) {
+				if (rightUs < childUs || (rightUs === childUs && compareAtSameTime(messages[right] as InFlightMessage, messages[child] as InFlightMessage) < 0)) {
 					child = right;
 					childUs = rightUs;
 				}
 			}
-			if (atUs < childUs || (atUs === childUs && compareAtSameTime(flight, flights[child] as InFlightMessage) < 0)) break;
+			if (atUs < childUs || (atUs === childUs && compareAtSameTime(message, messages[child] as InFlightMessage) < 0)) break;
 			times[hole] = childUs;
-			flights[hole] = flights[child] as InFlightMessage;
+			messages[hole] = messages[child] as InFlightMessage;
 			hole = child;
 		}
 		times[hole] = atUs;
-		flights[hole] = flight;
+		messages[hole] = message;
 	}
 
 	#grow(): void {
 		const grown = new Float64Array(this.#times.length * 2);
 		grown.set(this.#times);
 		this.#times = grown;
-		const oldCapacity = this.#flights.length;
-		for (let i = 0; i < oldCapacity; i++) this.#flights.push(placeholder);
+		const oldCapacity = this.#messages.length;
+		for (let i = 0; i < oldCapacity; i++) this.#messages.push(placeholder);
 	}
 }

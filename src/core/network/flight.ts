@@ -1,5 +1,5 @@
 /**
- * One copy of a message in transit (a "flight"), on one link at a time.
+ * One copy of a message in transit, on one link at a time.
  *
  * The kernel creates it from a `messageSent` record, the network moves it, and the same object becomes the receiver's `Delivery`, so
  * a message costs one allocation. Runs on the kernel's thread.
@@ -12,6 +12,7 @@ export type FlightFate = "none" | "corruption" | "nodeDown";
 
 export class InFlightMessage implements Delivery {
 	// --- filled by the sender (the kernel) before Network.send
+	/** Node indices of the sender and the receiver. */
 	from = 0;
 	to = 0;
 	/** The sender's sequence number, from 1. */
@@ -19,6 +20,7 @@ export class InFlightMessage implements Delivery {
 	/** Index into the plan's names. */
 	name = 0;
 	expectsReply = false;
+	/** Sequence number of the request that this message replies to; 0 if none. */
 	inReplyTo = 0;
 	sentUs = 0;
 	lamport = 0;
@@ -29,18 +31,19 @@ export class InFlightMessage implements Delivery {
 	body: ByteRange = emptyRange;
 
 	// --- owned by the network
-	/** Arrival time at the end of the current link; Infinity while a clogged link holds it. */
+	/** Arrival time at the end of the current link; Infinity while a clogged (stalled) link holds the message. */
 	atUs = 0;
-	/** Tie-breaker among arrivals at the same time; random when the plan explores races. */
+	/** Orders arrivals at the same time; random if the plan sets `exploreRaces`, otherwise 0. */
 	tie = 0;
-	/** 0 for the original. A duplicate of copy `c` made on hop `h` is `c + 2^h`, so copy numbers are unique. */
+	/** Copy number: 0 for the original. A duplicate of copy `c` made on hop `h` is `c + 2^h`, so copy numbers are unique. */
 	copy = 0;
 	/** Index of the current link direction: link * 2, plus 1 if backward. */
 	direction = -1;
-	/** Vertex at the end of that direction. */
+	/** The node or switch at the end of the current link, as a vertex index of the network graph. */
 	vertex = -1;
 	/** Number of links crossed before the current one. */
 	hops = 0;
+	/** Time at which the message entered the current link. */
 	enteredUs = 0;
 	fate: FlightFate = "none";
 	/** While held: the travel time left when the link clogged, or -1 if the message entered afterwards. */
@@ -49,7 +52,7 @@ export class InFlightMessage implements Delivery {
 	extraUs = 0;
 }
 
-/** Compares by (vertex, tie, from, sequence, copy); negative if `a` comes first. */
+/** Compares by (next vertex, tie-breaker, sender, sequence, copy number); negative if `a` comes first. */
 export function compareAtSameTime(a: InFlightMessage, b: InFlightMessage): number {
 	if (a.vertex !== b.vertex) return a.vertex - b.vertex;
 	if (a.tie !== b.tie) return a.tie - b.tie;
@@ -58,14 +61,14 @@ export function compareAtSameTime(a: InFlightMessage, b: InFlightMessage): numbe
 	return a.copy - b.copy;
 }
 
-/** Total order over in-flight messages: (atUs, vertex, tie, from, sequence, copy). */
+/** Total order over in-flight messages: by arrival time, then as `compareAtSameTime`. */
 export function compareFlights(a: InFlightMessage, b: InFlightMessage): number {
 	if (a.atUs !== b.atUs) return a.atUs < b.atUs ? -1 : 1;
 	return compareAtSameTime(a, b);
 }
 
 /** Creates a duplicate with the given copy number. */
-export function copyFlight(original: InFlightMessage, copy: number): InFlightMessage {
+export function copyFlight(original: InFlightMessage, copyNumber: number): InFlightMessage {
 	const duplicate = new InFlightMessage();
 	duplicate.from = original.from;
 	duplicate.to = original.to;
@@ -80,7 +83,7 @@ export function copyFlight(original: InFlightMessage, copy: number): InFlightMes
 	duplicate.spanNode = original.spanNode;
 	duplicate.spanSequence = original.spanSequence;
 	duplicate.body = original.body;
-	duplicate.copy = copy;
+	duplicate.copy = copyNumber;
 	duplicate.hops = original.hops;
 	return duplicate;
 }

@@ -14,7 +14,7 @@ export const headerBytes = 64;
 const twoTo32 = 4_294_967_296;
 const usPerSecond = 1_000_000;
 
-/** A `cut` link carries nothing; a `clogged` link accepts messages and holds them until it is healed. */
+/** A `cut` link drops all messages; a `clogged` link accepts messages and holds them until it is healed. */
 export type LinkState = "live" | "cut" | "clogged";
 
 export interface LinkEnds {
@@ -31,20 +31,23 @@ export class LinkDirection {
 	readonly from: number;
 	readonly to: number;
 	readonly fifo: boolean;
+	/** Maximum extra delay of a reordered message, as configured; see `reorderDelayUsMax`. */
 	readonly reorderUs: number;
+	/** Capacity of the transmit queue. */
 	readonly queueBytes: number;
 
 	/** Minimum latency. */
 	floorUs: number;
 	state: LinkState = "live";
-	/** Probabilities scaled to 0 .. 2^32: the fault occurs if the random word is below the limit. */
+	/** Probabilities scaled to 0 .. 2^32: the fault occurs if a random 32-bit word is below the threshold. */
 	lossLimit = 0;
 	duplicateLimit = 0;
 	corruptLimit = 0;
 	reorderLimit = 0;
 	sampleJitterUs: JitterSampler;
-	/** False if jitter, loss, duplication and reordering need no random draw, so that it can be skipped. */
+	/** False if jitter is constant and loss, duplication and reordering are off, so that a message needs no random numbers. */
 	needsDraws = false;
+	/** 0 means unlimited. */
 	bitsPerSecond: number;
 	/** Messages held while clogged, in release order. */
 	held: InFlightMessage[] = [];
@@ -55,27 +58,27 @@ export class LinkDirection {
 	#hasConstantJitter: boolean;
 	#lastArrivalUs = 0;
 	/** Time at which the transmit backlog is empty: whole microseconds, plus a remainder in units of 1 / bitsPerSecond us. */
-	#freeUs = 0;
-	#freeRemainder = 0;
+	#backlogEndUs = 0;
+	#backlogEndRemainder = 0;
 
-	constructor(ends: LinkEnds, physics: LinkModel, samplers: JitterSamplers) {
-		assert(physics.floorUs >= 1 && Number.isSafeInteger(physics.floorUs), `a delay floor of ${physics.floorUs} us`);
-		this.index = ends.index;
-		this.link = ends.link;
-		this.from = ends.from;
-		this.to = ends.to;
-		this.fifo = physics.fifo;
-		this.reorderUs = physics.reorderUs;
-		this.queueBytes = physics.queueBytes;
-		this.floorUs = physics.floorUs;
-		this.bitsPerSecond = physics.bitsPerSecond;
-		this.sampleJitterUs = samplers.of(physics.jitter);
-		this.#hasConstantJitter = physics.jitter.kind === "constant";
-		this.lossLimit = physics.lossRatio * twoTo32;
-		this.duplicateLimit = physics.duplicateRatio * twoTo32;
-		this.corruptLimit = physics.corruptRatio * twoTo32;
-		this.reorderLimit = physics.fifo ? 0 : physics.reorderRatio * twoTo32;
-		this.#updateNeedsDraws();
+	constructor(endpoints: LinkEnds, model: LinkModel, samplers: JitterSamplers) {
+		assert(model.floorUs >= 1 && Number.isSafeInteger(model.floorUs), `the minimum latency is a positive integer, got ${model.floorUs} us`);
+		this.index = endpoints.index;
+		this.link = endpoints.link;
+		this.from = endpoints.from;
+		this.to = endpoints.to;
+		this.fifo = model.fifo;
+		this.reorderUs = model.reorderUs;
+		this.queueBytes = model.queueBytes;
+		this.floorUs = model.floorUs;
+		this.bitsPerSecond = model.bitsPerSecond;
+		this.sampleJitterUs = samplers.of(model.jitter);
+		this.#hasConstantJitter = model.jitter.kind === "constant";
+		this.lossLimit = model.lossRatio * twoTo32;
+		this.duplicateLimit = model.duplicateRatio * twoTo32;
+		this.corruptLimit = model.corruptRatio * twoTo32;
+		this.reorderLimit = model.fifo ? 0 : model.reorderRatio * twoTo32;
+		this.#updateNeedsRandomDraw();
 	}
 
 	/** A clogged link counts as usable for routing, because it accepts messages. */
@@ -84,24 +87,24 @@ export class LinkDirection {
 	}
 
 	setRatio(property: "lossRatio" | "duplicateRatio" | "corruptRatio" | "reorderRatio", ratio: number): void {
-		const limit = ratio * twoTo32;
-		if (property === "lossRatio") this.lossLimit = limit;
-		else if (property === "duplicateRatio") this.duplicateLimit = limit;
-		else if (property === "corruptRatio") this.corruptLimit = limit;
-		else this.reorderLimit = limit;
-		this.#updateNeedsDraws();
+		const threshold = ratio * twoTo32;
+		if (property === "lossRatio") this.lossLimit = threshold;
+		else if (property === "duplicateRatio") this.duplicateLimit = threshold;
+		else if (property === "corruptRatio") this.corruptLimit = threshold;
+		else this.reorderLimit = threshold;
+		this.#updateNeedsRandomDraw();
 	}
 
 	setJitter(model: JitterModel): void {
 		this.sampleJitterUs = createJitterSampler(model);
 		this.#hasConstantJitter = model.kind === "constant";
-		this.#updateNeedsDraws();
+		this.#updateNeedsRandomDraw();
 	}
 
 	/** Affects only later messages; queued ones keep their departure times. */
 	setBitsPerSecond(bitsPerSecond: number): void {
-		if (this.#freeRemainder > 0) this.#freeUs++;
-		this.#freeRemainder = 0;
+		if (this.#backlogEndRemainder > 0) this.#backlogEndUs++;
+		this.#backlogEndRemainder = 0;
 		this.bitsPerSecond = bitsPerSecond;
 	}
 
@@ -118,27 +121,27 @@ export class LinkDirection {
 	serialise(bytes: number, atUs: number): number {
 		const rate = this.bitsPerSecond;
 		if (rate === 0) return atUs;
-		const isIdle = this.#freeUs < atUs || (this.#freeUs === atUs && this.#freeRemainder === 0);
+		const isIdle = this.#backlogEndUs < atUs || (this.#backlogEndUs === atUs && this.#backlogEndRemainder === 0);
 		if (isIdle) {
-			this.#freeUs = atUs;
-			this.#freeRemainder = 0;
+			this.#backlogEndUs = atUs;
+			this.#backlogEndRemainder = 0;
 		} else if (this.#backlogBytes(atUs) + bytes > this.queueBytes) return -1;
 		const scaledDuration = bytes * 8 * usPerSecond; // in units of 1 / rate us; at most 2^43
 		let wholeUs = Math.floor(scaledDuration / rate);
 		if (wholeUs * rate > scaledDuration) wholeUs--;
-		let remainder = this.#freeRemainder + (scaledDuration - wholeUs * rate);
+		let remainder = this.#backlogEndRemainder + (scaledDuration - wholeUs * rate);
 		if (remainder >= rate) {
 			remainder -= rate;
 			wholeUs++;
 		}
-		this.#freeUs += wholeUs;
-		this.#freeRemainder = remainder;
-		return remainder > 0 ? this.#freeUs + 1 : this.#freeUs;
+		this.#backlogEndUs += wholeUs;
+		this.#backlogEndRemainder = remainder;
+		return remainder > 0 ? this.#backlogEndUs + 1 : this.#backlogEndUs;
 	}
 
 	/**
-	 * Enforces FIFO order: returns the earliest time at or after `arrivalUs` that is strictly later than every earlier arrival (at
-	 * equal times the event key would decide). FIFO is suspended while a command has enabled reordering.
+	 * Returns the earliest time at or after `arrivalUs` that is strictly later than every earlier arrival, because equal times would
+	 * be ordered by the tie-breaker. Returns `arrivalUs` unchanged if the link is not FIFO or a command has enabled reordering.
 	 */
 	enforceFifo(arrivalUs: number): number {
 		if (arrivalUs > this.#lastArrivalUs) {
@@ -149,29 +152,29 @@ export class LinkDirection {
 	}
 
 	/** Records an arrival time that later messages on a FIFO direction must follow. */
-	noteArrival(arrivesUs: number): void {
-		if (arrivesUs > this.#lastArrivalUs) this.#lastArrivalUs = arrivesUs;
+	noteArrival(arrivalUs: number): void {
+		if (arrivalUs > this.#lastArrivalUs) this.#lastArrivalUs = arrivalUs;
 	}
 
 	/** Empties the link. */
 	clear(): void {
 		this.held = [];
 		this.#lastArrivalUs = 0;
-		this.#freeUs = 0;
-		this.#freeRemainder = 0;
+		this.#backlogEndUs = 0;
+		this.#backlogEndRemainder = 0;
 	}
 
-	/** Shifts the transmit backlog by the duration of a clog. The caller records released messages with `noteArrival`. */
-	resumeAfterClog(pausedUs: number): void {
-		if (this.#freeUs >= this.cloggedSinceUs) this.#freeUs += pausedUs;
+	/** Shifts the transmit backlog by the duration of a clog. The caller records released messages with `recordArrival`. */
+	resumeAfterClog(clogDurationUs: number): void {
+		if (this.#backlogEndUs >= this.cloggedSinceUs) this.#backlogEndUs += clogDurationUs;
 	}
 
 	/** Bytes queued and not yet sent, including the message being transmitted. */
 	#backlogBytes(atUs: number): number {
-		return ((this.#freeUs - atUs) * this.bitsPerSecond + this.#freeRemainder) / (8 * usPerSecond);
+		return ((this.#backlogEndUs - atUs) * this.bitsPerSecond + this.#backlogEndRemainder) / (8 * usPerSecond);
 	}
 
-	#updateNeedsDraws(): void {
+	#updateNeedsRandomDraw(): void {
 		this.needsDraws = !this.#hasConstantJitter || this.lossLimit > 0 || this.duplicateLimit > 0 || this.reorderLimit > 0;
 	}
 }

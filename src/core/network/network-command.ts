@@ -56,9 +56,9 @@ export interface RestoredProperty {
 	readonly value: number | null;
 }
 
-function plannedValue(physics: LinkModel, property: LinkProperty): number | null {
-	if (property !== "jitterUs") return physics[property];
-	const { jitter } = physics;
+function plannedValue(model: LinkModel, property: LinkProperty): number | null {
+	if (property !== "jitterUs") return model[property];
+	const { jitter } = model;
 	if (jitter.kind === "uniform") return jitter.maxUs;
 	return jitter.kind === "constant" && jitter.us === 0 ? 0 : null;
 }
@@ -72,22 +72,23 @@ export function propertiesToRestore(
 	const { link } = forward;
 	const planned = plan.links[link] as Plan["links"][number];
 	return linkProperties.flatMap((property): readonly RestoredProperty[] => {
-		const isForwardChanged = direction !== "backward" && forward.changed.has(property);
-		const isBackwardChanged = direction !== "forward" && backward.changed.has(property);
+		const isForwardOverridden = direction !== "backward" && forward.changed.has(property);
+		const isBackwardOverridden = direction !== "forward" && backward.changed.has(property);
 		const values = { forward: plannedValue(planned.forward, property), backward: plannedValue(planned.backward, property) };
-		if (isForwardChanged && isBackwardChanged && values.forward === values.backward) return [{ link, direction: "both", property, value: values.forward }];
+		if (isForwardOverridden && isBackwardOverridden && values.forward === values.backward)
+			return [{ link, direction: "both", property, value: values.forward }];
 		return [
-			...(isForwardChanged ? [{ link, direction: "forward" as const, property, value: values.forward }] : []),
-			...(isBackwardChanged ? [{ link, direction: "backward" as const, property, value: values.backward }] : []),
+			...(isForwardOverridden ? [{ link, direction: "forward" as const, property, value: values.forward }] : []),
+			...(isBackwardOverridden ? [{ link, direction: "backward" as const, property, value: values.backward }] : []),
 		];
 	});
 }
 
 /** Resets overridden properties to their planned values. */
-export function restoreProperties(direction: LinkDirection, physics: LinkModel): void {
+export function restoreProperties(direction: LinkDirection, model: LinkModel): void {
 	for (const property of direction.changed) {
-		if (property === "jitterUs") direction.setJitter(physics.jitter);
-		else setProperty(direction, property, property === "reorderRatio" && physics.fifo ? 0 : physics[property]);
+		if (property === "jitterUs") direction.setJitter(model.jitter);
+		else setProperty(direction, property, property === "reorderRatio" && model.fifo ? 0 : model[property]);
 	}
 	direction.changed.clear();
 }

@@ -3,6 +3,8 @@
  * link crossing. Call order matters only for FIFO links and bandwidth queues, which messages enter in log order. Runs on the
  * kernel's thread.
  *
+ * "Key order" is the order of `compareByArrival`. A clogged link holds its messages until it is healed.
+ *
  * Random draws are keyed by message identity, so adding a message or removing a fault does not change the outcome for other
  * messages.
  */
@@ -40,7 +42,9 @@ export interface InFlightSummary {
 	/** Arrival time at the end of this link; Infinity while a clog holds the message. */
 	readonly arrivesUs: number;
 	readonly sequence: number;
+	/** 0 for the original, non-zero for a duplicate. */
 	readonly copy: number;
+	/** Index into the plan's names. */
 	readonly name: number;
 	readonly isReply: boolean;
 }
@@ -68,7 +72,7 @@ export class Network {
 		this.#transit = new Transit({ directions: this.#directions, philox: new Philox(seed), exploreRaces, log });
 		this.#routing = new Routing(this.#directions, plan.nodes.length, plan.nodes.length + plan.switches.length);
 		this.#partition = new Partition(plan.nodes.length);
-		this.#lookaheadUs = this.#smallestFloor();
+		this.#lookaheadUs = this.#computeLookaheadUs();
 	}
 
 	/** The smallest minimum latency of any direction that is not cut, or Infinity. No message sent now can arrive sooner. */
@@ -86,16 +90,16 @@ export class Network {
 		return this.#transit.events.nextUs;
 	}
 
-	/** Sends a message at `flight.sentUs`. Call in log order, after its `messageSent` event and after `advanceHops(flight.sentUs)`. */
-	send(flight: InFlightMessage): void {
-		const atUs = flight.sentUs;
-		this.#transit.breakTie(flight);
-		if (lengthOf(flight.body) > messageBytesMax) this.#log.messageDropped(atUs, flight, -1, "tooLarge");
-		else if (this.#partition.separates(flight.from, flight.to)) this.#log.messageDropped(atUs, flight, -1, "partition");
+	/** Sends a message at its `sentUs`. Call in log order, after its `messageSent` event and after `advanceHops(message.sentUs)`. */
+	send(message: InFlightMessage): void {
+		const atUs = message.sentUs;
+		this.#transit.breakTie(message);
+		if (lengthOf(message.body) > messageBytesMax) this.#log.messageDropped(atUs, message, -1, "tooLarge");
+		else if (this.#partition.separates(message.from, message.to)) this.#log.messageDropped(atUs, message, -1, "partition");
 		else {
-			const next = this.#routing.next(flight.from, flight.to);
-			if (next < 0) this.#log.messageDropped(atUs, flight, -1, "noRoute");
-			else this.#transit.enter(flight, this.#directions[next] as LinkDirection, atUs);
+			const directionIndex = this.#routing.next(message.from, message.to);
+			if (directionIndex < 0) this.#log.messageDropped(atUs, message, -1, "noRoute");
+			else this.#transit.enter(message, this.#directions[directionIndex] as LinkDirection, atUs);
 		}
 	}
 
@@ -103,10 +107,10 @@ export class Network {
 	advanceHops(beforeUs: number): void {
 		const { events } = this.#transit;
 		while (events.nextUs < beforeUs) {
-			const flight = events.pop();
-			if (flight.fate === "corruption") this.#log.messageDropped(flight.atUs, flight, flight.direction >> 1, "corruption");
-			else if (flight.fate === "nodeDown") this.#log.messageDropped(flight.atUs, flight, -1, "nodeDown");
-			else this.#forward(flight);
+			const message = events.pop();
+			if (message.fate === "corruption") this.#log.messageDropped(message.atUs, message, message.direction >> 1, "corruption");
+			else if (message.fate === "nodeDown") this.#log.messageDropped(message.atUs, message, -1, "nodeDown");
+			else this.#forward(message);
 		}
 	}
 
@@ -117,8 +121,8 @@ export class Network {
 	takeDeliveries(endUs: number, sink: DeliverySink): void {
 		const { deliveries } = this.#transit;
 		while (deliveries.nextUs < endUs) {
-			const flight = deliveries.pop();
-			if (!sink(flight.to, flight)) this.#transit.bounce(flight);
+			const message = deliveries.pop();
+			if (!sink(message.to, message)) this.#transit.bounce(message);
 		}
 	}
 
@@ -138,17 +142,17 @@ export class Network {
 
 	/** Up to `limit` in-flight messages: moving ones in key order, then those held by clogs. */
 	inFlight(limit = Number.POSITIVE_INFINITY): InFlightSummary[] {
-		return this.#transit.flights(limit).map((flight) => ({
-			from: flight.from,
-			to: flight.to,
-			link: flight.direction >> 1,
-			direction: (flight.direction & 1) === 0 ? "forward" : "backward",
-			enteredUs: flight.enteredUs,
-			arrivesUs: flight.atUs,
-			sequence: flight.sequence,
-			copy: flight.copy,
-			name: flight.name,
-			isReply: flight.inReplyTo !== 0,
+		return this.#transit.flights(limit).map((message) => ({
+			from: message.from,
+			to: message.to,
+			link: message.direction >> 1,
+			direction: (message.direction & 1) === 0 ? "forward" : "backward",
+			enteredUs: message.enteredUs,
+			arrivesUs: message.atUs,
+			sequence: message.sequence,
+			copy: message.copy,
+			name: message.name,
+			isReply: message.inReplyTo !== 0,
 		}));
 	}
 
@@ -189,34 +193,34 @@ export class Network {
 		this.#execute(command, atUs);
 		if (command.kind === "drop" || command.kind === "delay") return null;
 		this.#routing.topologyChanged();
-		this.#lookaheadUs = this.#smallestFloor();
+		this.#lookaheadUs = this.#computeLookaheadUs();
 		return null;
 	}
 
 	/** Forwards a message from a switch along the currently shortest path. */
-	#forward(flight: InFlightMessage): void {
-		const { atUs, vertex } = flight;
-		const next = this.#routing.next(vertex, flight.to);
-		if (next < 0) {
-			this.#log.messageDropped(atUs, flight, -1, "noRoute");
+	#forward(message: InFlightMessage): void {
+		const { atUs, vertex } = message;
+		const directionIndex = this.#routing.next(vertex, message.to);
+		if (directionIndex < 0) {
+			this.#log.messageDropped(atUs, message, -1, "noRoute");
 			return;
 		}
-		const direction = this.#directions[next] as LinkDirection;
-		this.#log.messageForwarded(atUs, flight, vertex, direction.link);
-		flight.hops++;
-		this.#transit.enter(flight, direction, atUs);
+		const direction = this.#directions[directionIndex] as LinkDirection;
+		this.#log.messageForwarded(atUs, message, vertex, direction.link);
+		message.hops++;
+		this.#transit.enter(message, direction, atUs);
 	}
 
 	#execute(command: NetworkCommand, atUs: number): void {
 		switch (command.kind) {
 			case "cut":
-				for (const direction of this.#directionsOf(command)) this.#cut(direction, atUs);
+				for (const direction of this.#selectDirections(command)) this.#cut(direction, atUs);
 				return;
 			case "clog":
-				for (const direction of this.#directionsOf(command)) if (direction.state !== "clogged") this.#transit.clog(direction, atUs);
+				for (const direction of this.#selectDirections(command)) if (direction.state !== "clogged") this.#transit.clog(direction, atUs);
 				return;
 			case "heal":
-				for (const direction of this.#directionsOf(command)) this.#heal(direction, atUs);
+				for (const direction of this.#selectDirections(command)) this.#heal(direction, atUs);
 				return;
 			case "healAll":
 				this.#partition.clear();
@@ -224,23 +228,23 @@ export class Network {
 				return;
 			case "partition":
 				this.#partition.set(command.groups);
-				this.#transit.drop((flight) => this.#partition.separates(flight.from, flight.to), atUs, "partition");
+				this.#transit.drop((message) => this.#partition.separates(message.from, message.to), atUs, "partition");
 				return;
 			case "setLink":
-				for (const direction of this.#directionsOf(command)) setProperty(direction, command.property, command.value);
+				for (const direction of this.#selectDirections(command)) setProperty(direction, command.property, command.value);
 				return;
 			case "drop":
-				this.#transit.drop((flight) => flight.from === command.from && flight.sequence === command.sequence, atUs, "command");
+				this.#transit.drop((message) => message.from === command.from && message.sequence === command.sequence, atUs, "command");
 				return;
 			case "delay":
-				this.#transit.delay((flight) => flight.from === command.from && flight.sequence === command.sequence, command.byUs);
+				this.#transit.delay((message) => message.from === command.from && message.sequence === command.sequence, command.byUs);
 				return;
 			default:
 				unreachable(command);
 		}
 	}
 
-	#directionsOf({ link, direction }: { readonly link: number; readonly direction: CommandDirection }): LinkDirection[] {
+	#selectDirections({ link, direction }: { readonly link: number; readonly direction: CommandDirection }): LinkDirection[] {
 		const both = this.#bothDirections(link);
 		return direction === "both" ? [...both] : [both[direction === "forward" ? 0 : 1]];
 	}
@@ -250,7 +254,7 @@ export class Network {
 	}
 
 	#cut(direction: LinkDirection, atUs: number): void {
-		this.#transit.drop((flight) => flight.direction === direction.index, atUs, "cut");
+		this.#transit.drop((message) => message.direction === direction.index, atUs, "cut");
 		direction.state = "cut";
 		direction.clear();
 	}
@@ -263,17 +267,17 @@ export class Network {
 	}
 
 	#messageRejectionReason({ from, sequence }: { readonly from: number; readonly sequence: number }, delayUs: number): string | null {
-		const flights = this.#transit.flights().filter((flight) => flight.from === from && flight.sequence === sequence);
-		if (flights.length === 0)
+		const copies = this.#transit.flights().filter((message) => message.from === from && message.sequence === sequence);
+		if (copies.length === 0)
 			return `message ${sequence} of ${this.#plan.nodes[from]?.name ?? `node ${from}`} is not on its way: it has arrived, was lost or was never sent`;
 		if (!Number.isSafeInteger(delayUs) || delayUs < 0) return `a delay of ${delayUs} us; it must be a whole number of microseconds, 0 at least`;
-		const latestUs = Math.max(...flights.map(({ atUs, sentUs }) => (atUs === Number.POSITIVE_INFINITY ? sentUs : atUs)));
+		const latestUs = Math.max(...copies.map(({ atUs, sentUs }) => (atUs === Number.POSITIVE_INFINITY ? sentUs : atUs)));
 		return latestUs + delayUs <= usMax ? null : `a delay of ${delayUs} us leads beyond the end of time`;
 	}
 
-	#smallestFloor(): number {
-		let smallest = Number.POSITIVE_INFINITY;
-		for (const direction of this.#directions) if (direction.carries && direction.floorUs < smallest) smallest = direction.floorUs;
-		return smallest;
+	#computeLookaheadUs(): number {
+		let lookaheadUs = Number.POSITIVE_INFINITY;
+		for (const direction of this.#directions) if (direction.carries && direction.floorUs < lookaheadUs) lookaheadUs = direction.floorUs;
+		return lookaheadUs;
 	}
 }

@@ -4,18 +4,18 @@ import type { NodePlan } from "../../shared/plan.ts";
 const noGroup = -1;
 
 export class Partition {
-	readonly #groupOf: Int32Array;
+	readonly #groupByNode: Int32Array;
 	#isActive = false;
 
 	constructor(nodeCount: number) {
-		this.#groupOf = new Int32Array(nodeCount).fill(noGroup);
+		this.#groupByNode = new Int32Array(nodeCount).fill(noGroup);
 	}
 
 	/** A node that is in no group can reach every node. */
 	separates(a: number, b: number): boolean {
 		if (!this.#isActive) return false;
-		const groupA = this.#groupOf[a] as number;
-		const groupB = this.#groupOf[b] as number;
+		const groupA = this.#groupByNode[a] as number;
+		const groupB = this.#groupByNode[b] as number;
 		return groupA !== groupB && groupA !== noGroup && groupB !== noGroup;
 	}
 
@@ -23,13 +23,13 @@ export class Partition {
 	set(groups: readonly (readonly number[])[]): void {
 		this.clear();
 		groups.forEach((nodes, group) => {
-			for (const node of nodes) this.#groupOf[node] = group;
+			for (const node of nodes) this.#groupByNode[node] = group;
 		});
 		this.#isActive = true;
 	}
 
 	clear(): void {
-		this.#groupOf.fill(noGroup);
+		this.#groupByNode.fill(noGroup);
 		this.#isActive = false;
 	}
 

@@ -19,8 +19,8 @@ function distancesTo(destination: number, edges: readonly Edge[]): number[] {
 	const distances = Array.from({ length: vertexCount }, (_, v) => (v === destination ? 0 : Number.POSITIVE_INFINITY));
 	for (let round = 0; round < vertexCount; round++)
 		for (const { from, to, floorUs, carries } of edges) {
-			const passable = to === destination || to >= nodeCount;
-			if (carries && passable && from !== destination) distances[from] = Math.min(distances[from] as number, floorUs + (distances[to] as number));
+			const canForward = to === destination || to >= nodeCount;
+			if (carries && canForward && from !== destination) distances[from] = Math.min(distances[from] as number, floorUs + (distances[to] as number));
 		}
 	return distances;
 }
@@ -32,7 +32,7 @@ test("the next hop is the lowest-index edge on a shortest live path through swit
 			for (let destination = 0; destination < nodeCount; destination++) {
 				const distances = distancesTo(destination, edges);
 				for (let vertex = 0; vertex < vertexCount; vertex++) {
-					const cheapest = edges.findIndex(
+					const expectedEdge = edges.findIndex(
 						({ from, to, floorUs, carries }) =>
 							carries &&
 							from === vertex &&
@@ -41,7 +41,7 @@ test("the next hop is the lowest-index edge on a shortest live path through swit
 							distances[vertex] !== Number.POSITIVE_INFINITY &&
 							floorUs + (distances[to] as number) === distances[vertex],
 					);
-					expect(routing.next(vertex, destination)).toBe(cheapest);
+					expect(routing.next(vertex, destination)).toBe(expectedEdge);
 				}
 			}
 		}),

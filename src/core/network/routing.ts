@@ -5,11 +5,13 @@
  * @source Dijkstra: A Note on Two Problems in Connexion with Graphs (1959), run backward from the destination
  */
 
-/** The current routing view of a link direction. */
+/** A link direction as an edge of the network graph. Vertices are the nodes, followed by the switches. */
 export interface Edge {
 	readonly from: number;
 	readonly to: number;
+	/** Minimum latency: the edge's weight. */
 	readonly floorUs: number;
+	/** False while the link is cut. */
 	readonly carries: boolean;
 }
 
@@ -17,9 +19,9 @@ export class Routing {
 	readonly #edges: readonly Edge[];
 	readonly #nodeCount: number;
 	readonly #vertexCount: number;
-	/** Edges into vertex v: `#into[#intoStart[v] .. #intoStart[v + 1] - 1]`, ascending. */
-	readonly #intoStart: Int32Array;
-	readonly #into: Int32Array;
+	/** Edges into vertex v: `#incoming[#incomingStart[v] .. #incomingStart[v + 1] - 1]`, ascending. */
+	readonly #incomingStart: Int32Array;
+	readonly #incoming: Int32Array;
 	/** By destination: the edge to take from each vertex, or -1. */
 	readonly #tables: Int32Array[];
 	readonly #tableVersion: Int32Array;
@@ -30,8 +32,8 @@ export class Routing {
 		this.#edges = edges;
 		this.#nodeCount = nodeCount;
 		this.#vertexCount = vertexCount;
-		this.#intoStart = new Int32Array(vertexCount + 1);
-		this.#into = new Int32Array(edges.length);
+		this.#incomingStart = new Int32Array(vertexCount + 1);
+		this.#incoming = new Int32Array(edges.length);
 		this.#tables = Array.from({ length: nodeCount }, () => new Int32Array(0));
 		this.#tableVersion = new Int32Array(nodeCount);
 		this.#distanceUs = new Float64Array(vertexCount);
@@ -45,23 +47,23 @@ export class Routing {
 
 	/** @returns the edge to take from `vertex` towards node `destination`, or -1 when there is no live path */
 	next(vertex: number, destination: number): number {
-		if (this.#tableVersion[destination] !== this.#version) this.#build(destination);
+		if (this.#tableVersion[destination] !== this.#version) this.#buildTable(destination);
 		return (this.#tables[destination] as Int32Array)[vertex] as number;
 	}
 
 	#indexEdges(): void {
-		const start = this.#intoStart;
+		const start = this.#incomingStart;
 		for (const edge of this.#edges) start[edge.to + 1] = (start[edge.to + 1] as number) + 1;
 		for (let v = 0; v < this.#vertexCount; v++) start[v + 1] = (start[v + 1] as number) + (start[v] as number);
 		const next = start.slice();
 		this.#edges.forEach((edge, index) => {
 			const slot = next[edge.to] as number;
-			this.#into[slot] = index;
+			this.#incoming[slot] = index;
 			next[edge.to] = slot + 1;
 		});
 	}
 
-	#build(destination: number): void {
+	#buildTable(destination: number): void {
 		if ((this.#tables[destination] as Int32Array).length === 0) this.#tables[destination] = new Int32Array(this.#vertexCount);
 		const table = (this.#tables[destination] as Int32Array).fill(-1);
 		const distance = this.#distanceUs.fill(Number.POSITIVE_INFINITY);
@@ -78,9 +80,9 @@ export class Routing {
 
 	/** Relaxes every live edge into `vertex`. */
 	#relax(vertex: number, destination: number, table: Int32Array, distance: Float64Array, frontier: Frontier): void {
-		const end = this.#intoStart[vertex + 1] as number;
-		for (let i = this.#intoStart[vertex] as number; i < end; i++) {
-			const index = this.#into[i] as number;
+		const end = this.#incomingStart[vertex + 1] as number;
+		for (let i = this.#incomingStart[vertex] as number; i < end; i++) {
+			const index = this.#incoming[i] as number;
 			const edge = this.#edges[index] as Edge;
 			if (!edge.carries || edge.from === destination) continue;
 			const candidateUs = (distance[vertex] as number) + edge.floorUs;

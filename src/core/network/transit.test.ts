@@ -5,17 +5,17 @@ import { linkPlan, physics } from "../../../test/support/plans.ts";
 import type { LinkModel } from "../../shared/plan.ts";
 import { heldMessagesMax } from "./transit.ts";
 
-const pair = (overrides: Partial<LinkModel> = {}) => graph([linkPlan(0, 1, overrides)]);
+const twoNodeGraph = (overrides: Partial<LinkModel> = {}) => graph([linkPlan(0, 1, overrides)]);
 
 /** Sends `count` messages, one every `everyUs`, and runs to the end. */
-function sendMany(world: NetworkHarness, count: number, everyUs: number): NetworkHarness {
-	for (let i = 0; i < count; i++) world.send({ atUs: i * everyUs });
-	world.finish();
-	return world;
+function sendMany(harness: NetworkHarness, count: number, everyUs: number): NetworkHarness {
+	for (let i = 0; i < count; i++) harness.send({ atUs: i * everyUs });
+	harness.finish();
+	return harness;
 }
 
-function countOf(world: NetworkHarness, eventName: string): number {
-	return world.lines.filter((line) => line.includes(` ${eventName} `)).length;
+function countEvents(harness: NetworkHarness, eventName: string): number {
+	return harness.lines.filter((line) => line.includes(` ${eventName} `)).length;
 }
 
 /** Five standard deviations of a binomial count. Correct code exceeds it for about one seed in two million, and the seeds are fixed. */
@@ -32,40 +32,40 @@ describe("random faults", () => {
 		["duplicated", "duplicateRatio"],
 	] as const)("%s occurs at the rate given by %s", (eventName, property) => {
 		for (const ratio of [0.01, 0.3]) {
-			const world = sendMany(new NetworkHarness(pair({ [property]: ratio }), { seed: 7 }), count, 10);
-			expect(Math.abs(countOf(world, eventName) - count * ratio)).toBeLessThan(fiveSigma(count, ratio));
+			const harness = sendMany(new NetworkHarness(twoNodeGraph({ [property]: ratio }), { seed: 7 }), count, 10);
+			expect(Math.abs(countEvents(harness, eventName) - count * ratio)).toBeLessThan(fiveSigma(count, ratio));
 		}
 	});
 
 	test("a fraction reorderRatio of messages is delayed by 1 to reorderUs", () => {
-		const world = sendMany(new NetworkHarness(pair({ fifo: false, reorderRatio: 0.2, reorderUs: 500 }), { seed: 7 }), count, 10);
-		const lateUs = world.arrivals.map(({ atUs, sequence }) => atUs - 1_000 - (sequence - 1) * 10).filter((us) => us !== 0);
-		expect(Math.abs(lateUs.length - count * 0.2)).toBeLessThan(fiveSigma(count, 0.2));
-		expect(Math.min(...lateUs)).toBe(1);
-		expect(Math.max(...lateUs)).toBe(500);
-		const mean = lateUs.reduce((sum, us) => sum + us, 0) / lateUs.length;
-		expect(Math.abs(mean - 250.5)).toBeLessThan((5 * 500) / Math.sqrt(12 * lateUs.length));
+		const harness = sendMany(new NetworkHarness(twoNodeGraph({ fifo: false, reorderRatio: 0.2, reorderUs: 500 }), { seed: 7 }), count, 10);
+		const extraDelaysUs = harness.arrivals.map(({ atUs, sequence }) => atUs - 1_000 - (sequence - 1) * 10).filter((us) => us !== 0);
+		expect(Math.abs(extraDelaysUs.length - count * 0.2)).toBeLessThan(fiveSigma(count, 0.2));
+		expect(Math.min(...extraDelaysUs)).toBe(1);
+		expect(Math.max(...extraDelaysUs)).toBe(500);
+		const mean = extraDelaysUs.reduce((sum, us) => sum + us, 0) / extraDelaysUs.length;
+		expect(Math.abs(mean - 250.5)).toBeLessThan((5 * 500) / Math.sqrt(12 * extraDelaysUs.length));
 	});
 
 	test("the reordering delay defaults to at most floorUs", () => {
-		const world = sendMany(new NetworkHarness(pair({ fifo: false, reorderRatio: 1 }), { seed: 3 }), 5_000, 10);
-		const lateUs = world.arrivals.map(({ atUs, sequence }) => atUs - 1_000 - (sequence - 1) * 10);
-		expect(Math.min(...lateUs)).toBeGreaterThanOrEqual(1);
-		expect(Math.max(...lateUs)).toBeGreaterThan(990);
-		expect(Math.max(...lateUs)).toBeLessThanOrEqual(1_000);
+		const harness = sendMany(new NetworkHarness(twoNodeGraph({ fifo: false, reorderRatio: 1 }), { seed: 3 }), 5_000, 10);
+		const extraDelaysUs = harness.arrivals.map(({ atUs, sequence }) => atUs - 1_000 - (sequence - 1) * 10);
+		expect(Math.min(...extraDelaysUs)).toBeGreaterThanOrEqual(1);
+		expect(Math.max(...extraDelaysUs)).toBeGreaterThan(990);
+		expect(Math.max(...extraDelaysUs)).toBeLessThanOrEqual(1_000);
 	});
 
 	test("a fault never occurs at ratio 0 and always at ratio 1", () => {
-		expect(sendMany(new NetworkHarness(pair({ lossRatio: 1 })), 2_000, 1).arrivals).toEqual([]);
-		expect(sendMany(new NetworkHarness(pair()), 2_000, 1).lines).toEqual([]);
-		const duplicated = sendMany(new NetworkHarness(pair({ duplicateRatio: 1 })), 2_000, 1);
+		expect(sendMany(new NetworkHarness(twoNodeGraph({ lossRatio: 1 })), 2_000, 1).arrivals).toEqual([]);
+		expect(sendMany(new NetworkHarness(twoNodeGraph()), 2_000, 1).lines).toEqual([]);
+		const duplicated = sendMany(new NetworkHarness(twoNodeGraph({ duplicateRatio: 1 })), 2_000, 1);
 		expect(duplicated.arrivals.length).toBe(4_000);
 	});
 
 	test("duplication and corruption are independent", () => {
-		const world = sendMany(new NetworkHarness(pair({ fifo: false, duplicateRatio: 0.5, corruptRatio: 0.5 }), { seed: 11 }), count, 10);
-		const corrupt = new Set(world.lines.filter((line) => line.includes("corruption")).map((line) => line.split(" ")[2]));
-		const duplicated = world.lines.filter((line) => line.includes("duplicated")).map((line) => line.split(" ")[2]?.replace(".1", ""));
+		const harness = sendMany(new NetworkHarness(twoNodeGraph({ fifo: false, duplicateRatio: 0.5, corruptRatio: 0.5 }), { seed: 11 }), count, 10);
+		const corrupt = new Set(harness.lines.filter((line) => line.includes("corruption")).map((line) => line.split(" ")[2]));
+		const duplicated = harness.lines.filter((line) => line.includes("duplicated")).map((line) => line.split(" ")[2]?.replace(".1", ""));
 		const originalsCorrupt = duplicated.filter((original) => corrupt.has(`${original}.0`)).length;
 		const duplicatesCorrupt = duplicated.filter((original) => corrupt.has(`${original}.1`)).length;
 		const bothCorrupt = duplicated.filter((original) => corrupt.has(`${original}.0`) && corrupt.has(`${original}.1`)).length;
@@ -75,29 +75,29 @@ describe("random faults", () => {
 	});
 
 	test("corruption is independent of loss", () => {
-		const world = sendMany(new NetworkHarness(pair({ fifo: false, lossRatio: 0.4, corruptRatio: 0.4 }), { seed: 13 }), count, 10);
-		const arrived = count - countOf(world, "loss");
-		expect(Math.abs(countOf(world, "corruption") - arrived * 0.4)).toBeLessThan(fiveSigma(arrived, 0.4));
+		const harness = sendMany(new NetworkHarness(twoNodeGraph({ fifo: false, lossRatio: 0.4, corruptRatio: 0.4 }), { seed: 13 }), count, 10);
+		const arrived = count - countEvents(harness, "loss");
+		expect(Math.abs(countEvents(harness, "corruption") - arrived * 0.4)).toBeLessThan(fiveSigma(arrived, 0.4));
 	});
 
 	test("draws are independent per link and per message sent at the same time", () => {
-		const world = new NetworkHarness(graph([linkPlan(0, 2, { lossRatio: 0.5 }), linkPlan(2, 1, { lossRatio: 0.5 })], { switches: 1 }), { seed: 17 });
-		sendMany(world, 10_000, 0);
-		expect(Math.abs(world.arrivals.length - 2_500)).toBeLessThan(fiveSigma(10_000, 0.25));
+		const harness = new NetworkHarness(graph([linkPlan(0, 2, { lossRatio: 0.5 }), linkPlan(2, 1, { lossRatio: 0.5 })], { switches: 1 }), { seed: 17 });
+		sendMany(harness, 10_000, 0);
+		expect(Math.abs(harness.arrivals.length - 2_500)).toBeLessThan(fiveSigma(10_000, 0.25));
 	});
 
 	test("a message's outcome does not depend on its send time", () => {
-		const lost = (startUs: number): (string | undefined)[] => {
-			const world = new NetworkHarness(pair({ lossRatio: 0.5 }), { seed: 19 });
-			for (let i = 0; i < 100; i++) world.send({ atUs: startUs + i });
-			return world.lines.map((line) => line.split(" ")[2]);
+		const lostMessageIds = (startUs: number): (string | undefined)[] => {
+			const harness = new NetworkHarness(twoNodeGraph({ lossRatio: 0.5 }), { seed: 19 });
+			for (let i = 0; i < 100; i++) harness.send({ atUs: startUs + i });
+			return harness.lines.map((line) => line.split(" ")[2]);
 		};
-		expect(lost(0)).toEqual(lost(123_456));
+		expect(lostMessageIds(0)).toEqual(lostMessageIds(123_456));
 	});
 
-	test("delay is the floor plus the jitter's quantile of the draw", () => {
-		const world = sendMany(new NetworkHarness(pair({ fifo: false, jitter: { kind: "uniform", maxUs: 99 } }), { seed: 5 }), count, 10);
-		const jitters = world.arrivals.map(({ atUs, sequence }) => atUs - 1_000 - (sequence - 1) * 10);
+	test("latency is floorUs plus a jitter drawn from the link's distribution", () => {
+		const harness = sendMany(new NetworkHarness(twoNodeGraph({ fifo: false, jitter: { kind: "uniform", maxUs: 99 } }), { seed: 5 }), count, 10);
+		const jitters = harness.arrivals.map(({ atUs, sequence }) => atUs - 1_000 - (sequence - 1) * 10);
 		expect(Math.min(...jitters)).toBe(0);
 		expect(Math.max(...jitters)).toBe(99);
 		const mean = jitters.reduce((sum, us) => sum + us, 0) / count;
@@ -111,24 +111,24 @@ describe("duplicates", () => {
 			...link,
 			forward: { ...physics, duplicateRatio: 1 },
 		}));
-		const world = new NetworkHarness(graph(links, { switches: 3 }));
-		world.send();
-		world.finish();
-		expect(world.arrivals.map(({ copy }) => copy).sort((a, b) => a - b)).toEqual(Array.from({ length: 16 }, (_, i) => i));
+		const harness = new NetworkHarness(graph(links, { switches: 3 }));
+		harness.send();
+		harness.finish();
+		expect(harness.arrivals.map(({ copy }) => copy).sort((a, b) => a - b)).toEqual(Array.from({ length: 16 }, (_, i) => i));
 	});
 
 	test("a message is not duplicated after 30 hops", () => {
 		const line = Array.from({ length: 32 }, (_, i) => linkPlan(i === 0 ? 0 : i + 1, i === 31 ? 1 : i + 2, { duplicateRatio: i === 31 ? 1 : 0 }));
-		const world = new NetworkHarness(graph(line, { switches: 31 }));
-		world.send();
-		expect(world.finish()).toEqual(["32000 0#1.0 > 1"]);
+		const harness = new NetworkHarness(graph(line, { switches: 31 }));
+		harness.send();
+		expect(harness.finish()).toEqual(["32000 0#1.0 > 1"]);
 	});
 
 	test("with exploreRaces, a duplicate may precede its original at the same time", () => {
-		const world = new NetworkHarness(pair({ fifo: false, duplicateRatio: 1 }), { exploreRaces: true });
-		for (let i = 0; i < 40; i++) world.send({ atUs: i });
-		world.finish();
-		const firstCopies = new Map(world.arrivals.toReversed().map(({ sequence, copy }) => [sequence, copy]));
+		const harness = new NetworkHarness(twoNodeGraph({ fifo: false, duplicateRatio: 1 }), { exploreRaces: true });
+		for (let i = 0; i < 40; i++) harness.send({ atUs: i });
+		harness.finish();
+		const firstCopies = new Map(harness.arrivals.toReversed().map(({ sequence, copy }) => [sequence, copy]));
 		const copiesFirst = [...firstCopies.values()].filter((copy) => copy === 1).length;
 		expect(copiesFirst).toBeGreaterThan(5);
 		expect(copiesFirst).toBeLessThan(35);
@@ -138,82 +138,82 @@ describe("duplicates", () => {
 describe("bandwidth", () => {
 	test("simultaneous messages are serialised at the link's bit rate", () => {
 		// 36 + 64 bytes at 8 Mbit/s: 100 us each.
-		const world = new NetworkHarness(pair({ bitsPerSecond: 8_000_000, queueBytes: 1_000_000 }));
-		for (let i = 0; i < 5; i++) world.send({ atUs: 50 });
-		world.finish();
-		expect(world.arrivals.map(({ atUs }) => atUs)).toEqual([1_150, 1_250, 1_350, 1_450, 1_550]);
+		const harness = new NetworkHarness(twoNodeGraph({ bitsPerSecond: 8_000_000, queueBytes: 1_000_000 }));
+		for (let i = 0; i < 5; i++) harness.send({ atUs: 50 });
+		harness.finish();
+		expect(harness.arrivals.map(({ atUs }) => atUs)).toEqual([1_150, 1_250, 1_350, 1_450, 1_550]);
 	});
 
 	test("transmission times accumulate no rounding error", () => {
 		// 100 bytes at 3 Mbit/s: 266 2/3 us each.
-		const world = new NetworkHarness(pair({ bitsPerSecond: 3_000_000, queueBytes: 10_000_000 }));
-		for (let i = 0; i < 3_750; i++) world.send();
-		world.finish();
-		expect(world.arrivals.slice(0, 3).map(({ atUs }) => atUs)).toEqual([1_267, 1_534, 1_800]);
-		expect(world.arrivals.at(-1)?.atUs).toBe(1_001_000);
+		const harness = new NetworkHarness(twoNodeGraph({ bitsPerSecond: 3_000_000, queueBytes: 10_000_000 }));
+		for (let i = 0; i < 3_750; i++) harness.send();
+		harness.finish();
+		expect(harness.arrivals.slice(0, 3).map(({ atUs }) => atUs)).toEqual([1_267, 1_534, 1_800]);
+		expect(harness.arrivals.at(-1)?.atUs).toBe(1_001_000);
 	});
 
 	test("an idle link accepts any size, and a full queue drops messages", () => {
-		const world = new NetworkHarness(pair({ bitsPerSecond: 8_000_000, queueBytes: 250 }));
-		for (let i = 0; i < 4; i++) world.send(); // 100 on the wire, 200 in all, 300 > 250 ...
-		world.send({ atUs: 50 }); // 150 + 100 fit exactly
-		world.send({ atUs: 100 }); // 200 + 100 do not
-		world.send({ atUs: 1_000, bodyBytes: 5_000 });
-		world.finish();
-		expect(world.lines).toEqual(["0 queueFull 0#3.0 link 0", "0 queueFull 0#4.0 link 0", "100 queueFull 0#6.0 link 0"]);
-		expect(world.arrivals.map(({ sequence }) => sequence)).toEqual([1, 2, 5, 7]);
+		const harness = new NetworkHarness(twoNodeGraph({ bitsPerSecond: 8_000_000, queueBytes: 250 }));
+		for (let i = 0; i < 4; i++) harness.send(); // backlog in bytes: 100, 200, then 300 exceeds the limit of 250
+		harness.send({ atUs: 50 }); // 150 + 100 bytes fit exactly
+		harness.send({ atUs: 100 }); // 200 + 100 bytes do not fit
+		harness.send({ atUs: 1_000, bodyBytes: 5_000 });
+		harness.finish();
+		expect(harness.lines).toEqual(["0 queueFull 0#3.0 link 0", "0 queueFull 0#4.0 link 0", "100 queueFull 0#6.0 link 0"]);
+		expect(harness.arrivals.map(({ sequence }) => sequence)).toEqual([1, 2, 5, 7]);
 	});
 
 	test("all senders share a link's bandwidth", () => {
 		const plan = graph([linkPlan(0, 3), linkPlan(1, 3), linkPlan(3, 2, { bitsPerSecond: 8_000_000, queueBytes: 10_000 })], { nodes: 3, switches: 1 });
-		const world = new NetworkHarness(plan);
-		world.send({ from: 0, to: 2 });
-		world.send({ from: 1, to: 2 });
-		world.finish();
-		expect(world.arrivals.map(({ atUs, from }) => [atUs, from])).toEqual([
+		const harness = new NetworkHarness(plan);
+		harness.send({ from: 0, to: 2 });
+		harness.send({ from: 1, to: 2 });
+		harness.finish();
+		expect(harness.arrivals.map(({ atUs, from }) => [atUs, from])).toEqual([
 			[2_100, 0],
 			[2_200, 1],
 		]);
 	});
 
 	test("a new rate affects only later messages", () => {
-		const world = new NetworkHarness(pair({ bitsPerSecond: 8_000_000, queueBytes: 10_000 }));
-		world.send();
-		world.apply({ kind: "setLink", link: 0, direction: "both", property: "bitsPerSecond", value: 800_000 }, 10);
-		world.send({ atUs: 10 });
-		world.finish();
-		expect(world.arrivals.map(({ atUs }) => atUs)).toEqual([1_100, 2_100]);
+		const harness = new NetworkHarness(twoNodeGraph({ bitsPerSecond: 8_000_000, queueBytes: 10_000 }));
+		harness.send();
+		harness.apply({ kind: "setLink", link: 0, direction: "both", property: "bitsPerSecond", value: 800_000 }, 10);
+		harness.send({ atUs: 10 });
+		harness.finish();
+		expect(harness.arrivals.map(({ atUs }) => atUs)).toEqual([1_100, 2_100]);
 	});
 
 	test("a new rate does not let a message overtake one being transmitted", () => {
 		// 100 bytes at 3 Mbit/s: until 266 2/3 us; the next starts at 267.
-		const world = new NetworkHarness(pair({ bitsPerSecond: 3_000_000, queueBytes: 10_000 }));
-		world.send();
-		world.apply({ kind: "setLink", link: 0, direction: "both", property: "bitsPerSecond", value: 8_000_000 }, 10);
-		world.send({ atUs: 10 });
-		world.finish();
-		expect(world.arrivals.map(({ atUs }) => atUs)).toEqual([1_267, 1_367]);
+		const harness = new NetworkHarness(twoNodeGraph({ bitsPerSecond: 3_000_000, queueBytes: 10_000 }));
+		harness.send();
+		harness.apply({ kind: "setLink", link: 0, direction: "both", property: "bitsPerSecond", value: 8_000_000 }, 10);
+		harness.send({ atUs: 10 });
+		harness.finish();
+		expect(harness.arrivals.map(({ atUs }) => atUs)).toEqual([1_267, 1_367]);
 	});
 
 	test("a cut clears the transmit queue", () => {
-		const world = new NetworkHarness(pair({ bitsPerSecond: 8_000, queueBytes: 10_000 }));
-		world.send();
-		world.apply({ kind: "cut", link: 0, direction: "both" }, 10);
-		world.apply({ kind: "heal", link: 0, direction: "both" }, 20);
-		world.send({ atUs: 20 });
-		world.finish();
-		expect(world.arrivals.map(({ atUs }) => atUs)).toEqual([101_020]);
+		const harness = new NetworkHarness(twoNodeGraph({ bitsPerSecond: 8_000, queueBytes: 10_000 }));
+		harness.send();
+		harness.apply({ kind: "cut", link: 0, direction: "both" }, 10);
+		harness.apply({ kind: "heal", link: 0, direction: "both" }, 20);
+		harness.send({ atUs: 20 });
+		harness.finish();
+		expect(harness.arrivals.map(({ atUs }) => atUs)).toEqual([101_020]);
 	});
 
 	test("a clog pauses transmission and a heal resumes it", () => {
-		const world = new NetworkHarness(pair({ bitsPerSecond: 8_000_000, queueBytes: 10_000 }));
-		world.send();
-		world.send();
-		world.apply({ kind: "clog", link: 0, direction: "both" }, 30);
-		world.apply({ kind: "heal", link: 0, direction: "both" }, 1_030);
-		world.send({ atUs: 1_030 });
-		world.finish();
-		expect(world.arrivals.map(({ atUs }) => atUs)).toEqual([2_100, 2_200, 2_300]);
+		const harness = new NetworkHarness(twoNodeGraph({ bitsPerSecond: 8_000_000, queueBytes: 10_000 }));
+		harness.send();
+		harness.send();
+		harness.apply({ kind: "clog", link: 0, direction: "both" }, 30);
+		harness.apply({ kind: "heal", link: 0, direction: "both" }, 1_030);
+		harness.send({ atUs: 1_030 });
+		harness.finish();
+		expect(harness.arrivals.map(({ atUs }) => atUs)).toEqual([2_100, 2_200, 2_300]);
 	});
 });
 
@@ -225,7 +225,7 @@ const jitter = fc.oneof(
 	fc.record({ kind: fc.constant("lognormal" as const), medianUs: fc.integer({ min: 0, max: 3_000 }), sigma: fc.double({ min: 0, max: 2, noNaN: true }) }),
 );
 
-const anyPhysics = fc.record({
+const anyLinkModel = fc.record({
 	floorUs: fc.integer({ min: 1, max: 2_000 }),
 	jitter,
 	lossRatio: fc.constantFrom(0, 0.1),
@@ -244,32 +244,32 @@ describe("properties", () => {
 	test("inFlight(limit) is a prefix of the full list, and inFlightCount is its length", () => {
 		fc.assert(
 			fc.property(fc.array(fc.tuple(fc.nat(500), fc.nat(3)), { minLength: 1, maxLength: 60 }), fc.nat(70), fc.boolean(), (sends, limit, clogged) => {
-				const world = new NetworkHarness(pair({ fifo: false, duplicateRatio: 0.3, jitter: { kind: "uniform", maxUs: 5 } }));
-				if (clogged) world.apply({ kind: "clog", link: 0, direction: "backward" }, 0);
-				for (const [atUs, from] of sends.sort(([a], [b]) => a - b)) world.send({ atUs, from: from % 2, to: 1 - (from % 2) });
-				const all = world.network.inFlight();
-				expect(world.network.inFlightCount).toBe(all.length);
-				expect(world.network.inFlight(limit)).toEqual(all.slice(0, limit));
+				const harness = new NetworkHarness(twoNodeGraph({ fifo: false, duplicateRatio: 0.3, jitter: { kind: "uniform", maxUs: 5 } }));
+				if (clogged) harness.apply({ kind: "clog", link: 0, direction: "backward" }, 0);
+				for (const [atUs, from] of sends.sort(([a], [b]) => a - b)) harness.send({ atUs, from: from % 2, to: 1 - (from % 2) });
+				const all = harness.network.inFlight();
+				expect(harness.network.inFlightCount).toBe(all.length);
+				expect(harness.network.inFlight(limit)).toEqual(all.slice(0, limit));
 			}),
 			{ seed: 5, numRuns: 200 },
 		);
 	});
 
 	test("a clogged direction holds heldMessagesMax messages and drops the rest as queueFull", () => {
-		const world = new NetworkHarness(pair());
-		world.apply({ kind: "clog", link: 0, direction: "both" }, 0);
-		for (let i = 0; i < heldMessagesMax + 3; i++) world.send({ atUs: 1 });
-		expect(countOf(world, "held")).toBe(heldMessagesMax);
-		expect(world.lines.filter((line) => line.includes("queueFull"))).toHaveLength(3);
-		world.apply({ kind: "heal", link: 0, direction: "both" }, 10);
-		world.finish();
-		expect(world.arrivals).toHaveLength(heldMessagesMax);
+		const harness = new NetworkHarness(twoNodeGraph());
+		harness.apply({ kind: "clog", link: 0, direction: "both" }, 0);
+		for (let i = 0; i < heldMessagesMax + 3; i++) harness.send({ atUs: 1 });
+		expect(countEvents(harness, "held")).toBe(heldMessagesMax);
+		expect(harness.lines.filter((line) => line.includes("queueFull"))).toHaveLength(3);
+		harness.apply({ kind: "heal", link: 0, direction: "both" }, 10);
+		harness.finish();
+		expect(harness.arrivals).toHaveLength(heldMessagesMax);
 	});
 
 	test("a FIFO direction preserves order under any link model and clog", () => {
 		fc.assert(
-			fc.property(anyPhysics, sendSchedule, fc.integer({ min: 0, max: 5_000 }), fc.integer({ min: 0, max: 5_000 }), (overrides, sends, clogUs, spanUs) => {
-				const world = new NetworkHarness(pair({ ...overrides, fifo: true, duplicateRatio: 0 }));
+			fc.property(anyLinkModel, sendSchedule, fc.integer({ min: 0, max: 5_000 }), fc.integer({ min: 0, max: 5_000 }), (overrides, sends, clogUs, spanUs) => {
+				const harness = new NetworkHarness(twoNodeGraph({ ...overrides, fifo: true, duplicateRatio: 0 }));
 				const commands = [
 					{ atUs: clogUs, command: { kind: "clog", link: 0, direction: "both" } as const },
 					{ atUs: clogUs + spanUs, command: { kind: "heal", link: 0, direction: "both" } as const },
@@ -277,13 +277,13 @@ describe("properties", () => {
 				let atUs = 0;
 				for (const { gapUs, from } of sends) {
 					atUs += gapUs;
-					while (commands[0] !== undefined && commands[0].atUs <= atUs) world.apply(commands[0].command, (commands.shift() as (typeof commands)[0]).atUs);
-					world.send({ atUs, from, to: 1 - from });
+					while (commands[0] !== undefined && commands[0].atUs <= atUs) harness.apply(commands[0].command, (commands.shift() as (typeof commands)[0]).atUs);
+					harness.send({ atUs, from, to: 1 - from });
 				}
-				for (const { atUs: commandUs, command } of commands) world.apply(command, commandUs);
-				world.finish();
+				for (const { atUs: commandUs, command } of commands) harness.apply(command, commandUs);
+				harness.finish();
 				for (const to of [0, 1]) {
-					const arrivals = world.arrivals.filter((arrival) => arrival.to === to);
+					const arrivals = harness.arrivals.filter((arrival) => arrival.to === to);
 					for (let i = 1; i < arrivals.length; i++) {
 						expect(arrivals[i]?.sequence).toBeGreaterThan(arrivals[i - 1]?.sequence as number);
 						expect(arrivals[i]?.atUs).toBeGreaterThan(arrivals[i - 1]?.atUs as number);
@@ -296,7 +296,7 @@ describe("properties", () => {
 
 	test("every copy is delivered or dropped exactly once, never faster than floorUs, and logged in time order", () => {
 		fc.assert(
-			fc.property(anyPhysics, anyPhysics, sendSchedule, fc.boolean(), (first, second, sends, exploreRaces) => {
+			fc.property(anyLinkModel, anyLinkModel, sendSchedule, fc.boolean(), (first, second, sends, exploreRaces) => {
 				const plan = graph(
 					[
 						{ name: "a", a: 0, b: 2, forward: first, backward: second },
@@ -304,19 +304,20 @@ describe("properties", () => {
 					],
 					{ switches: 1 },
 				);
-				const world = new NetworkHarness(plan, { exploreRaces });
+				const harness = new NetworkHarness(plan, { exploreRaces });
 				const sentUs: number[] = [];
 				for (const { gapUs, from } of sends) {
 					sentUs.push((sentUs.at(-1) ?? 0) + gapUs);
-					world.send({ atUs: sentUs.at(-1) as number, from, to: 1 - from });
+					harness.send({ atUs: sentUs.at(-1) as number, from, to: 1 - from });
 				}
-				world.finish();
-				const duplicated = countOf(world, "duplicated");
-				const dropped = ["loss", "corruption", "queueFull"].reduce((sum, eventName) => sum + countOf(world, eventName), 0);
-				expect(world.arrivals.length + dropped).toBe(sends.length + duplicated);
-				expect(new Set(world.arrivals.map(({ sequence, copy }) => `${sequence}.${copy}`)).size).toBe(world.arrivals.length);
-				for (const { atUs, sequence } of world.arrivals) expect(atUs - (sentUs[sequence - 1] as number)).toBeGreaterThanOrEqual(first.floorUs + second.floorUs);
-				const times = world.lines.map((line) => Number(line.split(" ")[0]));
+				harness.finish();
+				const duplicated = countEvents(harness, "duplicated");
+				const dropped = ["loss", "corruption", "queueFull"].reduce((sum, eventName) => sum + countEvents(harness, eventName), 0);
+				expect(harness.arrivals.length + dropped).toBe(sends.length + duplicated);
+				expect(new Set(harness.arrivals.map(({ sequence, copy }) => `${sequence}.${copy}`)).size).toBe(harness.arrivals.length);
+				for (const { atUs, sequence } of harness.arrivals)
+					expect(atUs - (sentUs[sequence - 1] as number)).toBeGreaterThanOrEqual(first.floorUs + second.floorUs);
+				const times = harness.lines.map((line) => Number(line.split(" ")[0]));
 				expect(times).toEqual([...times].sort((a, b) => a - b));
 			}),
 			{ seed, numRuns: 200 },
@@ -325,17 +326,17 @@ describe("properties", () => {
 
 	test("omitting one message does not change the outcome of any other", () => {
 		fc.assert(
-			fc.property(anyPhysics, sendSchedule, fc.integer({ min: 0, max: 59 }), (overrides, sends, omitted) => {
+			fc.property(anyLinkModel, sendSchedule, fc.integer({ min: 0, max: 59 }), (overrides, sends, omitted) => {
 				// Without FIFO and a bandwidth limit, messages could interact only through their draws.
 				const independentModel = { ...overrides, fifo: false, bitsPerSecond: 0 };
 				const run = (omit: number) => {
-					const world = new NetworkHarness(pair(independentModel));
+					const harness = new NetworkHarness(twoNodeGraph(independentModel));
 					let atUs = 0;
 					sends.forEach(({ gapUs, from }, index) => {
 						atUs += gapUs;
-						if (index !== omit) world.send({ atUs, from, to: 1 - from, sequence: index + 1 });
+						if (index !== omit) harness.send({ atUs, from, to: 1 - from, sequence: index + 1 });
 					});
-					return [...world.finish(), ...world.lines].filter((line) => !line.includes(`#${omitted + 1}.`));
+					return [...harness.finish(), ...harness.lines].filter((line) => !line.includes(`#${omitted + 1}.`));
 				};
 				expect(run(omitted)).toEqual(run(-1));
 			}),
@@ -347,28 +348,28 @@ describe("properties", () => {
 		const twoLinks = graph([linkPlan(0, 1, { lossRatio: 0.3, fifo: false, jitter: { kind: "uniform", maxUs: 500 } }), linkPlan(0, 2, { lossRatio: 0.1 })], {
 			nodes: 3,
 		});
-		const run = (disturbed: boolean): string[] => {
-			const world = new NetworkHarness(twoLinks);
-			if (disturbed) world.apply({ kind: "setLink", link: 1, direction: "both", property: "lossRatio", value: 0.9 }, 0);
-			for (let i = 0; i < 200; i++) world.send({ atUs: i * 10, to: 1 + (i % 2) });
-			return [...world.finish(), ...world.lines].filter((line) => line.endsWith("> 1") || line.endsWith("link 0"));
+		const run = (hasFault: boolean): string[] => {
+			const harness = new NetworkHarness(twoLinks);
+			if (hasFault) harness.apply({ kind: "setLink", link: 1, direction: "both", property: "lossRatio", value: 0.9 }, 0);
+			for (let i = 0; i < 200; i++) harness.send({ atUs: i * 10, to: 1 + (i % 2) });
+			return [...harness.finish(), ...harness.lines].filter((line) => line.endsWith("> 1") || line.endsWith("link 0"));
 		};
 		expect(run(true)).toEqual(run(false));
 	});
 
 	test("window boundaries do not affect the result", () => {
 		fc.assert(
-			fc.property(anyPhysics, sendSchedule, fc.array(fc.integer({ min: 1, max: 20_000 }), { maxLength: 20 }), (overrides, sends, stops) => {
+			fc.property(anyLinkModel, sendSchedule, fc.array(fc.integer({ min: 1, max: 20_000 }), { maxLength: 20 }), (overrides, sends, stops) => {
 				const plan = graph([linkPlan(0, 2, overrides), linkPlan(2, 1, overrides)], { switches: 1 });
 				const run = (windowEnds: readonly number[]): string[] => {
-					const world = new NetworkHarness(plan);
+					const harness = new NetworkHarness(plan);
 					let atUs = 0;
 					for (const { gapUs, from } of sends) {
 						atUs += gapUs;
-						world.send({ atUs, from, to: 1 - from });
+						harness.send({ atUs, from, to: 1 - from });
 					}
-					for (const endUs of windowEnds) if (endUs > atUs) world.runTo(endUs);
-					return [...world.finish(), ...world.lines];
+					for (const endUs of windowEnds) if (endUs > atUs) harness.runTo(endUs);
+					return [...harness.finish(), ...harness.lines];
 				};
 				expect(run([...stops].sort((a, b) => a - b))).toEqual(run([]));
 			}),
@@ -377,10 +378,10 @@ describe("properties", () => {
 	});
 
 	test("the same seed repeats the result and another seed changes it", () => {
-		const plan = pair({ lossRatio: 0.3, duplicateRatio: 0.3, fifo: false, jitter: { kind: "exponential", meanUs: 400 } });
-		const run = (worldSeed: number): string => {
-			const world = sendMany(new NetworkHarness(plan, { seed: worldSeed }), 200, 10);
-			return JSON.stringify([world.arrivals, world.lines]);
+		const plan = twoNodeGraph({ lossRatio: 0.3, duplicateRatio: 0.3, fifo: false, jitter: { kind: "exponential", meanUs: 400 } });
+		const run = (runSeed: number): string => {
+			const harness = sendMany(new NetworkHarness(plan, { seed: runSeed }), 200, 10);
+			return JSON.stringify([harness.arrivals, harness.lines]);
 		};
 		expect(run(1)).toBe(run(1));
 		expect(run(1)).not.toBe(run(2));
@@ -391,16 +392,16 @@ describe("properties", () => {
 			[0, 1, 2, 3, 4, 5].map((node) => linkPlan(node, 6)),
 			{ nodes: 7 },
 		);
-		const run = (exploreRaces: boolean, worldSeed: number) => {
-			const world = new NetworkHarness(star, { exploreRaces, seed: worldSeed });
-			for (let round = 0; round < 4; round++) for (let from = 0; from < 6; from++) world.send({ atUs: round * 100, from, to: 6 });
-			world.finish();
-			return world.arrivals;
+		const run = (exploreRaces: boolean, runSeed: number) => {
+			const harness = new NetworkHarness(star, { exploreRaces, seed: runSeed });
+			for (let round = 0; round < 4; round++) for (let from = 0; from < 6; from++) harness.send({ atUs: round * 100, from, to: 6 });
+			harness.finish();
+			return harness.arrivals;
 		};
-		const plain = run(false, 1);
-		expect(plain.map(({ sequence }) => sequence)).toEqual(Array.from({ length: 24 }, (_, i) => i + 1));
-		expect(run(true, 1)).not.toEqual(plain);
+		const defaultOrder = run(false, 1);
+		expect(defaultOrder.map(({ sequence }) => sequence)).toEqual(Array.from({ length: 24 }, (_, i) => i + 1));
+		expect(run(true, 1)).not.toEqual(defaultOrder);
 		expect(run(true, 1)).not.toEqual(run(true, 2));
-		expect(run(true, 1).sort((a, b) => a.sequence - b.sequence)).toEqual(plain);
+		expect(run(true, 1).sort((a, b) => a.sequence - b.sequence)).toEqual(defaultOrder);
 	});
 });

@@ -1,10 +1,10 @@
 /**
- * Models a message crossing one link: queueing, latency, loss, duplication, corruption and clogs. Independent of routes, partitions
- * and node status. Runs on the kernel's thread.
+ * Models a message crossing one link: queueing, latency, loss, duplication, corruption and clogs (a clogged link holds its messages
+ * until it is healed). Independent of routes, partitions and node status. Runs on the kernel's thread.
  *
- * Moving messages are in one of two heaps: `deliveries` (arrivals at the receiver) and `events` (arrivals at a switch, and drops for
- * corruption or a down receiver). Only `events` writes to the log, at each event's own time, so the log stays ordered although
- * deliveries are handed out a window ahead.
+ * Moving messages are in one of two heaps: `deliveries` (arrivals at the receiver) and `internalEvents` (arrivals at a switch, and
+ * drops for corruption or a down receiver). Only `internalEvents` writes to the log, at each event's own time, so the log stays
+ * ordered although deliveries are dequeued a time window ahead. "Key order" is the order of `compareByArrival`.
  */
 import { lengthOf } from "../../shared/byte-range.ts";
 import type { DropReason } from "../../shared/event-schema.ts";
@@ -20,7 +20,7 @@ const duplicatingHopsMax = 30;
 /** Bounds the memory used by a direction that stays clogged. */
 export const heldMessagesMax = 65_536;
 
-type MessagePredicate = (flight: InFlightMessage) => boolean;
+type MessagePredicate = (message: InFlightMessage) => boolean;
 
 export interface TransitDependencies {
 	readonly directions: readonly LinkDirection[];
@@ -45,25 +45,25 @@ export class Transit {
 	}
 
 	/** With `exploreRaces`, assigns a random order among messages that arrive at the same time. */
-	breakTie(flight: InFlightMessage): void {
+	breakTie(message: InFlightMessage): void {
 		if (!this.#exploreRaces) return;
-		this.#philox.draw(purposes.tie, flight.from, flight.sequence, flight.copy);
-		flight.tie = this.#philox.w0;
+		this.#philox.draw(purposes.tie, message.from, message.sequence, message.copy);
+		message.tie = this.#philox.w0;
 	}
 
-	enter(flight: InFlightMessage, direction: LinkDirection, atUs: number): void {
-		flight.direction = direction.index;
-		flight.vertex = direction.to;
-		flight.enteredUs = atUs;
-		if (direction.state === "clogged") this.#hold(flight, direction, atUs);
-		else this.#cross(flight, direction, atUs, 0);
+	enter(message: InFlightMessage, direction: LinkDirection, atUs: number): void {
+		message.direction = direction.index;
+		message.vertex = direction.to;
+		message.enteredUs = atUs;
+		if (direction.state === "clogged") this.#hold(message, direction, atUs);
+		else this.#crossLink(message, direction, atUs, 0);
 	}
 
 	/** Schedules a `nodeDown` drop for a message whose receiver is down. */
-	bounce(flight: InFlightMessage): void {
-		flight.fate = "nodeDown";
-		flight.direction = -1;
-		this.events.push(flight);
+	bounce(message: InFlightMessage): void {
+		message.fate = "nodeDown";
+		message.direction = -1;
+		this.events.push(message);
 	}
 
 	/** Up to `limit` messages: moving ones in key order, then held ones by link and release order. */
@@ -84,17 +84,17 @@ export class Transit {
 		for (const direction of this.#directions) {
 			if (!direction.held.some(matches)) continue;
 			dropped = dropped.concat(direction.held.filter(matches));
-			direction.held = direction.held.filter((flight) => !matches(flight));
+			direction.held = direction.held.filter((message) => !matches(message));
 		}
-		for (const flight of dropped) this.#log.messageDropped(atUs, flight, flight.direction >> 1, reason);
+		for (const message of dropped) this.#log.messageDropped(atUs, message, message.direction >> 1, reason);
 	}
 
 	/** Applies a `delay` command. Later messages may overtake the delayed one, even on a FIFO link. */
 	delay(matches: MessagePredicate, byUs: number): void {
-		for (const direction of this.#directions) for (const flight of direction.held) if (matches(flight)) flight.extraUs += byUs;
-		for (const flight of this.#extractMoving(matches)) {
-			flight.atUs += byUs;
-			this.#scheduleArrival(flight);
+		for (const direction of this.#directions) for (const message of direction.held) if (matches(message)) message.extraUs += byUs;
+		for (const message of this.#extractMoving(matches)) {
+			message.atUs += byUs;
+			this.#scheduleArrival(message);
 		}
 	}
 
@@ -102,9 +102,9 @@ export class Transit {
 	clog(direction: LinkDirection, atUs: number): void {
 		direction.state = "clogged";
 		direction.cloggedSinceUs = atUs;
-		for (const flight of this.#extractMoving((candidate) => candidate.direction === direction.index)) {
-			flight.remainingUs = flight.atUs - atUs;
-			this.#hold(flight, direction, atUs);
+		for (const message of this.#extractMoving((candidate) => candidate.direction === direction.index)) {
+			message.remainingUs = message.atUs - atUs;
+			this.#hold(message, direction, atUs);
 		}
 	}
 
@@ -118,107 +118,108 @@ export class Transit {
 		direction.state = "live";
 		direction.resumeAfterClog(atUs - direction.cloggedSinceUs);
 		let lastUs = atUs;
-		for (const flight of held) {
-			if (flight.remainingUs < 0) {
-				lastUs = Math.max(lastUs, this.#cross(flight, direction, atUs, lastUs + 1));
+		for (const message of held) {
+			if (message.remainingUs < 0) {
+				lastUs = Math.max(lastUs, this.#crossLink(message, direction, atUs, lastUs + 1));
 				continue;
 			}
-			lastUs = Math.max(atUs + flight.remainingUs + flight.extraUs, lastUs + 1);
-			flight.atUs = lastUs;
-			flight.remainingUs = -1;
-			flight.extraUs = 0;
-			this.#scheduleArrival(flight);
+			lastUs = Math.max(atUs + message.remainingUs + message.extraUs, lastUs + 1);
+			message.atUs = lastUs;
+			message.remainingUs = -1;
+			message.extraUs = 0;
+			this.#scheduleArrival(message);
 		}
 		direction.noteArrival(lastUs);
 	}
 
 	/**
 	 * Decides a message's delay and faults on one link. Uses one Philox draw per message, copy and direction, plus a second for
-	 * duplication, reordering and corruption. A lost message still consumes bandwidth; a duplicate does not.
+	 * duplication, reordering and corruption. A randomly dropped message still consumes bandwidth; a duplicate does not.
 	 * @param notBeforeUs earliest allowed arrival
-	 * @returns the arrival time, or -1 if the message was lost
+	 * @returns the arrival time, or -1 if the message was dropped
 	 */
-	#cross(flight: InFlightMessage, direction: LinkDirection, atUs: number, notBeforeUs: number): number {
-		const departsUs = direction.serialise(lengthOf(flight.body) + headerBytes, atUs);
-		if (departsUs < 0) return this.#lose(flight, direction, atUs, "queueFull");
+	#crossLink(message: InFlightMessage, direction: LinkDirection, atUs: number, notBeforeUs: number): number {
+		const departsUs = direction.serialise(lengthOf(message.body) + headerBytes, atUs);
+		if (departsUs < 0) return this.#logDrop(message, direction, atUs, "queueFull");
 		const philox = this.#philox;
 		let jitterUs: number;
 		let isDuplicated = false;
 		let isReordered = false;
 		if (direction.needsDraws) {
-			philox.draw(purposes.link | (direction.index << 8), flight.from, flight.sequence, flight.copy);
-			if (philox.w0 < direction.lossLimit) return this.#lose(flight, direction, atUs, "loss");
-			isDuplicated = philox.w1 < direction.duplicateLimit && flight.hops < duplicatingHopsMax;
+			philox.draw(purposes.link | (direction.index << 8), message.from, message.sequence, message.copy);
+			if (philox.w0 < direction.lossLimit) return this.#logDrop(message, direction, atUs, "loss");
+			isDuplicated = philox.w1 < direction.duplicateLimit && message.hops < duplicatingHopsMax;
 			jitterUs = direction.sampleJitterUs(philox.w2);
 			isReordered = philox.w3 < direction.reorderLimit;
 		} else jitterUs = direction.sampleJitterUs(0);
 		let duplicate: InFlightMessage | null = null;
 		if (isDuplicated || isReordered || direction.corruptLimit > 0) {
-			philox.draw(purposes.jitter | (direction.index << 8), flight.from, flight.sequence, flight.copy);
-			if (philox.w0 < direction.corruptLimit) flight.fate = "corruption";
+			philox.draw(purposes.jitter | (direction.index << 8), message.from, message.sequence, message.copy);
+			if (philox.w0 < direction.corruptLimit) message.fate = "corruption";
 			if (isReordered) jitterUs += 1 + Math.floor((philox.w2 / twoTo32) * direction.reorderSpanUs);
 			if (isDuplicated) {
-				duplicate = createDuplicate(flight);
+				duplicate = createDuplicate(message);
 				duplicate.atUs = departsUs + direction.floorUs + direction.sampleJitterUs(philox.w1);
 				if (philox.w3 < direction.corruptLimit) duplicate.fate = "corruption";
 			}
 		}
-		const arrivesUs = departsUs + direction.floorUs + jitterUs + flight.extraUs;
-		flight.extraUs = 0;
-		flight.atUs = direction.enforceFifo(arrivesUs > notBeforeUs ? arrivesUs : notBeforeUs);
-		this.#scheduleArrival(flight);
+		const arrivesUs = departsUs + direction.floorUs + jitterUs + message.extraUs;
+		message.extraUs = 0;
+		message.atUs = direction.enforceFifo(arrivesUs > notBeforeUs ? arrivesUs : notBeforeUs);
+		this.#scheduleArrival(message);
 		if (duplicate !== null) {
 			duplicate.atUs = direction.enforceFifo(Math.max(duplicate.atUs, notBeforeUs));
 			this.breakTie(duplicate);
 			this.#log.messageDuplicated(atUs, duplicate, direction.link);
 			this.#scheduleArrival(duplicate);
 		}
-		return flight.atUs;
+		return message.atUs;
 	}
 
-	#scheduleArrival(flight: InFlightMessage): void {
-		if (flight.vertex === flight.to && flight.fate === "none") this.deliveries.push(flight);
-		else this.events.push(flight);
+	#scheduleArrival(message: InFlightMessage): void {
+		if (message.vertex === message.to && message.fate === "none") this.deliveries.push(message);
+		else this.events.push(message);
 	}
 
-	#hold(flight: InFlightMessage, direction: LinkDirection, atUs: number): void {
+	#hold(message: InFlightMessage, direction: LinkDirection, atUs: number): void {
 		if (direction.held.length >= heldMessagesMax) {
-			this.#lose(flight, direction, atUs, "queueFull");
+			this.#logDrop(message, direction, atUs, "queueFull");
 			return;
 		}
-		flight.atUs = Number.POSITIVE_INFINITY;
-		direction.held.push(flight);
-		this.#log.messageHeld(atUs, flight, direction.link);
+		message.atUs = Number.POSITIVE_INFINITY;
+		direction.held.push(message);
+		this.#log.messageHeld(atUs, message, direction.link);
 	}
 
-	#lose(flight: InFlightMessage, direction: LinkDirection, atUs: number, reason: DropReason): -1 {
-		this.#log.messageDropped(atUs, flight, direction.link, reason);
+	/** Returns -1, the value that `#crossLink` returns for a dropped message. */
+	#logDrop(message: InFlightMessage, direction: LinkDirection, atUs: number, reason: DropReason): -1 {
+		this.#log.messageDropped(atUs, message, direction.link, reason);
 		return -1;
 	}
 
 	/** Removes the matching messages from both heaps and returns them in key order. */
 	#extractMoving(matches: MessagePredicate): InFlightMessage[] {
-		const events = this.events.extract((flight) => isOnLink(flight) && matches(flight));
+		const events = this.events.extract((message) => isOnLink(message) && matches(message));
 		return this.deliveries.extract(matches).concat(events).sort(compareFlights);
 	}
 }
 
 /** Selects the `limit` earliest messages without a full key sort; returns more if several tie at the cut-off time. */
-function selectEarliest(flights: InFlightMessage[], limit: number): InFlightMessage[] {
-	if (flights.length <= limit) return flights;
-	const lastUs = Float64Array.from(flights, ({ atUs }) => atUs).sort()[limit - 1] as number;
-	return flights.filter(({ atUs }) => atUs <= lastUs);
+function selectEarliest(messages: InFlightMessage[], limit: number): InFlightMessage[] {
+	if (messages.length <= limit) return messages;
+	const lastUs = Float64Array.from(messages, ({ atUs }) => atUs).sort()[limit - 1] as number;
+	return messages.filter(({ atUs }) => atUs <= lastUs);
 }
 
 /** False for a message that has arrived and only awaits its `nodeDown` event. */
-function isOnLink(flight: InFlightMessage): boolean {
-	return flight.direction >= 0;
+function isOnLink(message: InFlightMessage): boolean {
+	return message.direction >= 0;
 }
 
-function createDuplicate(flight: InFlightMessage): InFlightMessage {
-	const duplicate = copyFlight(flight, flight.copy + (1 << flight.hops));
-	duplicate.direction = flight.direction;
-	duplicate.vertex = flight.vertex;
-	duplicate.enteredUs = flight.enteredUs;
+function createDuplicate(message: InFlightMessage): InFlightMessage {
+	const duplicate = copyFlight(message, message.copy + (1 << message.hops));
+	duplicate.direction = message.direction;
+	duplicate.vertex = message.vertex;
+	duplicate.enteredUs = message.enteredUs;
 	return duplicate;
 }

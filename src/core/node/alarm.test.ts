@@ -6,20 +6,20 @@ import { InlineExecutor } from "../inline-executor.ts";
 import { Kernel } from "../kernel.ts";
 import type { Message, NodeContext, Service } from "../node-api.ts";
 
-function run(start: (ctx: NodeContext) => Service, other: (ctx: NodeContext) => Service = () => ({}), story: readonly (readonly [number, string])[] = []) {
+function run(start: (ctx: NodeContext) => Service, startPeer: (ctx: NodeContext) => Service = () => ({}), story: readonly (readonly [number, string])[] = []) {
 	const names = ["p.alarm", "p.beat", "p.ask", "p.tell", "p.fact", "p.work"];
-	const registry = registryOf(service("p", names, start), service("q", names, other));
+	const registry = registryOf(service("p", names, start), service("q", names, startPeer));
 	const plan = tinyPlan({ nodes: { a: { services: ["p"] }, b: { services: ["q"] } }, untilUs: 100_000, story }, registry);
 	const kernel = new Kernel({ plan, seed: 1, executor: new InlineExecutor(registry) });
-	const list = new EventList(plan);
-	kernel.log.observe(list);
+	const events = new EventList(plan);
+	kernel.log.observe(events);
 	kernel.advance({ untilUs: plan.untilUs });
-	return list;
+	return events;
 }
 
 describe("an alarm", () => {
 	test("fires once, at the last deadline set", () => {
-		const list = run((ctx) => ({
+		const events = run((ctx) => ({
 			boot() {
 				const alarm = ctx.alarm("p.alarm", () => ctx.log(`off, set: ${alarm.isSet}`));
 				alarm.set(5_000);
@@ -27,12 +27,12 @@ describe("an alarm", () => {
 				ctx.after(3_000, "p.beat", () => alarm.set(20_000));
 			},
 		}));
-		expect(list.of("logLine", "a").map(({ atUs, body }) => [atUs, body])).toEqual([[23_000, "off, set: false"]]);
+		expect(events.of("logLine", "a").map(({ atUs, body }) => [atUs, body])).toEqual([[23_000, "off, set: false"]]);
 	});
 
 	test("does not fire after stop, and can be set again from its own action", () => {
 		let fireCount = 0;
-		const list = run((ctx) => ({
+		const events = run((ctx) => ({
 			boot() {
 				const alarm = ctx.alarm("p.alarm", () => {
 					if (++fireCount < 3) alarm.set(1_000);
@@ -42,11 +42,11 @@ describe("an alarm", () => {
 				ctx.after(10_000, "p.beat", () => alarm.set(1_000));
 			},
 		}));
-		expect(list.of("timerFired", "a").flatMap(({ atUs, fields }) => (fields.name === "p.alarm" ? [atUs] : []))).toEqual([11_000, 12_000, 13_000]);
+		expect(events.of("timerFired", "a").flatMap(({ atUs, fields }) => (fields.name === "p.alarm" ? [atUs] : []))).toEqual([11_000, 12_000, 13_000]);
 	});
 
 	test("that falls due during a pause fires on resume", () => {
-		const list = run(
+		const events = run(
 			(ctx) => ({
 				boot() {
 					const alarm = ctx.alarm("p.alarm", () => ctx.log("off"));
@@ -59,12 +59,12 @@ describe("an alarm", () => {
 				[50_000, "resume a"],
 			],
 		);
-		expect(list.of("logLine", "a").map(({ atUs }) => atUs)).toEqual([50_000]);
+		expect(events.of("logLine", "a").map(({ atUs }) => atUs)).toEqual([50_000]);
 	});
 });
 
 test("`after` inherits the current trace, but alarms and `every` do not", () => {
-	const list = run(
+	const events = run(
 		(ctx) => ({
 			boot() {
 				const span = ctx.startSpan("p.work");
@@ -78,16 +78,16 @@ test("`after` inherits the current trace, but alarms and `every` do not", () => 
 					ctx.after(1_000, "p.beat", () => ctx.send("a", "p.tell", "after"));
 					const alarm = ctx.alarm("p.alarm", () => ctx.send("a", "p.tell", "alarm"));
 					alarm.set(2_000);
-					const beat = ctx.every(3_000, "p.beat", () => {
+					const repeatingTimer = ctx.every(3_000, "p.beat", () => {
 						ctx.send("a", "p.tell", "every");
-						beat.cancel();
+						repeatingTimer.cancel();
 					});
 					ctx.send("a", "p.tell", "at once");
 				},
 			},
 		}),
 	);
-	const sent = list.of("messageSent", "b").map(({ body, fields }) => [body, fields.traceNode]);
+	const sent = events.of("messageSent", "b").map(({ body, fields }) => [body, fields.traceNode]);
 	expect(sent).toEqual([
 		["at once", "a"],
 		["after", "a"],
@@ -97,6 +97,6 @@ test("`after` inherits the current trace, but alarms and `every` do not", () => 
 });
 
 test("a fact is logged with its name and value, and `nodes` includes the node itself", () => {
-	const list = run((ctx) => ({ boot: () => ctx.fact("p.fact", { nodes: ctx.nodes.map(({ name }) => name), self: ctx.self.name }) }));
-	expect(list.of("factStated").map(({ node, fields, body }) => [node, fields.name, body])).toEqual([["a", "p.fact", { nodes: ["a", "b"], self: "a" }]]);
+	const events = run((ctx) => ({ boot: () => ctx.fact("p.fact", { nodes: ctx.nodes.map(({ name }) => name), self: ctx.self.name }) }));
+	expect(events.of("factStated").map(({ node, fields, body }) => [node, fields.name, body])).toEqual([["a", "p.fact", { nodes: ["a", "b"], self: "a" }]]);
 });

@@ -17,11 +17,11 @@ function runAndGetLog(start: (ctx: NodeContext) => Service): readonly unknown[] 
 	const registry = registryOf(service("p", names, start), service("q", names, responder));
 	const plan = tinyPlan({ nodes: { a: { services: ["p"] }, b: { services: ["q"] } }, untilUs: 100_000 }, registry);
 	const kernel = new Kernel({ plan, seed: 1, executor: new InlineExecutor(registry) });
-	const list = new EventList(plan);
-	kernel.log.observe(list);
+	const events = new EventList(plan);
+	kernel.log.observe(events);
 	kernel.advance({ untilUs: plan.untilUs });
-	expect(list.of("nodeCrashed", "a")).toEqual([]);
-	return list.of("logLine", "a").map(({ body }) => body);
+	expect(events.of("nodeCrashed", "a")).toEqual([]);
+	return events.of("logLine", "a").map(({ body }) => body);
 }
 
 describe("cancelling a call", () => {

@@ -86,11 +86,11 @@ export class ProgramContext implements NodeContext {
 
 	call<Body>(to: string, name: string, body: PlainValue, options: CallOptions): Call<Body> {
 		const nameIndex = this.#nameIndex(name);
-		const isHeld = this.#gate?.isClosed === true;
+		const isOutputHeld = this.#gate?.isClosed === true;
 		const sequence = this.#send({ to: this.#nodeIndex(to), name: nameIndex, body, expectsReply: true, inReplyTo: 0 });
 		if (sequence === 0) return new OversizedCall() as Call as Call<Body>;
 		const call = this.#calls.open(sequence);
-		if (isHeld) this.#gate?.hold(() => this.#calls.startTimeout(call, nameIndex, options.timeoutUs));
+		if (isOutputHeld) this.#gate?.hold(() => this.#calls.startTimeout(call, nameIndex, options.timeoutUs));
 		else this.#calls.startTimeout(call, nameIndex, options.timeoutUs);
 		return call as Call as Call<Body>;
 	}

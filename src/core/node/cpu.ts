@@ -7,10 +7,10 @@ import type { Due, LocalEvent } from "./local-events.ts";
 import { Suspension } from "./tasks.ts";
 import type { TraceContext } from "./trace.ts";
 
-/** One computation, and the suspension that its task waits on. */
+/** One computation. Also the suspension that its task waits on, and the target of its completion event. */
 export class CpuWork extends Suspension<void> implements Due {
 	readonly askedUs: number;
-	/** At normal speed. */
+	/** Duration at normal speed. */
 	readonly durationUs: number;
 	/** The trace of the request that it belongs to. */
 	readonly request: TraceContext;
@@ -19,39 +19,42 @@ export class CpuWork extends Suspension<void> implements Due {
 	finishUs = -1;
 	/** The completion event, once started. */
 	event: LocalEvent | null = null;
-	readonly #finish: (work: CpuWork) => void;
+	readonly #onFinished: (work: CpuWork) => void;
 
-	constructor(askedUs: number, durationUs: number, request: TraceContext, finish: (work: CpuWork) => void) {
+	constructor(submittedUs: number, durationUs: number, requestTrace: TraceContext, onFinished: (work: CpuWork) => void) {
 		super("compute");
-		this.askedUs = askedUs;
+		this.askedUs = submittedUs;
 		this.durationUs = durationUs;
-		this.request = request;
-		this.startedUs = askedUs;
-		this.#finish = finish;
+		this.request = requestTrace;
+		this.startedUs = submittedUs;
+		this.#onFinished = onFinished;
 	}
 
 	due(): void {
-		this.#finish(this);
+		this.#onFinished(this);
 	}
 }
 
 /** Applies the slowdown factor, rounding up. */
-function scaled(durationUs: number, factorMilli: number): number {
+function scaleDurationUs(durationUs: number, factorMilli: number): number {
 	return factorMilli === 1_000 ? durationUs : Math.ceil((durationUs * factorMilli) / 1_000);
 }
 
 /** The queue is compacted after this many dequeues. */
-const compactAfter = 1_024;
+const compactionThreshold = 1_024;
 
 export class Cpu {
 	readonly cores: number;
 	readonly #schedule: (work: CpuWork) => void;
 	readonly #running: CpuWork[] = [];
-	#waiting: CpuWork[] = [];
-	#waitingHead = 0;
+	#queue: CpuWork[] = [];
+	#queueHead = 0;
 	#factorMilli: number;
 
-	/** @param options.schedule must arrange a call of `finished(work)` at `work.finishUs` */
+	/**
+	 * @param options.factorMilli slowdown factor in thousandths; 1,000 is normal speed
+	 * @param options.schedule must arrange a call of `completeWork(work)` at `work.finishUs`
+	 */
 	constructor(options: { readonly cores: number; readonly factorMilli: number; readonly schedule: (work: CpuWork) => void }) {
 		this.cores = options.cores;
 		this.#factorMilli = options.factorMilli;
@@ -63,12 +66,12 @@ export class Cpu {
 	}
 
 	get waiting(): number {
-		return this.#waiting.length - this.#waitingHead;
+		return this.#queue.length - this.#queueHead;
 	}
 
 	submit(work: CpuWork, nowUs: number): void {
 		if (this.#running.length < this.cores) this.#start(work, nowUs);
-		else this.#waiting.push(work);
+		else this.#queue.push(work);
 	}
 
 	/** Frees the core and starts the next queued work. Call at `work.finishUs`. */
@@ -79,12 +82,12 @@ export class Cpu {
 			assert(last !== undefined && index >= 0, "only work that runs is finished");
 			this.#running[index] = last;
 		}
-		const next = this.#waiting[this.#waitingHead];
+		const next = this.#queue[this.#queueHead];
 		if (next === undefined) return;
-		this.#waitingHead++;
-		if (this.#waitingHead >= compactAfter) {
-			this.#waiting = this.#waiting.slice(this.#waitingHead);
-			this.#waitingHead = 0;
+		this.#queueHead++;
+		if (this.#queueHead >= compactionThreshold) {
+			this.#queue = this.#queue.slice(this.#queueHead);
+			this.#queueHead = 0;
 		}
 		this.#start(next, nowUs);
 	}
@@ -96,13 +99,13 @@ export class Cpu {
 	}
 
 	/** Delays running work by the length of a pause; the caller must reschedule the events. */
-	shift(byUs: number): void {
-		for (const work of this.#running) work.finishUs += byUs;
+	shift(delayUs: number): void {
+		for (const work of this.#running) work.finishUs += delayUs;
 	}
 
 	#start(work: CpuWork, nowUs: number): void {
 		work.startedUs = nowUs;
-		work.finishUs = nowUs + scaled(work.durationUs, this.#factorMilli);
+		work.finishUs = nowUs + scaleDurationUs(work.durationUs, this.#factorMilli);
 		this.#running.push(work);
 		this.#schedule(work);
 	}

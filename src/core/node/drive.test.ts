@@ -7,7 +7,7 @@ import { Kernel } from "../kernel.ts";
 import type { DiskResult, Drive, NodeContext, Task } from "../node-api.ts";
 
 /** Runs one node that executes `script` at every boot, and returns the events. */
-function onDrive(
+function runDriveScript(
 	script: (drive: Drive, ctx: NodeContext) => Task,
 	options: { readonly disk?: Partial<DiskPlan>; readonly story?: TinyPlan["story"] } = {},
 ): EventList {
@@ -15,18 +15,18 @@ function onDrive(
 	const registry = registryOf(scripted);
 	const plan = tinyPlan({ nodes: { a: { services: ["scripted"], disk: { ...plainDisk, ...options.disk } } }, links: [], story: options.story ?? [] }, registry);
 	const kernel = new Kernel({ plan, seed: 1, executor: new InlineExecutor(registry) });
-	const list = new EventList(plan);
-	kernel.log.observe(list);
+	const events = new EventList(plan);
+	kernel.log.observe(events);
 	kernel.advance({ untilUs: plan.untilUs });
-	return list;
+	return events;
 }
 
 const formatResult = (result: DiskResult<unknown>): string => (result.ok ? JSON.stringify(result.value ?? "done") : result.error);
-const lines = (list: EventList): unknown[] => list.of("logLine").map(({ body }) => body);
+const logLines = (events: EventList): unknown[] => events.of("logLine").map(({ body }) => body);
 
 describe("a drive", () => {
 	test("supports put, append, list and remove, and reports a missing file as notFound", () => {
-		const list = onDrive(function* (drive, ctx) {
+		const events = runDriveScript(function* (drive, ctx) {
 			yield* drive.put("page", 1);
 			yield* drive.put("page", 2);
 			yield* drive.append("log", "a");
@@ -37,11 +37,11 @@ describe("a drive", () => {
 			yield* drive.remove("page");
 			ctx.log(formatResult(yield* drive.get("page")));
 		});
-		expect(lines(list)).toEqual(["2", '["a","b"]', "log,page", "notFound"]);
+		expect(logLines(events)).toEqual(["2", '["a","b"]', "log,page", "notFound"]);
 	});
 
 	test("executes operations sequentially, each taking its latency plus transfer time", () => {
-		const list = onDrive(
+		const events = runDriveScript(
 			function* (drive, ctx) {
 				ctx.spawn(drive.append("log", new Uint8Array(997))); // 1,000 bytes encoded
 				ctx.spawn(drive.append("log", new Uint8Array(997)));
@@ -49,12 +49,12 @@ describe("a drive", () => {
 			},
 			{ disk: { bytesPerSecond: 1_000_000 } },
 		);
-		expect(list.of("diskWritten").map(({ atUs }) => atUs)).toEqual([1_100, 2_200]);
-		expect(list.of("diskSynced").map(({ atUs }) => atUs)).toEqual([4_200]);
+		expect(events.of("diskWritten").map(({ atUs }) => atUs)).toEqual([1_100, 2_200]);
+		expect(events.of("diskSynced").map(({ atUs }) => atUs)).toEqual([4_200]);
 	});
 
 	test("rejects a write beyond its capacity and keeps existing files", () => {
-		const list = onDrive(
+		const events = runDriveScript(
 			function* (drive, ctx) {
 				ctx.log(formatResult(yield* drive.put("small", "x")));
 				ctx.log(formatResult(yield* drive.put("large", new Uint8Array(5_000))));
@@ -63,35 +63,35 @@ describe("a drive", () => {
 			},
 			{ disk: { capacityBytes: 1_000 } },
 		);
-		expect(lines(list)).toEqual(['"done"', "full", '"x"', "notFound"]);
-		expect(list.of("diskFailed").map(({ fields }) => fields.reason)).toEqual(["full", "notFound"]);
+		expect(logLines(events)).toEqual(['"done"', "full", '"x"', "notFound"]);
+		expect(events.of("diskFailed").map(({ fields }) => fields.reason)).toEqual(["full", "notFound"]);
 	});
 
 	test("reserves space for a pending write", () => {
-		const list = onDrive(
+		const events = runDriveScript(
 			function* (drive, ctx) {
 				ctx.spawn(drive.put("one", new Uint8Array(400)));
 				ctx.log(formatResult(yield* drive.put("two", new Uint8Array(400))));
 			},
 			{ disk: { capacityBytes: 600 } },
 		);
-		expect(lines(list)).toEqual(["full"]);
-		expect(list.of("diskWritten").length).toBe(1);
+		expect(logLines(events)).toEqual(["full"]);
+		expect(events.of("diskWritten").length).toBe(1);
 	});
 
 	test("reports transient read errors without changing the file", () => {
-		const list = onDrive(
+		const events = runDriveScript(
 			function* (drive, ctx) {
 				yield* drive.put("page", 7);
 				for (let i = 0; i < 40; i++) ctx.log(formatResult(yield* drive.get("page")));
 			},
 			{ disk: { readErrorRatio: 0.5 } },
 		);
-		expect(new Set(lines(list))).toEqual(new Set(["readError", "7"]));
+		expect(new Set(logLines(events))).toEqual(new Set(["readError", "7"]));
 	});
 
 	test("loses or tears only unsynced writes in a crash", () => {
-		const list = onDrive(
+		const events = runDriveScript(
 			function* (drive, ctx) {
 				if (ctx.incarnation === 1) {
 					yield* drive.append("log", "kept");
@@ -113,13 +113,13 @@ describe("a drive", () => {
 				],
 			},
 		);
-		expect(list.of("diskLost").map(({ fields }) => fields)).toEqual([{ lost: 0, torn: 2 }]);
-		expect(lines(list)).toEqual(['["kept"]', "corrupt"]);
+		expect(events.of("diskLost").map(({ fields }) => fields)).toEqual([{ lost: 0, torn: 2 }]);
+		expect(logLines(events)).toEqual(['["kept"]', "corrupt"]);
 	});
 
 	test("persists or loses each unsynced write independently", () => {
 		const count = 200;
-		const list = onDrive(
+		const events = runDriveScript(
 			function* (drive, ctx) {
 				if (ctx.incarnation === 1) for (let i = 0; i < count; i++) yield* drive.put(`page-${i}`, i);
 				else ctx.measure("scripted.wait", drive.list("page-").length);
@@ -131,15 +131,15 @@ describe("a drive", () => {
 				],
 			},
 		);
-		const persisted = Number(list.of("measured")[0]?.fields.value);
-		expect(persisted + Number(list.of("diskLost")[0]?.fields.lost)).toBe(count);
+		const persisted = Number(events.of("measured")[0]?.fields.value);
+		expect(persisted + Number(events.of("diskLost")[0]?.fields.lost)).toBe(count);
 		// With equal odds, 200 draws fall outside 60 .. 140 for about one seed in 10^8.
 		expect(persisted).toBeGreaterThan(60);
 		expect(persisted).toBeLessThan(140);
 	});
 
 	test("discards a write that is still pending at a crash", () => {
-		const list = onDrive(
+		const events = runDriveScript(
 			function* (drive, ctx) {
 				if (ctx.incarnation > 1) ctx.log(drive.list("").join() || "empty");
 				else yield* drive.put("page", 1);
@@ -151,12 +151,12 @@ describe("a drive", () => {
 				],
 			},
 		);
-		expect(list.of("diskWritten")).toEqual([]);
-		expect(lines(list)).toEqual(["empty"]);
+		expect(events.of("diskWritten")).toEqual([]);
+		expect(logLines(events)).toEqual(["empty"]);
 	});
 
 	test("is empty after a wipe, also after a restart", () => {
-		const list = onDrive(
+		const events = runDriveScript(
 			function* (drive, ctx) {
 				if (ctx.incarnation === 1) {
 					yield* drive.put("page", 1);
@@ -172,11 +172,11 @@ describe("a drive", () => {
 				],
 			},
 		);
-		expect(lines(list)).toEqual(["empty", "empty"]);
+		expect(logLines(events)).toEqual(["empty", "empty"]);
 	});
 
 	test("makes no progress while its node is paused", () => {
-		const list = onDrive(
+		const events = runDriveScript(
 			function* (drive) {
 				yield* drive.put("page", 1);
 			},
@@ -187,11 +187,11 @@ describe("a drive", () => {
 				],
 			},
 		);
-		expect(list.of("diskWritten").map(({ atUs }) => atUs)).toEqual([10_100]);
+		expect(events.of("diskWritten").map(({ atUs }) => atUs)).toEqual([10_100]);
 	});
 
 	test("fails all pending and later operations after a failure, also after a restart", () => {
-		const list = onDrive(
+		const events = runDriveScript(
 			function* (drive, ctx) {
 				if (ctx.incarnation === 1) {
 					yield* drive.put("page", 1);
@@ -209,28 +209,28 @@ describe("a drive", () => {
 				],
 			},
 		);
-		expect(lines(list)).toEqual(["dead", "true 0 dead dead", "true 0 dead dead"]);
-		expect(list.of("driveFailed").map(({ atUs, fields }) => [atUs, fields.drive])).toEqual([[2_150, 0]]);
-		expect(list.of("commandRefused").map(({ body }) => body)).toEqual(["fail drive a 0: drive 0 of a is dead already"]);
+		expect(logLines(events)).toEqual(["dead", "true 0 dead dead", "true 0 dead dead"]);
+		expect(events.of("driveFailed").map(({ atUs, fields }) => [atUs, fields.drive])).toEqual([[2_150, 0]]);
+		expect(events.of("commandRefused").map(({ body }) => body)).toEqual(["fail drive a 0: drive 0 of a is dead already"]);
 	});
 });
 
 describe("drive wear-out", () => {
 	const yearUs = 365 * 86_400_000_000;
-	const nodeOf = (disk: Partial<DiskPlan>, bootDelayUs = 10_000) => ({ services: ["idle"], disk: { ...plainDisk, ...disk }, bootDelayUs });
+	const createNodePlan = (disk: Partial<DiskPlan>, bootDelayUs = 10_000) => ({ services: ["idle"], disk: { ...plainDisk, ...disk }, bootDelayUs });
 	const idle = service("idle", [], () => ({}));
 
 	function runFailures(nodes: { readonly [name: string]: Partial<DiskPlan> }, seed: number, options: Partial<TinyPlan> = {}) {
 		const registry = registryOf(idle);
 		const plan = tinyPlan(
-			{ nodes: Object.fromEntries(Object.entries(nodes).map(([name, disk]) => [name, nodeOf(disk)])), untilUs: yearUs, ...options },
+			{ nodes: Object.fromEntries(Object.entries(nodes).map(([name, disk]) => [name, createNodePlan(disk)])), untilUs: yearUs, ...options },
 			registry,
 		);
 		const kernel = new Kernel({ plan, seed, executor: new InlineExecutor(registry) });
-		const list = new EventList(plan);
-		kernel.log.observe(list);
+		const events = new EventList(plan);
+		kernel.log.observe(events);
 		kernel.advance({ untilUs: plan.untilUs });
-		return list.of("driveFailed").map(({ atUs, node, fields }) => ({ atUs, node, drive: fields.drive, cause: fields.cause }));
+		return events.of("driveFailed").map(({ atUs, node, fields }) => ({ atUs, node, drive: fields.drive, cause: fields.cause }));
 	}
 
 	test("about 393 of 1,000 drives fail in a year at 0.5 annual failures", () => {
@@ -238,8 +238,8 @@ describe("drive wear-out", () => {
 		// Expected: 1,000 * (1 - e^-0.5). Tolerance: four standard deviations, 4 * sqrt(1,000 * 0.393 * 0.607).
 		expect(Math.abs(failures.length - 393)).toBeLessThan(62);
 		expect(new Set(failures.map(({ drive }) => drive)).size).toBe(failures.length);
-		const firstHalf = failures.filter(({ atUs }) => atUs < yearUs / 2).length;
-		expect(Math.abs(firstHalf - 221)).toBeLessThan(53);
+		const firstHalfYearCount = failures.filter(({ atUs }) => atUs < yearUs / 2).length;
+		expect(Math.abs(firstHalfYearCount - 221)).toBeLessThan(53);
 	});
 
 	test("failure times do not depend on other nodes or on commands", () => {

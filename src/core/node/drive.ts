@@ -16,7 +16,7 @@ export type DriveRecord =
 	| { readonly kind: "read"; readonly diskSequence: number; readonly bytes: number; readonly path: string }
 	| { readonly kind: "failed"; readonly diskSequence: number; readonly reason: "full" | "readError" | "notFound" | "corrupt" | "dead"; readonly path: string };
 
-/** The node services that a drive depends on. */
+/** What a drive needs from its node: the time, sequence numbers, scheduling and event recording. */
 export interface DrivePort {
 	nowUs(): number;
 	nextSequence(): number;
@@ -29,12 +29,13 @@ export class RunningDrive implements Drive {
 	readonly #index: number;
 	readonly #node: number;
 	readonly #plan: DiskPlan;
-	readonly #port: DrivePort;
+	readonly #host: DrivePort;
 	readonly #philox: Philox;
 	readonly #files: DriveFiles;
 	#busyUntilUs = 0;
 	/** Space reserved by pending writes. */
 	#reservedBytes = 0;
+	/** True after a permanent failure, which the service API calls `dead`. */
 	#isDead: boolean;
 	#generation: number;
 
@@ -49,7 +50,7 @@ export class RunningDrive implements Drive {
 		this.#index = options.index;
 		this.#node = options.node;
 		this.#plan = options.plan;
-		this.#port = options.port;
+		this.#host = options.port;
 		this.#philox = options.philox;
 		this.#files = new DriveFiles(options.image);
 		this.#isDead = options.image?.isDead ?? false;
@@ -77,28 +78,28 @@ export class RunningDrive implements Drive {
 	}
 
 	put(path: string, value: PlainValue): Task<DiskResult> {
-		return this.#change("put", path, encode(value));
+		return this.#submitWrite("put", path, encode(value));
 	}
 
 	append(path: string, record: PlainValue): Task<DiskResult> {
-		return this.#change("append", path, encode(record));
+		return this.#submitWrite("append", path, encode(record));
 	}
 
 	remove(path: string): Task<DiskResult> {
-		return this.#change("remove", path, tornRecord);
+		return this.#submitWrite("remove", path, tornRecord);
 	}
 
-	/** @param onEnd called before the waiting task resumes */
-	sync(onEnd?: (isSuccess: boolean) => void): Task<DiskResult> {
-		const diskSequence = this.#port.nextSequence();
-		return this.#port.await<void>(this.#enqueue(this.#plan.syncUs, 0), () => {
+	/** @param onComplete called before the waiting task resumes */
+	sync(onComplete?: (isSuccess: boolean) => void): Task<DiskResult> {
+		const diskSequence = this.#host.nextSequence();
+		return this.#host.await<void>(this.#enqueue(this.#plan.syncUs, 0), () => {
 			if (this.#isDead) {
 				const failure = this.#fail(diskSequence, "dead", "");
-				onEnd?.(false);
+				onComplete?.(false);
 				return failure;
 			}
-			this.#port.write(this.#index, { kind: "synced", diskSequence });
-			onEnd?.(true);
+			this.#host.write(this.#index, { kind: "synced", diskSequence });
+			onComplete?.(true);
 			return { ok: true, value: undefined };
 		});
 	}
@@ -122,8 +123,8 @@ export class RunningDrive implements Drive {
 	}
 
 	/** Delays pending operations by the length of a pause. */
-	shift(byUs: number): void {
-		this.#busyUntilUs += byUs;
+	shift(delayUs: number): void {
+		this.#busyUntilUs += delayUs;
 	}
 
 	wipe(): void {
@@ -141,26 +142,26 @@ export class RunningDrive implements Drive {
 		for (const path of this.#files.list("")) this.#files.apply({ operation: "remove", path, record: tornRecord });
 	}
 
-	#change(operation: DiskOperation, path: string, record: Uint8Array): Task<DiskResult> {
-		const diskSequence = this.#port.nextSequence();
+	#submitWrite(operation: DiskOperation, path: string, record: Uint8Array): Task<DiskResult> {
+		const diskSequence = this.#host.nextSequence();
 		const change = { operation, path, record };
-		const growth = Math.max(0, this.#files.growthOf(change));
-		const isFull = this.#files.usedBytes + this.#reservedBytes + growth > this.#plan.capacityBytes;
-		if (!isFull) this.#reservedBytes += growth;
-		return this.#port.await<void>(this.#enqueue(this.#plan.writeUs, isFull ? 0 : record.length), () => {
+		const growthBytes = Math.max(0, this.#files.growthOf(change));
+		const isFull = this.#files.usedBytes + this.#reservedBytes + growthBytes > this.#plan.capacityBytes;
+		if (!isFull) this.#reservedBytes += growthBytes;
+		return this.#host.await<void>(this.#enqueue(this.#plan.writeUs, isFull ? 0 : record.length), () => {
 			if (this.#isDead) return this.#fail(diskSequence, "dead", path);
 			if (isFull) return this.#fail(diskSequence, "full", path);
-			this.#reservedBytes -= growth;
+			this.#reservedBytes -= growthBytes;
 			this.#files.apply(change);
-			this.#port.write(this.#index, { kind: "written", diskSequence, operation, path, record });
+			this.#host.write(this.#index, { kind: "written", diskSequence, operation, path, record });
 			return { ok: true, value: undefined };
 		});
 	}
 
-	#read<Value>(path: string, interpret: (records: readonly Uint8Array[]) => Value | undefined): Task<DiskResult<Value>> {
-		const diskSequence = this.#port.nextSequence();
+	#read<Value>(path: string, decodeRecords: (records: readonly Uint8Array[]) => Value | undefined): Task<DiskResult<Value>> {
+		const diskSequence = this.#host.nextSequence();
 		const bytes = this.#files.bytesOf(path);
-		return this.#port.await<Value>(this.#enqueue(this.#plan.readUs, bytes), () => {
+		return this.#host.await<Value>(this.#enqueue(this.#plan.readUs, bytes), () => {
 			if (this.#isDead) return this.#fail(diskSequence, "dead", path);
 			const records = this.#files.records(path);
 			if (records === undefined) return this.#fail(diskSequence, "notFound", path);
@@ -168,15 +169,15 @@ export class RunningDrive implements Drive {
 				this.#philox.draw(purposes.disk, (this.#node << 12) | this.#index, diskSequence, 0);
 				if (ratioOf(this.#philox.w0) < this.#plan.readErrorRatio) return this.#fail(diskSequence, "readError", path);
 			}
-			const value = interpret(records);
+			const value = decodeRecords(records);
 			if (value === undefined) return this.#fail(diskSequence, "corrupt", path);
-			this.#port.write(this.#index, { kind: "read", diskSequence, bytes, path });
+			this.#host.write(this.#index, { kind: "read", diskSequence, bytes, path });
 			return { ok: true, value };
 		});
 	}
 
 	#fail(diskSequence: number, reason: "full" | "readError" | "notFound" | "corrupt" | "dead", path: string): DiskResult<never> {
-		this.#port.write(this.#index, { kind: "failed", diskSequence, reason, path });
+		this.#host.write(this.#index, { kind: "failed", diskSequence, reason, path });
 		return { ok: false, error: reason };
 	}
 
@@ -184,7 +185,7 @@ export class RunningDrive implements Drive {
 	#enqueue(fixedUs: number, bytes: number): number {
 		const rate = this.#plan.bytesPerSecond;
 		const transferUs = rate === 0 ? 0 : Math.ceil((bytes * 1_000_000) / rate);
-		const startUs = Math.max(this.#port.nowUs(), this.#busyUntilUs);
+		const startUs = Math.max(this.#host.nowUs(), this.#busyUntilUs);
 		this.#busyUntilUs = startUs + Math.max(1, fixedUs + transferUs);
 		return this.#busyUntilUs;
 	}

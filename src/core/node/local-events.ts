@@ -1,21 +1,21 @@
 /**
  * Priority queue of a node's local events: timers, CPU and disk completions, boot, `ask` commands and loopback messages. Ordered by
- * (atUs, rank, tie, sequence), independently of insertion order.
+ * (atUs, rank, tieBreaker, sequence), independently of insertion order.
  */
 import { noTrace, type TraceContext } from "./trace.ts";
 
-/** The target of an event. Usually the waiting object itself, which saves allocating a closure. */
+/** The object to notify when an event fires. Usually the waiting object itself, which saves allocating a closure. */
 export interface Due {
 	/** Called when the event fires, after a timer's `timerFired` record has been written. */
 	due(): void;
 }
 
-/** Adapts a function to `Due`. */
+/** Adapts a function to `LocalEventTarget`. */
 export class DueAction implements Due {
 	readonly due: () => void;
 
-	constructor(due: () => void) {
-		this.due = due;
+	constructor(onDue: () => void) {
+		this.due = onDue;
 	}
 }
 
@@ -37,6 +37,7 @@ export interface LocalEventOptions {
 
 export class LocalEvent {
 	atUs: number;
+	/** One of `eventRanks`. */
 	readonly rank: number;
 	readonly tie: number;
 	/** Unique within the node and the rank. */
@@ -78,7 +79,7 @@ const sweepThreshold = { heap: 64, queue: 1_024 } as const;
 /** Binary min-heap with lazy deletion: cancelled events are removed when they reach the top or form the majority. */
 class EventHeap {
 	#items: LocalEvent[] = [];
-	#cancelled = 0;
+	#cancelledCount = 0;
 
 	get length(): number {
 		return this.#items.length;
@@ -103,15 +104,15 @@ class EventHeap {
 		let top = this.#items[0];
 		while (top?.cancelled) {
 			this.removeFirst();
-			this.#cancelled--;
+			this.#cancelledCount--;
 			top = this.#items[0];
 		}
 		return top;
 	}
 
 	onCancelled(): void {
-		this.#cancelled++;
-		if (this.#cancelled <= sweepThreshold.heap || this.#cancelled * 2 <= this.#items.length) return;
+		this.#cancelledCount++;
+		if (this.#cancelledCount <= sweepThreshold.heap || this.#cancelledCount * 2 <= this.#items.length) return;
 		for (const event of this.takePending()) this.push(event);
 	}
 
@@ -119,7 +120,7 @@ class EventHeap {
 	takePending(): LocalEvent[] {
 		const pending = this.pending();
 		this.#items = [];
-		this.#cancelled = 0;
+		this.#cancelledCount = 0;
 		return pending;
 	}
 
@@ -150,7 +151,7 @@ class EventHeap {
 class EventQueue {
 	#items: LocalEvent[] = [];
 	#head = 0;
-	#cancelled = 0;
+	#cancelledCount = 0;
 
 	get length(): number {
 		return this.#items.length;
@@ -168,15 +169,15 @@ class EventQueue {
 		let first = this.#items[this.#head];
 		while (first?.cancelled) {
 			this.removeFirst();
-			this.#cancelled--;
+			this.#cancelledCount--;
 			first = this.#items[this.#head];
 		}
 		return first;
 	}
 
 	onCancelled(): void {
-		this.#cancelled++;
-		if (this.#cancelled > sweepThreshold.queue && this.#cancelled * 2 > this.#items.length - this.#head) this.#items = this.takePending();
+		this.#cancelledCount++;
+		if (this.#cancelledCount > sweepThreshold.queue && this.#cancelledCount * 2 > this.#items.length - this.#head) this.#items = this.takePending();
 	}
 
 	/** Empties the queue and returns its pending events. */
@@ -184,7 +185,7 @@ class EventQueue {
 		const pending = this.pending();
 		this.#items = [];
 		this.#head = 0;
-		this.#cancelled = 0;
+		this.#cancelledCount = 0;
 		return pending;
 	}
 
@@ -229,9 +230,9 @@ export class LocalEvents {
 	/** The earliest pending event. */
 	peek(): LocalEvent | undefined {
 		const timeout = this.#timeouts.peek();
-		const other = this.#heap.peek();
-		if (timeout === undefined) return other;
-		return other === undefined || isBefore(timeout, other) ? timeout : other;
+		const heapEvent = this.#heap.peek();
+		if (timeout === undefined) return heapEvent;
+		return heapEvent === undefined || isBefore(timeout, heapEvent) ? timeout : heapEvent;
 	}
 
 	/** Removes the earliest pending event and marks it as fired. */

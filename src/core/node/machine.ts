@@ -62,34 +62,34 @@ export class Machine {
 
 	schedule(event: { readonly atUs: number; readonly rank: number; readonly sequence: number; readonly trace: TraceContext; readonly target: Due }): LocalEvent {
 		const { atUs, rank, sequence, trace, target } = event;
-		const local = new LocalEvent({ atUs, rank, tie: this.tie(sequence, rank), sequence, deadlineMonoUs: -1, name: -1, trace, target });
-		this.events.push(local);
-		return local;
+		const localEvent = new LocalEvent({ atUs, rank, tie: this.tie(sequence, rank), sequence, deadlineMonoUs: -1, name: -1, trace, target });
+		this.events.push(localEvent);
+		return localEvent;
 	}
 
 	/** @param delayUs from now, on the monotonic clock */
-	scheduleTimer(delayUs: number, name: number, target: Due): LocalEvent {
-		return this.scheduleDeadline(this.#deadlineIn(delayUs), name, target);
+	scheduleTimer(delayUs: number, nameIndex: number, target: Due): LocalEvent {
+		return this.scheduleDeadline(this.#deadlineAfter(delayUs), nameIndex, target);
 	}
 
-	scheduleDeadline(deadlineMonoUs: number, name: number, target: Due): LocalEvent {
-		const timer = this.#createTimer(deadlineMonoUs, name, target);
+	scheduleDeadline(deadlineMonoUs: number, nameIndex: number, target: Due): LocalEvent {
+		const timer = this.#createTimer(deadlineMonoUs, nameIndex, target);
 		this.events.push(timer);
 		return timer;
 	}
 
 	/** Like `scheduleTimer`, but optimised for timers that are usually cancelled. */
-	scheduleTimeout(delayUs: number, name: number, target: Due): LocalEvent {
-		const timer = this.#createTimer(this.#deadlineIn(delayUs), name, target);
+	scheduleTimeout(delayUs: number, nameIndex: number, target: Due): LocalEvent {
+		const timer = this.#createTimer(this.#deadlineAfter(delayUs), nameIndex, target);
 		this.events.pushTimeout(timer);
 		return timer;
 	}
 
-	#deadlineIn(delayUs: number): number {
+	#deadlineAfter(delayUs: number): number {
 		return this.clock.monoUs(this.nowUs()) + Math.max(0, Math.floor(delayUs));
 	}
 
-	#createTimer(deadlineMonoUs: number, name: number, target: Due): LocalEvent {
+	#createTimer(deadlineMonoUs: number, nameIndex: number, target: Due): LocalEvent {
 		const sequence = ++this.sequences.timer;
 		return new LocalEvent({
 			atUs: Math.max(this.nowUs(), this.clock.trueAtMono(deadlineMonoUs)),
@@ -97,16 +97,16 @@ export class Machine {
 			tie: this.tie(sequence, eventRanks.timer),
 			sequence,
 			deadlineMonoUs,
-			name,
+			name: nameIndex,
 			trace: this.tasks.trace,
 			target,
 		});
 	}
 
 	/**
-	 * Requeues a timer that came up before its deadline, which happens when `trueAtMono` hit its look-ahead limit.
-	 * @param atUs when it would fire: its scheduled time, or the end of a pause
-	 * @returns whether it was requeued
+	 * Requeues a timer that was dequeued before its deadline, which happens when `simulationUsAtMono` hit its look-ahead limit.
+	 * @param atUs when the timer would fire: its scheduled time, or the end of a pause
+	 * @returns whether the timer was requeued
 	 */
 	postpone(timer: LocalEvent, atUs: number): boolean {
 		if (timer.deadlineMonoUs < 0 || this.clock.monoUs(atUs) >= timer.deadlineMonoUs) return false;
@@ -125,17 +125,18 @@ export class Machine {
 		return work;
 	}
 
+	/** @param factorMilli slowdown factor in thousandths; 1,000 is normal speed */
 	slow(factorMilli: number, atUs: number): void {
 		this.cpu.setFactor(factorMilli, atUs);
 		this.events.rebuild((event) => this.#retimeWork(event));
 	}
 
 	/** Delays pending CPU and disk completions by the length of a pause. */
-	shiftDevices(byUs: number): void {
-		this.cpu.shift(byUs);
-		for (const drive of this.drives) drive.shift(byUs);
+	shiftDevices(delayUs: number): void {
+		this.cpu.shift(delayUs);
+		for (const drive of this.drives) drive.shift(delayUs);
 		this.events.rebuild((event) => {
-			if (!this.#retimeWork(event) && event.rank === eventRanks.completion) event.atUs += byUs;
+			if (!this.#retimeWork(event) && event.rank === eventRanks.completion) event.atUs += delayUs;
 		});
 	}
 
@@ -163,7 +164,7 @@ export class Machine {
 		return true;
 	}
 
-	// --- drives (DrivePort)
+	// --- drives (DriveHost)
 
 	nextSequence(): number {
 		return ++this.sequences.disk;

@@ -7,25 +7,25 @@ import type { TraceContext } from "./trace.ts";
 export class OpenSpan implements Span {
 	readonly sequence: number;
 	readonly #machine: Machine;
-	readonly #name: number;
-	readonly #parent: TraceContext;
+	readonly #nameIndex: number;
+	readonly #parentTrace: TraceContext;
 	readonly #trace: TraceContext;
 	readonly #startedUs: number;
 	#isOpen = true;
 
 	/**
 	 * Starts the span and makes it current.
-	 * @param name index into the plan's names
+	 * @param nameIndex index into the plan's names
 	 */
-	constructor(machine: Machine, name: number) {
+	constructor(machine: Machine, nameIndex: number) {
 		const { tasks, recorder, node, sequences } = machine;
 		const parent = tasks.trace;
 		const sequence = ++sequences.span;
 		const isRoot = parent.traceNode < 0;
 		this.sequence = sequence;
 		this.#machine = machine;
-		this.#name = name;
-		this.#parent = parent;
+		this.#nameIndex = nameIndex;
+		this.#parentTrace = parent;
 		this.#trace = {
 			traceNode: isRoot ? node : parent.traceNode,
 			traceSequence: isRoot ? sequence : parent.traceSequence,
@@ -33,7 +33,7 @@ export class OpenSpan implements Span {
 			spanSequence: sequence,
 		};
 		this.#startedUs = machine.nowUs();
-		recorder.spanStarted({ sequence, name, trace: this.#trace, parent });
+		recorder.spanStarted({ sequence, name: nameIndex, trace: this.#trace, parent });
 		tasks.trace = this.#trace;
 	}
 
@@ -43,11 +43,11 @@ export class OpenSpan implements Span {
 		const { recorder, tasks } = this.#machine;
 		recorder.spanFinished({
 			sequence: this.sequence,
-			name: this.#name,
+			name: this.#nameIndex,
 			ok: status === "ok",
 			startedUs: this.#startedUs,
 			attributes: attributes ?? null,
 		});
-		if (tasks.trace === this.#trace) tasks.trace = this.#parent;
+		if (tasks.trace === this.#trace) tasks.trace = this.#parentTrace;
 	}
 }

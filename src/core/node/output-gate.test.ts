@@ -10,7 +10,7 @@ const names = ["p.fact", "p.ask", "p.later"];
 const { writeUs, syncUs } = plainDisk;
 
 /** Runs the service on `a`; `b` calls it after 10 ms. */
-function runOn(
+function runService(
 	start: (ctx: NodeContext) => Service,
 	options: { readonly outputCommit?: boolean; readonly story?: TinyPlan["story"]; readonly drives?: number } = {},
 ) {
@@ -31,8 +31,8 @@ function runOn(
 	return list;
 }
 
-const drive = (ctx: NodeContext): Drive => ctx.drives[0] as Drive;
-const kinds = (list: EventList): string[] =>
+const firstDrive = (ctx: NodeContext): Drive => ctx.drives[0] as Drive;
+const outputEventKinds = (list: EventList): string[] =>
 	list.events.filter(({ node, kind }) => node === "a" && /disk|factStated|messageSent/.test(kind)).map(({ kind }) => kind);
 
 /** Writes, publishes a fact and replies within one handler. */
@@ -40,7 +40,7 @@ function writeAndReply(ctx: NodeContext): Service {
 	return {
 		on: {
 			"p.ask"(message: Message) {
-				ctx.spawn(drive(ctx).append("log", "promise"));
+				ctx.spawn(firstDrive(ctx).append("log", "promise"));
 				ctx.fact("p.fact", "promised");
 				ctx.reply(message, "yes");
 			},
@@ -50,40 +50,40 @@ function writeAndReply(ctx: NodeContext): Service {
 
 describe("a service with output commit", () => {
 	test("releases its output in order after a single sync", () => {
-		const list = runOn(writeAndReply);
-		expect(kinds(list)).toEqual(["diskWritten", "diskSynced", "factStated", "messageSent"]);
+		const list = runService(writeAndReply);
+		expect(outputEventKinds(list)).toEqual(["diskWritten", "diskSynced", "factStated", "messageSent"]);
 		const requestAtUs = list.of("messageDelivered", "a")[0]?.atUs ?? 0;
 		expect(list.of("messageSent", "a")[0]?.atUs).toBe(requestAtUs + writeUs + syncUs);
 	});
 
 	test("emits nothing if its node crashes before the sync", () => {
-		const requestAtUs = runOn(writeAndReply).of("messageDelivered", "a")[0]?.atUs ?? 0;
-		const list = runOn(writeAndReply, { story: [[requestAtUs + writeUs + 1, "crash a"]] });
-		expect(kinds(list)).toEqual(["diskWritten"]);
+		const requestAtUs = runService(writeAndReply).of("messageDelivered", "a")[0]?.atUs ?? 0;
+		const list = runService(writeAndReply, { story: [[requestAtUs + writeUs + 1, "crash a"]] });
+		expect(outputEventKinds(list)).toEqual(["diskWritten"]);
 		expect(list.of("logLine", "b").map(({ body }) => body)).toEqual(["timeout"]);
 	});
 
 	test("also holds the output of other handlers until the sync", () => {
 		let votedFor = "nobody";
-		const list = runOn((ctx) => ({
+		const list = runService((ctx) => ({
 			boot() {
 				// The vote is written just before the request arrives.
 				ctx.after(10_900, "p.later", () => {
 					votedFor = "c";
-					ctx.spawn(drive(ctx).append("log", votedFor));
+					ctx.spawn(firstDrive(ctx).append("log", votedFor));
 				});
 			},
 			on: { "p.ask": (message: Message) => ctx.reply(message, votedFor) },
 		}));
-		expect(kinds(list)).toEqual(["diskWritten", "diskSynced", "messageSent"]);
+		expect(outputEventKinds(list)).toEqual(["diskWritten", "diskSynced", "messageSent"]);
 		expect(list.of("logLine", "b").map(({ body }) => body)).toEqual(["c"]);
 	});
 
 	test("publishes a held fact with its value at the time of the call", () => {
-		const list = runOn((ctx) => ({
+		const list = runService((ctx) => ({
 			boot() {
 				const value = [1];
-				ctx.spawn(drive(ctx).put("file", value));
+				ctx.spawn(firstDrive(ctx).put("file", value));
 				ctx.fact("p.fact", value);
 				value.push(2);
 			},
@@ -92,7 +92,7 @@ describe("a service with output commit", () => {
 	});
 
 	test("waits for every drive it has written to", () => {
-		const list = runOn(
+		const list = runService(
 			(ctx) => ({
 				boot() {
 					for (const nodeDrive of ctx.drives) ctx.spawn(nodeDrive.put("file", 1));
@@ -101,24 +101,24 @@ describe("a service with output commit", () => {
 			}),
 			{ drives: 2 },
 		);
-		expect(kinds(list)).toEqual(["diskWritten", "diskWritten", "diskSynced", "diskSynced", "factStated"]);
+		expect(outputEventKinds(list)).toEqual(["diskWritten", "diskWritten", "diskSynced", "diskSynced", "factStated"]);
 	});
 
 	test("needs no extra sync after an explicit one", () => {
-		const list = runOn((ctx) => ({
+		const list = runService((ctx) => ({
 			*boot() {
-				yield* drive(ctx).put("file", 1);
-				yield* drive(ctx).sync();
+				yield* firstDrive(ctx).put("file", 1);
+				yield* firstDrive(ctx).sync();
 				ctx.fact("p.fact", "synced");
 			},
 		}));
-		expect(kinds(list)).toEqual(["diskWritten", "diskSynced", "factStated"]);
+		expect(outputEventKinds(list)).toEqual(["diskWritten", "diskSynced", "factStated"]);
 	});
 
 	test("starts a call's timeout when the request is released", () => {
-		const list = runOn((ctx) => ({
+		const list = runService((ctx) => ({
 			*boot() {
-				ctx.spawn(drive(ctx).put("file", 1));
+				ctx.spawn(firstDrive(ctx).put("file", 1));
 				const result = yield* ctx.call("b", "p.ask", null, { timeoutUs: 1_000 });
 				ctx.log(result.ok ? "answered" : result.error);
 			},
@@ -128,10 +128,10 @@ describe("a service with output commit", () => {
 	});
 
 	test("holds its response to ask until the sync", () => {
-		const list = runOn(
+		const list = runService(
 			(ctx) => ({
 				ask() {
-					ctx.spawn(drive(ctx).put("file", 1));
+					ctx.spawn(firstDrive(ctx).put("file", 1));
 					return "done";
 				},
 			}),
@@ -141,12 +141,12 @@ describe("a service with output commit", () => {
 	});
 
 	test("crashes its node if the drive fails while output is held", () => {
-		const list = runOn(writeAndReply, { story: [[11_050, "fail drive a 0"]] });
+		const list = runService(writeAndReply, { story: [[11_050, "fail drive a 0"]] });
 		expect(list.of("messageSent", "a")).toEqual([]);
 		expect(list.of("nodeCrashed", "a").map(({ fields }) => fields.reason)).toEqual(["exception"]);
 	});
 });
 
 test("a service without output commit emits its output immediately", () => {
-	expect(kinds(runOn(writeAndReply, { outputCommit: false }))).toEqual(["factStated", "messageSent", "diskWritten"]);
+	expect(outputEventKinds(runService(writeAndReply, { outputCommit: false }))).toEqual(["factStated", "messageSent", "diskWritten"]);
 });

@@ -81,19 +81,20 @@ class TrackedDrive implements Drive {
 	readonly #tracker: WriteTracker;
 	/** Numbers of the unsynced writes, oldest first. */
 	#unsynced: number[] = [];
-	#pendingSyncs = 0;
+	#pendingSyncCount = 0;
 
 	constructor(drive: RunningDrive, tracker: WriteTracker) {
 		this.#drive = drive;
 		this.#tracker = tracker;
 	}
 
+	/** Number of the oldest unsynced write, or Infinity. */
 	get oldestUnsynced(): number {
 		return this.#unsynced[0] ?? Number.POSITIVE_INFINITY;
 	}
 
 	get isSyncing(): boolean {
-		return this.#pendingSyncs > 0;
+		return this.#pendingSyncCount > 0;
 	}
 
 	put(path: string, value: PlainValue): Task<DiskResult> {
@@ -124,12 +125,12 @@ class TrackedDrive implements Drive {
 
 	/** Drives are sequential, so a sync covers every write started before it. */
 	#sync(onFailure: () => void): Task<DiskResult> {
-		const newest = this.#unsynced[this.#unsynced.length - 1] ?? 0;
-		this.#pendingSyncs++;
+		const newestWrite = this.#unsynced[this.#unsynced.length - 1] ?? 0;
+		this.#pendingSyncCount++;
 		return this.#drive.sync((isSuccess) => {
-			this.#pendingSyncs--;
+			this.#pendingSyncCount--;
 			if (!isSuccess) return onFailure();
-			this.#unsynced = this.#unsynced.filter((write) => write > newest);
+			this.#unsynced = this.#unsynced.filter((write) => write > newestWrite);
 			this.#tracker.onSynced();
 		});
 	}

@@ -90,10 +90,10 @@ export class PendingCalls {
 
 	/**
 	 * Starts the timeout; call when the request leaves the node.
-	 * @param name the timer's index into the plan's names
+	 * @param nameIndex the timer's index into the plan's names
 	 */
-	startTimeout(call: PendingCall, name: number, timeoutUs: number): void {
-		if (!call.done) call.timeout = this.#machine.scheduleTimeout(timeoutUs, name, call);
+	startTimeout(call: PendingCall, nameIndex: number, timeoutUs: number): void {
+		if (!call.done) call.timeout = this.#machine.scheduleTimeout(timeoutUs, nameIndex, call);
 	}
 
 	/** Completes a call with its reply. Late and duplicate replies are ignored. */

@@ -11,8 +11,8 @@ export class ProgramRandom implements Random {
 		this.#machine = machine;
 	}
 
-	below(below: number): number {
-		return belowOf(this.#nextWord(), below);
+	below(bound: number): number {
+		return belowOf(this.#nextWord(), bound);
 	}
 
 	ratio(): number {

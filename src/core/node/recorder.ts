@@ -109,9 +109,9 @@ export class NodeRecorder {
 		writeUs(words, start + deliveredOffsets.sentUs, delivery.sentUs);
 	}
 
-	timerFired(name: number, timerSequence: number): void {
+	timerFired(nameIndex: number, timerSequence: number): void {
 		const start = this.#begin(timerFiredLayout);
-		this.out.words[start + timerOffsets.name] = name;
+		this.out.words[start + timerOffsets.name] = nameIndex;
 		this.out.words[start + timerOffsets.sequence] = timerSequence;
 	}
 
@@ -184,15 +184,15 @@ export class NodeRecorder {
 		this.out.words[start + logLevelOffset] = logLevels.indexOf(level);
 	}
 
-	measured(name: number, value: number): void {
+	measured(nameIndex: number, value: number): void {
 		const start = this.#begin(measuredLayout);
-		this.out.words[start + measuredOffsets.name] = name;
+		this.out.words[start + measuredOffsets.name] = nameIndex;
 		writeUs(this.out.words, start + measuredOffsets.value, value);
 	}
 
-	factStated(name: number, value: PlainValue): void {
+	factStated(nameIndex: number, value: PlainValue): void {
 		const start = this.#begin(factStatedLayout, value);
-		this.out.words[start + factNameOffset] = name;
+		this.out.words[start + factNameOffset] = nameIndex;
 	}
 
 	answered(askSequence: number, text: string): void {

@@ -23,10 +23,10 @@ export class OneShotTimer implements Timer, Due {
 	readonly #action: () => Handled;
 	readonly #event: LocalEvent;
 
-	constructor(machine: Machine, delayUs: number, name: number, action: () => Handled) {
+	constructor(machine: Machine, delayUs: number, nameIndex: number, action: () => Handled) {
 		this.#machine = machine;
 		this.#action = action;
-		this.#event = machine.scheduleTimer(delayUs, name, this);
+		this.#event = machine.scheduleTimer(delayUs, nameIndex, this);
 	}
 
 	due(): void {
@@ -46,18 +46,18 @@ export class OneShotTimer implements Timer, Due {
 export class RepeatingTimer implements Timer, Due {
 	readonly #machine: Machine;
 	readonly #periodUs: number;
-	readonly #name: number;
+	readonly #nameIndex: number;
 	readonly #action: () => Handled;
 	/** On the monotonic clock. */
 	#deadlineUs: number;
 	#event: LocalEvent;
 	#isStopped = false;
 
-	constructor(machine: Machine, periodUs: number, name: number, action: () => Handled) {
+	constructor(machine: Machine, periodUs: number, nameIndex: number, action: () => Handled) {
 		assert(periodUs >= 1, "a period is at least one microsecond");
 		this.#machine = machine;
 		this.#periodUs = periodUs;
-		this.#name = name;
+		this.#nameIndex = nameIndex;
 		this.#action = action;
 		this.#deadlineUs = this.#monoUs() + periodUs;
 		this.#event = withoutTrace(machine, () => this.#schedule());
@@ -65,8 +65,8 @@ export class RepeatingTimer implements Timer, Due {
 
 	due(): void {
 		// Skip the periods missed during a pause.
-		const missed = Math.ceil((this.#monoUs() - this.#deadlineUs + 1) / this.#periodUs);
-		this.#deadlineUs += this.#periodUs * Math.max(1, missed);
+		const missedPeriods = Math.ceil((this.#monoUs() - this.#deadlineUs + 1) / this.#periodUs);
+		this.#deadlineUs += this.#periodUs * Math.max(1, missedPeriods);
 		this.#event = this.#schedule();
 		this.#machine.tasks.start(this.#action());
 	}
@@ -85,26 +85,26 @@ export class RepeatingTimer implements Timer, Due {
 	}
 
 	#schedule(): LocalEvent {
-		return this.#machine.scheduleDeadline(this.#deadlineUs, this.#name, this);
+		return this.#machine.scheduleDeadline(this.#deadlineUs, this.#nameIndex, this);
 	}
 }
 
 /** Implements `ctx.alarm`. */
 export class ResettableAlarm implements Alarm, Due {
 	readonly #machine: Machine;
-	readonly #name: number;
+	readonly #nameIndex: number;
 	readonly #action: () => Handled;
 	#event: LocalEvent | null = null;
 
-	constructor(machine: Machine, name: number, action: () => Handled) {
+	constructor(machine: Machine, nameIndex: number, action: () => Handled) {
 		this.#machine = machine;
-		this.#name = name;
+		this.#nameIndex = nameIndex;
 		this.#action = action;
 	}
 
 	set(delayUs: number): void {
 		this.stop();
-		this.#event = withoutTrace(this.#machine, () => this.#machine.scheduleTimer(delayUs, this.#name, this));
+		this.#event = withoutTrace(this.#machine, () => this.#machine.scheduleTimer(delayUs, this.#nameIndex, this));
 	}
 
 	stop(): void {
