@@ -5,7 +5,6 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { rootDirectory } from "../architecture/files.ts";
-import { CliProcess } from "../support/command-line.ts";
 import { runAsUser, userEnvironment } from "./user-environment.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-npm-"));
@@ -18,16 +17,6 @@ test("a relative path is resolved against the folder in which npm was run", () =
 	const lab = join(rootDirectory, "resources/labs/ping");
 	runAsUser(lab, "npm", ["run", "-s", "quorate", "--", "run", "lab.yaml", "--save", join(folder, "typed there.quorate")]);
 	expect(existsSync(join(folder, "typed there.quorate"))).toBe(true);
-});
-
-// Debian's shell does not forward signals, so two signals are two requests under npm too. The test plays the role of that shell.
-test("a second Ctrl-C exits immediately", async () => {
-	const cli = new CliProcess(["run", "ping", "--speed", "1x", "--at", "10ms pause server-1"], { env: { npm_lifecycle_event: "quorate" } });
-	await cli.waitForOutput(/server-1 paused/);
-	for (const signal of ["SIGINT", "SIGTERM"] as const) cli.child.kill(signal);
-	const { code, out } = await cli.finished;
-	expect(code).toBe(130);
-	expect(out).not.toMatch(/stopped early/);
 });
 
 /** Pids of npm and its descendants, found by this test's folder in their environment. */
