@@ -55,12 +55,12 @@ export function App({ app }: { readonly app: AppController }): ReactElement {
 
 function Screen(): ReactElement {
 	const { store } = useApp();
-	const current = useStore(store, (state) => state.current);
+	const run = useStore(store, (state) => state.current);
 	const lesson = useStore(store, (state) => state.lesson);
 	const isExploring = useStore(store, (state) => state.isExploring);
 	const page = useStore(store, (state) => state.page);
 	if (lesson !== null && !isExploring) return <LessonScreen key={lesson.id} lesson={lesson} />;
-	if (current !== null) return <ExploreScreen key={current.id} run={current} />;
+	if (run !== null) return <ExploreScreen key={run.id} run={run} />;
 	if (page === "teacher") return <TeacherScreen />;
 	if (page === "assignment") return <AssignmentScreen />;
 	if (page === "marking") return <MarkingScreen />;

@@ -4,8 +4,8 @@ import { tinyPlan } from "../../test/support/tiny-plan.ts";
 import type { LinkView, NodeView } from "../shared/projection/snapshot.ts";
 import { listKeys, windowActions } from "../shared/window-actions.ts";
 
-const idle = { services: [] };
-const plan = tinyPlan({ nodes: { a: idle, b: idle }, links: [{ a: "a", b: "b" }] }, new Map());
+const idleNode = { services: [] };
+const plan = tinyPlan({ nodes: { a: idleNode, b: idleNode }, links: [{ a: "a", b: "b" }] }, new Map());
 const shown = {
 	view: {
 		nodes: [0, 1].map(() => ({ status: "up", factorMilli: 1_000 }) as NodeView),
@@ -24,13 +24,13 @@ interface KeysModule {
 
 let keys: KeysModule;
 beforeAll(async () => {
-	const matches = { matches: false, addEventListener: () => {} };
+	const mediaQuery = { matches: false, addEventListener: () => {} };
 	for (const [name, value] of Object.entries({
 		HTMLElement: Element,
 		HTMLInputElement: Element,
 		document: { querySelector: () => null, getElementById: () => null, activeElement: null, documentElement: { dataset: {} } },
 		window: { addEventListener: () => {}, dispatchEvent: () => true },
-		matchMedia: (): unknown => matches,
+		matchMedia: (): unknown => mediaQuery,
 		devicePixelRatio: 1,
 		requestAnimationFrame: (): number => 0,
 	}))
@@ -39,9 +39,9 @@ beforeAll(async () => {
 });
 afterAll(() => vi.unstubAllGlobals());
 
-/** Returns a proxy of `known` that records calls of any other method in `calls`. */
-function spyOn(calls: string[], known: object): unknown {
-	return new Proxy(known, {
+/** Returns a proxy of `target` that records calls of any other method in `calls`. */
+function spyOn(calls: string[], target: object): unknown {
+	return new Proxy(target, {
 		get: (target, name) =>
 			name in target
 				? (target as { readonly [name: string | symbol]: unknown })[name]
@@ -73,16 +73,16 @@ const link = { kind: "link", link: 0 } as const;
 
 const browserKeyNames: { readonly [shown: string]: string } = { Space: " ", Esc: "Escape" };
 
-const listed: readonly string[] = windowActions.flatMap((action) => ("keys" in action ? action.keys : []));
+const listedShortcuts: readonly string[] = windowActions.flatMap((action) => ("keys" in action ? action.keys : []));
 
 test("no key is listed twice", () => {
-	const all = [...listed, ...listKeys.flatMap(({ keys = [] }) => keys)];
+	const all = [...listedShortcuts, ...listKeys.flatMap(({ keys = [] }) => keys)];
 	expect(new Set(all).size).toBe(all.length);
 });
 
 describe("listed shortcuts", () => {
 	test("each has an effect when a node is selected", () => {
-		const withoutEffect = listed.filter((name) => {
+		const withoutEffect = listedShortcuts.filter((name) => {
 			const isCtrl = name.startsWith("Ctrl ");
 			const { isHandled, calls } = press(isCtrl ? name.slice(5).toLowerCase() : (browserKeyNames[name] ?? name), { selection: node, isCtrl });
 			return !isHandled || calls.length === 0;
@@ -91,13 +91,29 @@ describe("listed shortcuts", () => {
 	});
 
 	test("no unlisted key has an effect", () => {
-		const known = new Set(listed.map((name) => browserKeyNames[name] ?? name));
+		const listedKeys = new Set(listedShortcuts.map((name) => browserKeyNames[name] ?? name));
 		const printable = Array.from({ length: 95 }, (_, i) => String.fromCharCode(32 + i));
-		const named = ["Escape", "Enter", "Tab", "Home", "End", "PageUp", "PageDown", "Delete", "Insert", "Backspace", "F1", "F2", "F5", "ArrowUp", "ArrowLeft"];
-		for (const key of [...printable, ...named])
-			for (const selection of [node, link, null]) if (press(key, { selection }).isHandled) expect(known, `handled key: ${key}`).toContain(key);
-		for (const key of [...printable, ...named])
-			if (press(key, { isCtrl: true }).isHandled) expect(known, `handled key with Ctrl: ${key}`).toContain(`Ctrl ${key.toUpperCase()}`);
+		const namedKeys = [
+			"Escape",
+			"Enter",
+			"Tab",
+			"Home",
+			"End",
+			"PageUp",
+			"PageDown",
+			"Delete",
+			"Insert",
+			"Backspace",
+			"F1",
+			"F2",
+			"F5",
+			"ArrowUp",
+			"ArrowLeft",
+		];
+		for (const key of [...printable, ...namedKeys])
+			for (const selection of [node, link, null]) if (press(key, { selection }).isHandled) expect(listedKeys, `handled key: ${key}`).toContain(key);
+		for (const key of [...printable, ...namedKeys])
+			if (press(key, { isCtrl: true }).isHandled) expect(listedKeys, `handled key with Ctrl: ${key}`).toContain(`Ctrl ${key.toUpperCase()}`);
 	});
 
 	test("x runs the selection's primary action: crash a node or cut a link", () => {

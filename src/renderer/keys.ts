@@ -7,17 +7,17 @@ import { runWindowAction } from "./actions/window-actions.ts";
 import type { AppController } from "./state/app-controller.ts";
 
 /** Shortcut labels that differ from `KeyboardEvent.key`. */
-const browserNames: { readonly [shown: string]: string } = { Space: " ", Esc: "Escape" };
+const eventKeyByLabel: { readonly [shown: string]: string } = { Space: " ", Esc: "Escape" };
 
 const ctrlPrefix = "Ctrl ";
 
 /** Actions by `KeyboardEvent.key`. */
-const plainKeys = new Map<string, WindowActionId>();
-const ctrlKeys = new Map<string, WindowActionId>();
+const actionByKey = new Map<string, WindowActionId>();
+const actionByCtrlKey = new Map<string, WindowActionId>();
 for (const action of windowActions)
 	for (const key of "keys" in action ? action.keys : [])
-		if (key.startsWith(ctrlPrefix)) ctrlKeys.set(key.slice(ctrlPrefix.length).toLowerCase(), action.id);
-		else plainKeys.set(browserNames[key] ?? key, action.id);
+		if (key.startsWith(ctrlPrefix)) actionByCtrlKey.set(key.slice(ctrlPrefix.length).toLowerCase(), action.id);
+		else actionByKey.set(eventKeyByLabel[key] ?? key, action.id);
 
 function isTyping(target: EventTarget | null): boolean {
 	return (
@@ -44,6 +44,6 @@ export function onWindowKey(app: AppController, event: KeyboardEvent): void {
 	const { key, target } = event;
 	if (app.state.dialog !== null || event.defaultPrevented || event.altKey || event.metaKey) return;
 	if (!event.ctrlKey && (isTyping(target) || movesSlider(target, key) || document.querySelector("[role=menu]") !== null || pressesButton(target, key))) return;
-	const action = (event.ctrlKey ? ctrlKeys : plainKeys).get(key);
+	const action = (event.ctrlKey ? actionByCtrlKey : actionByKey).get(key);
 	if (action !== undefined && runWindowAction(app, action)) event.preventDefault();
 }

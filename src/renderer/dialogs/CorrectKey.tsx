@@ -1,4 +1,4 @@
-/** Corrects one question of the key, marks again, and lists the students whose points changed. */
+/** Dialog that corrects one question of the answer key, marks the submissions again, and lists the students whose points changed. */
 import { type ReactElement, useState } from "react";
 import type { KeyCorrection, KeyQuestion } from "../../shared/marking/key-correction.ts";
 import { useApp } from "../parts/context.ts";
@@ -12,7 +12,7 @@ const labels = strings.marking.correction;
 export function CorrectKey(): ReactElement | null {
 	const app = useApp();
 	const state = useStore(app.marking.store, ({ opened }) => opened);
-	const [selected, setSelected] = useState(`${state?.questions[state.open?.question ?? 0]?.name} 0`);
+	const [selectedId, setSelectedId] = useState(`${state?.questions[state.open?.question ?? 0]?.name} 0`);
 	const [isBusy, setBusy] = useState(false);
 	if (state === null) return null;
 	const { questions, changes, isCorrected, progress } = state;
@@ -24,8 +24,8 @@ export function CorrectKey(): ReactElement | null {
 			label: labels.option(position + 1, question.name, question.cases.length > 1 ? index + 1 : null),
 		})),
 	);
-	const choice = choices.find(({ id }) => id === selected) ?? choices[0];
-	const correct = async (correction: KeyCorrection | null): Promise<void> => {
+	const choice = choices.find(({ id }) => id === selectedId) ?? choices[0];
+	const applyCorrection = async (correction: KeyCorrection | null): Promise<void> => {
 		if (isBusy) return;
 		setBusy(true);
 		// Clears the error of the previous attempt.
@@ -38,7 +38,7 @@ export function CorrectKey(): ReactElement | null {
 			<div className="marking-form">
 				<label className="field">
 					<span>{labels.question}</span>
-					<select className="select" value={choice?.id} onChange={({ target }) => setSelected(target.value)}>
+					<select className="select" value={choice?.id} onChange={({ target }) => setSelectedId(target.value)}>
 						{choices.map(({ id, label }) => (
 							<option key={id} value={id}>
 								{label}
@@ -47,7 +47,12 @@ export function CorrectKey(): ReactElement | null {
 					</select>
 				</label>
 				{choice !== undefined && (
-					<CorrectionForm key={JSON.stringify(choice)} question={choice.question} index={choice.index} submit={(correction) => void correct(correction)} />
+					<CorrectionForm
+						key={JSON.stringify(choice)}
+						question={choice.question}
+						index={choice.index}
+						submit={(correction) => void applyCorrection(correction)}
+					/>
 				)}
 				<div role="status">
 					{isBusy && strings.marking.progress(progress?.done ?? 0, progress?.total ?? 0)}
@@ -63,7 +68,7 @@ export function CorrectKey(): ReactElement | null {
 			</div>
 			{isCorrected && (
 				<div className="dialog-foot">
-					<button type="button" className="button quiet" onClick={() => void correct(null)}>
+					<button type="button" className="button quiet" onClick={() => void applyCorrection(null)}>
 						{labels.undo}
 					</button>
 				</div>
@@ -82,7 +87,7 @@ interface CorrectionFormProps {
 function CorrectionForm({ question: { name, points, cases }, index, submit }: CorrectionFormProps): ReactElement {
 	const [edits, setEdits] = useState<Omit<KeyCorrection, "question">>({});
 	const { text = "", options = [], answer = null, tolerance = null } = cases[index] ?? {};
-	const field = (id: "answer" | "tolerance" | "points", label: string, value: string | null): ReactElement | null => {
+	const renderField = (id: "answer" | "tolerance" | "points", label: string, value: string | null): ReactElement | null => {
 		const Input = value?.includes("\n") ? "textarea" : "input";
 		return value === null ? null : (
 			<label className="field" htmlFor={`correction-${id}`}>
@@ -110,10 +115,10 @@ function CorrectionForm({ question: { name, points, cases }, index, submit }: Co
 			<div className="marking-expected">
 				<PlainText text={[text, "", ...options.map((option, position) => `${position + 1}. ${option}`)].join("\n")} />
 			</div>
-			{field("answer", options.length > 0 ? labels.numbers : strings.marking.expected, answer)}
+			{renderField("answer", options.length > 0 ? labels.numbers : strings.marking.expected, answer)}
 			<div className="marking-actions">
-				{field("tolerance", labels.tolerance, tolerance)}
-				{field("points", strings.marking.points, String(points))}
+				{renderField("tolerance", labels.tolerance, tolerance)}
+				{renderField("points", strings.marking.points, String(points))}
 			</div>
 			<div className="marking-actions">
 				<button type="submit" className="button go">

@@ -9,7 +9,7 @@ const labels = strings.library;
 export function EmptyTrash({ sessions, bytes }: { readonly sessions: number; readonly bytes: number }): ReactElement {
 	const app = useApp();
 	const close = (): void => app.openDialog(null);
-	const empty = async (): Promise<void> => {
+	const emptyTrash = async (): Promise<void> => {
 		close();
 		if ((await app.attempt(app.client.call("sessions.emptyTrash", {}))) !== undefined) app.notify("note", labels.emptied);
 	};
@@ -20,7 +20,7 @@ export function EmptyTrash({ sessions, bytes }: { readonly sessions: number; rea
 				<button type="button" className="button" onClick={close}>
 					{strings.app.cancel}
 				</button>
-				<button type="button" className="button primary" onClick={() => void empty()}>
+				<button type="button" className="button primary" onClick={() => void emptyTrash()}>
 					{labels.confirm}
 				</button>
 			</div>

@@ -14,13 +14,13 @@ import type { RunController } from "../state/run-controller.ts";
 import { strings } from "../strings.ts";
 
 const labels = strings.export;
-const pictures = ["png-topology", "png-timeline"] as const;
+const pngFormats = ["png-topology", "png-timeline"] as const;
 const nameCharsMax = 200;
-type Picture = (typeof pictures)[number];
-type Choice = ExportFormat | Picture;
+type PngFormat = (typeof pngFormats)[number];
+type FormatChoice = ExportFormat | PngFormat;
 
 /** The dialog section of each format. */
-const groupOfChoice: { readonly [choice in Choice]: "people" | "drawings" | "programs" } = {
+const groupByFormat: { readonly [choice in FormatChoice]: "people" | "drawings" | "programs" } = {
 	html: "people",
 	"svg-topology": "drawings",
 	"png-topology": "drawings",
@@ -35,14 +35,14 @@ const groupOfChoice: { readonly [choice in Choice]: "people" | "drawings" | "pro
 	shiviz: "programs",
 };
 const groups = ["people", "drawings", "programs"] as const;
-const choices = Object.keys(groupOfChoice) as Choice[];
+const choices = Object.keys(groupByFormat) as FormatChoice[];
 
-function isPicture(choice: Choice): choice is Picture {
+function isPngFormat(choice: FormatChoice): choice is PngFormat {
 	return choice === "png-topology" || choice === "png-timeline";
 }
 
 /** Saves the current on-screen drawing as PNG. */
-async function savePicture(app: AppController, run: RunController, choice: Picture): Promise<void> {
+async function savePng(app: AppController, run: RunController, choice: PngFormat): Promise<void> {
 	const svg = choice === "png-topology" ? topologyPicture(run) : timelinePicture(run);
 	const bytes = svg === null ? null : await svgToPng(svg).catch(ignoreRejection);
 	if (bytes === null || bytes === undefined) {
@@ -63,14 +63,14 @@ function scopeText(scope: Scope, run: RunController): string {
 export function ExportDialog(): ReactElement {
 	const app = useApp();
 	const run = useRun();
-	const [choice, setChoice] = useState<Choice>("html");
+	const [choice, setChoice] = useState<FormatChoice>("html");
 	const [isVisibleOnly, setVisibleOnly] = useState(false);
 	const author = useRunState((state) => state.handedInBy);
 	const visiblePart = useMemo(() => visibleScope(run), [run]);
-	const renderOption = (format: Choice): ReactElement => (
+	const renderOption = (format: FormatChoice): ReactElement => (
 		<label key={format} className="choice">
 			<input type="radio" name="format" value={format} checked={choice === format} onChange={() => setChoice(format)} />
-			<span>{isPicture(format) ? labels.pictures[format] : labels.formats[format]}</span>
+			<span>{isPngFormat(format) ? labels.pictures[format] : labels.formats[format]}</span>
 		</label>
 	);
 	return (
@@ -79,14 +79,14 @@ export function ExportDialog(): ReactElement {
 				onSubmit={(event) => {
 					event.preventDefault();
 					app.openDialog(null);
-					if (isPicture(choice)) void savePicture(app, run, choice);
+					if (isPngFormat(choice)) void savePng(app, run, choice);
 					else void app.jobs.export(exportRequest(run, choice, { scope: isVisibleOnly ? visiblePart : fullScope, author }));
 				}}
 			>
 				{groups.map((group) => (
 					<fieldset key={group} className="choices">
 						<legend className="label">{labels.groups[group]}</legend>
-						{choices.filter((format) => groupOfChoice[format] === group).map(renderOption)}
+						{choices.filter((format) => groupByFormat[format] === group).map(renderOption)}
 						{group === "people" && choice === "html" && (
 							<div className="field export-name">
 								<label htmlFor="export-name">{labels.name}</label>
@@ -106,7 +106,7 @@ export function ExportDialog(): ReactElement {
 						)}
 					</fieldset>
 				))}
-				<fieldset className="choices" disabled={isPicture(choice)}>
+				<fieldset className="choices" disabled={isPngFormat(choice)}>
 					<legend className="label">{labels.scope}</legend>
 					<label className="choice">
 						<input type="radio" name="scope" value="all" checked={!isVisibleOnly} onChange={() => setVisibleOnly(false)} />

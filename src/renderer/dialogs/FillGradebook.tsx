@@ -1,4 +1,4 @@
-/** Fills a gradebook that the teacher downloaded from a learning platform. */
+/** Dialog that writes marks into a gradebook CSV that the teacher downloaded from a learning platform. */
 import { type ReactElement, useState } from "react";
 import type { CallReply, CallRequest } from "../../shared/contract/calls.ts";
 import { markingLimits, type Platform } from "../../shared/marking/records.ts";
@@ -12,12 +12,12 @@ const labels = strings.marking.fill;
 
 export function FillGradebook({ gradebook }: { readonly gradebook: Platform }): ReactElement {
 	const app = useApp();
-	const [last, setLast] = useState<{ readonly file: File | null; readonly reply: CallReply<"marking.table"> } | null>(null);
+	const [lastAttempt, setLastAttempt] = useState<{ readonly file: File | null; readonly reply: CallReply<"marking.table"> } | null>(null);
 	const [overwrite, setOverwrite] = useState(false);
 	const { title, download, upload } = labels[gradebook];
-	/** @param file null makes a new table */
+	/** @param file the gradebook to fill; null creates a new one */
 	const save = async (file: File | null, column: CallRequest<"marking.table">["column"] = null): Promise<void> => {
-		setLast(null);
+		setLastAttempt(null);
 		// Clears the error of the previous file.
 		app.openDialog({ kind: "fillGradebook", gradebook });
 		try {
@@ -25,7 +25,7 @@ export function FillGradebook({ gradebook }: { readonly gradebook: Platform }): 
 			const assignment = app.marking.store.get().opened?.assignment ?? "";
 			const fill = file && (await readFileText(file, markingLimits.windowFileBytes));
 			const reply = await app.client.call("marking.table", { assignment, gradebook, fill, column, overwrite });
-			setLast({ file, reply });
+			setLastAttempt({ file, reply });
 			await app.marking.refresh();
 			if (reply.kind === "exported" && reply.filled > 0) await app.save(reply.file.ticket);
 		} catch (error) {
@@ -44,7 +44,9 @@ export function FillGradebook({ gradebook }: { readonly gradebook: Platform }): 
 						</label>
 					</p>
 					<PickButton label={labels.open} accept=".csv" isSingle pick={([file]) => file !== undefined && void save(file)} />
-					<div role="status">{last !== null && <Result reply={last.reply} selectColumn={(column) => void save(last.file, column)} />}</div>
+					<div role="status">
+						{lastAttempt !== null && <FillResult reply={lastAttempt.reply} selectColumn={(column) => void save(lastAttempt.file, column)} />}
+					</div>
 				</li>
 				<li>{upload}</li>
 			</ol>
@@ -57,7 +59,7 @@ export function FillGradebook({ gradebook }: { readonly gradebook: Platform }): 
 	);
 }
 
-function Result({ reply, selectColumn }: { readonly reply: CallReply<"marking.table">; selectColumn(column: string): void }): ReactElement {
+function FillResult({ reply, selectColumn }: { readonly reply: CallReply<"marking.table">; selectColumn(column: string): void }): ReactElement {
 	if (reply.kind === "askColumn")
 		return (
 			<div className="marking-actions">

@@ -6,25 +6,25 @@ import { Dialog } from "../parts/Dialog.tsx";
 import { Scroll } from "../parts/Scroll.tsx";
 import { strings } from "../strings.ts";
 
-interface KeyLine {
+interface ShortcutRow {
 	readonly text: string;
 	readonly keys: readonly string[];
 }
 
-interface KeyGroup {
+interface ShortcutGroup {
 	readonly id: ActionGroup;
-	readonly lines: readonly KeyLine[];
+	readonly lines: readonly ShortcutRow[];
 }
 
 /** Merges actions with the same `line`, such as the views on keys 1 to 7, into one row. */
-function linesOf(entries: readonly Omit<WindowActionEntry, "id">[]): readonly KeyLine[] {
-	const lines = new Map<string, KeyLine>();
+function buildRows(entries: readonly Omit<WindowActionEntry, "id">[]): readonly ShortcutRow[] {
+	const rowsByLabel = new Map<string, ShortcutRow>();
 	for (const { text, line, keys = [] } of entries) {
 		if (keys.length === 0) continue;
 		const label = line === undefined ? text : strings.keys.lines[line];
-		lines.set(label, { text: label, keys: [...(lines.get(label)?.keys ?? []), ...keys] });
+		rowsByLabel.set(label, { text: label, keys: [...(rowsByLabel.get(label)?.keys ?? []), ...keys] });
 	}
-	return [...lines.values()];
+	return [...rowsByLabel.values()];
 }
 
 /** `1 2 3 4 5 6 7` is shown as `1 … 7`. */
@@ -32,9 +32,9 @@ function abbreviateKeys(keys: readonly string[]): readonly string[] {
 	return keys.length > 3 && keys.every((key) => /^\d$/.test(key)) ? [`${keys[0]} … ${keys.at(-1)}`] : keys;
 }
 
-const keyGroups: readonly KeyGroup[] = actionGroups.map((id) => ({
+const shortcutGroups: readonly ShortcutGroup[] = actionGroups.map((id) => ({
 	id,
-	lines: linesOf([...windowActions, ...listKeys].filter(({ group }) => group === id)),
+	lines: buildRows([...windowActions, ...listKeys].filter(({ group }) => group === id)),
 }));
 
 /** Chosen so that the columns have similar heights. */
@@ -47,10 +47,10 @@ export function KeyboardShortcuts(): ReactElement {
 			<Scroll className="keys" label={strings.keys.title}>
 				{columns.map((ids) => (
 					<div key={ids.join()} className="keys-column">
-						{keyGroups
+						{shortcutGroups
 							.filter(({ id }) => ids.includes(id))
 							.map((group) => (
-								<KeyList key={group.id} group={group} />
+								<ShortcutList key={group.id} group={group} />
 							))}
 					</div>
 				))}
@@ -70,7 +70,7 @@ export function KeyboardShortcuts(): ReactElement {
 	);
 }
 
-function KeyList({ group: { id, lines } }: { readonly group: KeyGroup }): ReactElement {
+function ShortcutList({ group: { id, lines } }: { readonly group: ShortcutGroup }): ReactElement {
 	return (
 		<section>
 			<h3 className="label">{strings.keys.groups[id]}</h3>

@@ -14,7 +14,7 @@ import { strings } from "../strings.ts";
 
 const labels = strings.learner;
 /** Longer lists scroll, and get a search field. */
-const visibleLearners = 3;
+const visibleLearnersMax = 3;
 
 interface LearnerDialogProps {
 	/** The lesson to open once the learner is known. */
@@ -26,7 +26,7 @@ interface LearnerDialogProps {
 export function LearnerDialog({ lesson, isChange = false }: LearnerDialogProps): ReactElement {
 	const app = useApp();
 	const { learners } = app;
-	const [offer, setOffer] = useState<readonly LearnerChoice[]>([]);
+	const [sameNameLearners, setSameNameLearners] = useState<readonly LearnerChoice[]>([]);
 	const [names, setNames] = useState(() => Array.from({ length: lessonLimits.people }, (_, i) => (isChange ? (learners.current?.people[i] ?? "") : "")));
 	const isNamed = names.some((name) => name.trim() !== "");
 	const closeAndContinue = (): void => {
@@ -45,8 +45,8 @@ export function LearnerDialog({ lesson, isChange = false }: LearnerDialogProps):
 	const submit = async (): Promise<void> => {
 		await app.attempt(learners.load());
 		if (app.state.dialog?.kind !== "learner") return; // closed, or submitted twice
-		const known = isChange ? [] : learners.store.get().all.filter(({ people }) => isSameName(people, tidyNames(names)));
-		if (known.length > 0) setOffer(known.map((learner) => ({ learner })));
+		const matches = isChange ? [] : learners.store.get().all.filter(({ people }) => isSameName(people, tidyNames(names)));
+		if (matches.length > 0) setSameNameLearners(matches.map((learner) => ({ learner })));
 		else begin(names);
 	};
 	return (
@@ -71,15 +71,15 @@ export function LearnerDialog({ lesson, isChange = false }: LearnerDialogProps):
 								value={name}
 								onChange={(event) => {
 									setNames(names.with(i, event.target.value));
-									setOffer([]);
+									setSameNameLearners([]);
 								}}
 							/>
 						</label>
 					))}
 				</div>
 				<p className="soft">{labels.hint}</p>
-				{offer.length > 0 ? (
-					<ContinueOffer choices={offer} onChoose={resume} onSeparate={() => begin(names)} />
+				{sameNameLearners.length > 0 ? (
+					<ContinueOffer choices={sameNameLearners} onChoose={resume} onSeparate={() => begin(names)} />
 				) : (
 					!isChange && <AllLearners onChoose={resume} />
 				)}
@@ -92,7 +92,7 @@ export function LearnerDialog({ lesson, isChange = false }: LearnerDialogProps):
 							</button>
 						</>
 					)}
-					{offer.length === 0 && (
+					{sameNameLearners.length === 0 && (
 						<button type="submit" className="button primary" aria-disabled={!isNamed}>
 							{!isChange && <Play aria-hidden="true" />} {isChange ? labels.save : labels.begin}
 						</button>
@@ -114,7 +114,7 @@ function AllLearners({ onChoose }: { onChoose(choice: LearnerChoice): void }): R
 		<section aria-labelledby="learner-others">
 			<div className="learner-search">
 				<h3 id="learner-others">{labels.others}</h3>
-				{all.length > visibleLearners && (
+				{all.length > visibleLearnersMax && (
 					<input
 						className="input"
 						type="search"
@@ -164,18 +164,18 @@ export function ResetProgressDialog(): ReactElement {
 /** For shared computers: saves the progress to a file, then deletes the learner's data. */
 export function FinishDialog(): ReactElement | null {
 	const app = useApp();
-	const current = useStore(app.learners.store, (state) => state.current);
+	const learner = useStore(app.learners.store, (state) => state.current);
 	const [isDownloaded, setDownloaded] = useState(false);
-	if (current === null) return null;
+	if (learner === null) return null;
 	const remove = async (): Promise<void> => {
-		await app.attempt(app.learners.remove(current.id));
+		await app.attempt(app.learners.remove(learner.id));
 		app.openDialog(null);
 		if (app.learners.current === null) app.notify("note", labels.removed);
 	};
 	const save = async (): Promise<void> => {
-		const saved = await saveLearnerFile(app, current);
-		if (saved === "saved") await remove();
-		if (saved === "download") setDownloaded(true);
+		const outcome = await saveLearnerFile(app, learner);
+		if (outcome === "saved") await remove();
+		if (outcome === "download") setDownloaded(true);
 	};
 	return (
 		<Dialog title={labels.finishTitle} onClose={() => app.openDialog(null)}>

@@ -21,7 +21,7 @@ interface CustomLesson {
 	readonly text: string;
 }
 
-const titleOf = (text: string): string | undefined => /^title:(.*)$/m.exec(text)?.[1]?.trim();
+const parseTitle = (text: string): string | undefined => /^title:(.*)$/m.exec(text)?.[1]?.trim();
 
 export function MakeAssignment(): ReactElement {
 	const app = useApp();
@@ -35,9 +35,9 @@ export function MakeAssignment(): ReactElement {
 	const [points, setPoints] = useState<Points>({});
 	const [progress, setProgress] = useState<{ readonly done: number; readonly total: number } | null>(null);
 	const [created, setCreated] = useState<CallReply<"assignments.make"> | null>(null);
-	const picker = useRef<HTMLInputElement>(null);
+	const fileInputRef = useRef<HTMLInputElement>(null);
 	useEffect(() => app.client.on("making", setProgress), [app]);
-	const assigned = [
+	const assignedLessons = [
 		...customLessons.map(({ id, text }) => ({ lesson: id, text, labFiles, questions: [] })),
 		...selectedIds.map((lesson) => ({ lesson, text: null, questions: [] })),
 	];
@@ -45,26 +45,26 @@ export function MakeAssignment(): ReactElement {
 	const addFiles = async (files: readonly File[]): Promise<void> => {
 		// Read all files first: a lesson is not valid without its lab files.
 		const contents = await Promise.all(files.map(async (file) => ({ fileName: file.name, text: await readFileText(file, 4 * lessonLimits.fileChars) })));
-		let next = customLessons;
+		let updatedLessons = customLessons;
 		for (const { fileName, text } of contents) {
 			if (text.length > lessonLimits.fileChars) app.notify("fault", labels.tooLong(fileName, lessonLimits.fileChars), { isOfDialog: true });
 			else if (/\.ya?ml$/i.test(fileName)) setLabFiles((previous) => ({ ...previous, [fileName]: text }));
 			else {
 				// Many lessons are named lesson.md, so only the title distinguishes a revised file from another lesson.
-				const replaced = next.find((other) => other.fileName === fileName && titleOf(other.text) === titleOf(text));
-				const id = replaced?.id ?? lessonIdFor(fileName, [...selectedIds, ...next.map((other) => other.id)]);
-				next = [...next.filter((other) => other !== replaced), { id, fileName, text }];
+				const replaced = updatedLessons.find((other) => other.fileName === fileName && parseTitle(other.text) === parseTitle(text));
+				const id = replaced?.id ?? lessonIdFor(fileName, [...selectedIds, ...updatedLessons.map((other) => other.id)]);
+				updatedLessons = [...updatedLessons.filter((other) => other !== replaced), { id, fileName, text }];
 				setPoints((previous) => Object.fromEntries(Object.entries(previous).filter(([name]) => !name.startsWith(`${id}/`))));
 			}
 		}
-		setCustomLessons(next);
+		setCustomLessons(updatedLessons);
 	};
-	const make = async (): Promise<void> => {
+	const create = async (): Promise<void> => {
 		if (!isReady) return;
 		setProgress({ done: 0, total: seeds });
-		const assignedPoints = Object.fromEntries(Object.entries(points).filter(([name]) => assigned.some(({ lesson }) => name.startsWith(`${lesson}/`))));
+		const assignedPoints = Object.fromEntries(Object.entries(points).filter(([name]) => assignedLessons.some(({ lesson }) => name.startsWith(`${lesson}/`))));
 		const reply = await app.client
-			.call("assignments.make", { title: title.trim(), lessons: assigned, seeds, points: assignedPoints })
+			.call("assignments.make", { title: title.trim(), lessons: assignedLessons, seeds, points: assignedPoints })
 			.catch((error: unknown) => app.fail(error, { isOfDialog: true }));
 		setProgress(null);
 		if (reply !== undefined) setCreated(reply);
@@ -88,7 +88,7 @@ export function MakeAssignment(): ReactElement {
 					className="learner-form"
 					onSubmit={(event) => {
 						event.preventDefault();
-						void make();
+						void create();
 					}}
 				>
 					<label className="field">
@@ -114,11 +114,11 @@ export function MakeAssignment(): ReactElement {
 						))}
 					</fieldset>
 					{selectedIds.length > 0 && <p className="soft">{labels.open}</p>}
-					<button type="button" className="button" onClick={() => picker.current?.click()}>
+					<button type="button" className="button" onClick={() => fileInputRef.current?.click()}>
 						<FilePlus2 aria-hidden="true" /> {labels.own}
 					</button>
 					<input
-						ref={picker}
+						ref={fileInputRef}
 						type="file"
 						accept=".md,.yaml,.yml"
 						multiple
@@ -128,7 +128,7 @@ export function MakeAssignment(): ReactElement {
 							event.target.value = "";
 						}}
 					/>
-					{assigned.length > 0 && <QuestionPoints lessons={assigned} points={points} change={setPoints} />}
+					{assignedLessons.length > 0 && <QuestionPoints lessons={assignedLessons} points={points} change={setPoints} />}
 					<label className="field">
 						<span>{labels.seeds}</span>
 						<input

@@ -24,23 +24,23 @@ const seedDigitsMax = 15;
  */
 export function NewRun({ lab, like, ...initial }: { readonly lab: string; readonly like?: string } & Partial<RunOptions>): ReactElement {
 	const app = useApp();
-	const [described, setDescribed] = useState<CallReply<"labs.describe"> | null>(null);
+	const [describeReply, setDescribeReply] = useState<CallReply<"labs.describe"> | null>(null);
 	const [variant, setVariant] = useState(initial.variant ?? "");
 	const [seed, setSeed] = useState(String(initial.seed ?? defaultSeed));
-	const [changed, setChanged] = useState<ParameterChanges>(initial.parameters ?? {});
+	const [parameterChanges, setParameterChanges] = useState<ParameterChanges>(initial.parameters ?? {});
 	const [scenario, setScenario] = useState((initial.story ?? []).join("\n"));
 	const [validation, setValidation] = useState<{ readonly optionsKey: string; readonly remarks: readonly string[] } | null>(null);
 	useEffect(() => {
-		void app.attempt(app.client.call("labs.describe", { lab, ...(like === undefined ? {} : { like }) })).then((reply) => reply && setDescribed(reply));
+		void app.attempt(app.client.call("labs.describe", { lab, ...(like === undefined ? {} : { like }) })).then((reply) => reply && setDescribeReply(reply));
 	}, [app, lab, like]);
-	const description = described?.lab;
+	const description = describeReply?.lab;
 	const failingCheck = description?.variants.find(({ id }) => id === variant)?.breaks;
-	const fields = description === undefined ? [] : resolveParameters(description, variant, changed);
-	const change = (name: string, text: string | null): void => {
-		const { [name]: _, ...others } = changed;
-		setChanged(text === null ? others : { ...others, [name]: text });
+	const fields = description === undefined ? [] : resolveParameters(description, variant, parameterChanges);
+	const changeParameter = (name: string, text: string | null): void => {
+		const { [name]: _, ...others } = parameterChanges;
+		setParameterChanges(text === null ? others : { ...others, [name]: text });
 	};
-	/** The form's values. Remarks about them block the start only once. */
+	/** The form's values. Validation warnings (`remarks`) block only the first attempt to start. */
 	const options = {
 		lab,
 		...(like === undefined ? {} : { like }),
@@ -50,7 +50,7 @@ export function NewRun({ lab, like, ...initial }: { readonly lab: string; readon
 		story: scenario.split("\n").filter((line) => line.trim() !== ""),
 	};
 	const optionsKey = JSON.stringify(options);
-	const remarks = validation?.optionsKey === optionsKey ? validation.remarks : [];
+	const warnings = validation?.optionsKey === optionsKey ? validation.remarks : [];
 	const start = async (startPaused: boolean): Promise<void> => {
 		if (validation?.optionsKey !== optionsKey) {
 			const reply = await app.client.call("labs.remarks", options).catch(ignoreRejection); // `app.start` reports invalid options
@@ -115,7 +115,7 @@ export function NewRun({ lab, like, ...initial }: { readonly lab: string; readon
 					</small>
 				</div>
 				{fields.map((field) => (
-					<ParameterField key={field.parameter.name} field={field} onChange={(text) => change(field.parameter.name, text)} />
+					<ParameterField key={field.parameter.name} field={field} onChange={(text) => changeParameter(field.parameter.name, text)} />
 				))}
 				<details className="wide" open={(initial.story ?? []).length > 0}>
 					<summary>{labels.extraCommands}</summary>
@@ -146,14 +146,14 @@ export function NewRun({ lab, like, ...initial }: { readonly lab: string; readon
 					</div>
 				)}
 				<div className="wide dialog-foot">
-					{remarks.length > 0 && (
+					{warnings.length > 0 && (
 						<div className="run-remarks" role="alert">
 							<p className="label">
 								<TriangleAlert size={17} aria-hidden="true" /> {strings.parameters.remarks}
 							</p>
 							<ul>
-								{remarks.map((remark) => (
-									<li key={remark}>{remark}</li>
+								{warnings.map((warning) => (
+									<li key={warning}>{warning}</li>
 								))}
 							</ul>
 						</div>
@@ -162,7 +162,7 @@ export function NewRun({ lab, like, ...initial }: { readonly lab: string; readon
 						<SlidersHorizontal size={17} aria-hidden="true" /> {labels.setUp}
 					</button>
 					<button type="submit" className="button primary" disabled={description === undefined}>
-						<Play size={17} aria-hidden="true" /> {remarks.length > 0 ? strings.parameters.startAnyway : labels.start}
+						<Play size={17} aria-hidden="true" /> {warnings.length > 0 ? strings.parameters.startAnyway : labels.start}
 					</button>
 				</div>
 			</form>

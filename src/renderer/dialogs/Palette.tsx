@@ -20,7 +20,7 @@ const completionsMax = 40;
 const noNodes: readonly NodeView[] = [];
 
 /** A command completion or a window action. */
-interface Option {
+interface PaletteOption {
 	readonly text: string;
 	readonly action?: WindowActionId;
 	readonly detail: ReactNode;
@@ -39,29 +39,29 @@ function parseLine(line: string, plan: Plan): Command | QuorateError {
 export function Palette({ line: initial }: { readonly line: string }): ReactElement {
 	const app = useApp();
 	const run = useRun();
-	const isPast = useRunState((state) => state.cursorUs !== null);
+	const isViewingPast = useRunState((state) => state.cursorUs !== null);
 	const [line, setLine] = useState(initial);
 	const [activeIndex, setActiveIndex] = useState(0);
 	const [errorText, setErrorText] = useState("");
 	const nodes = useRunState((state) => state.listed?.view.nodes ?? noNodes);
 	/** Why a complete command is not possible in the current state; empty if it is, or if it does not parse. */
-	const disabledReasonOf = (text: string): string => {
+	const findDisabledReason = (text: string): string => {
 		const parsed = parseLine(text, run.plan);
 		return parsed instanceof QuorateError ? "" : (commandDisabledReason(parsed, { plan: run.plan, nodes }) ?? "");
 	};
-	const warning = disabledReasonOf(line);
-	const options: readonly Option[] = [
+	const warning = findDisabledReason(line);
+	const options: readonly PaletteOption[] = [
 		...completeCommand(line.trimStart(), run.plan)
 			.slice(0, completionsMax)
-			.map((text) => ({ text, detail: <small>{line.trimStart().includes(" ") ? disabledReasonOf(text) : commandUsage(text)}</small> })),
+			.map((text) => ({ text, detail: <small>{line.trimStart().includes(" ") ? findDisabledReason(text) : commandUsage(text)}</small> })),
 		...findWindowActions(line).map(({ id, text, ...action }) => ({ text, action: id, detail: "keys" in action && <kbd>{action.keys[0]}</kbd> })),
 	];
-	const complete = ({ text, action }: Option): void => {
+	const complete = ({ text, action }: PaletteOption): void => {
 		setLine(action !== undefined || /[#/]$/.test(text) ? text : `${text} `);
 		setActiveIndex(0);
 		setErrorText("");
 	};
-	const accept = (option: Option): void => {
+	const accept = (option: PaletteOption): void => {
 		if (option.action === undefined) complete(option);
 		else {
 			app.openDialog(null);
@@ -120,7 +120,7 @@ export function Palette({ line: initial }: { readonly line: string }): ReactElem
 				onKeyDown={onKeyDown}
 			/>
 			<p className={errorText === "" ? "palette-note" : "palette-note bad"} role="status">
-				{errorText !== "" ? errorText : warning !== "" ? sentence(warning) : isPast ? labels.hintPast : labels.hint}
+				{errorText !== "" ? errorText : warning !== "" ? sentence(warning) : isViewingPast ? labels.hintPast : labels.hint}
 			</p>
 			<div className="palette-list" id="palette-list" role="listbox" aria-label={labels.title}>
 				{options.map((option, index) => (

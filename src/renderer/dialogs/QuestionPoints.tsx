@@ -19,7 +19,7 @@ interface QuestionPointsProps {
 }
 
 /** Strips Markdown and collapses the question to one line. */
-const plainLine = (markdown: string): string =>
+const toPlainLine = (markdown: string): string =>
 	markdown
 		.replaceAll(/[*`_]|\{[^}]*\}/g, "")
 		.replaceAll(/\s+/g, " ")
@@ -41,8 +41,8 @@ export function QuestionPoints({ lessons, points, change }: QuestionPointsProps)
 			isCurrent = false;
 		};
 	}, [app, isOpen, lessonsJson]);
-	const names = loadedLessons.flatMap(({ lesson, questions }) => questions.map(({ question }) => questionName(lesson, question)));
-	const sum = names.reduce((total, name) => total + (points[name] ?? defaultPoints), 0);
+	const questionNames = loadedLessons.flatMap(({ lesson, questions }) => questions.map(({ question }) => questionName(lesson, question)));
+	const totalPoints = questionNames.reduce((total, name) => total + (points[name] ?? defaultPoints), 0);
 	return (
 		<details className="making-points" onToggle={(event) => setOpen(event.currentTarget.open)}>
 			<summary>{labels.points}</summary>
@@ -54,8 +54,8 @@ export function QuestionPoints({ lessons, points, change }: QuestionPointsProps)
 							{questions.map(({ question, text }, index) => {
 								const name = questionName(lesson, question);
 								return (
-									<label key={name} title={plainLine(text)}>
-										<span>{labels.pointsOf(index + 1, plainLine(text))}</span>
+									<label key={name} title={toPlainLine(text)}>
+										<span>{labels.pointsOf(index + 1, toPlainLine(text))}</span>
 										<input
 											className="input number"
 											type="number"
@@ -72,7 +72,7 @@ export function QuestionPoints({ lessons, points, change }: QuestionPointsProps)
 						</fieldset>
 					))}
 					<p role="status">
-						<strong>{labels.pointsSum(names.length, sum)}</strong>
+						<strong>{labels.pointsSum(questionNames.length, totalPoints)}</strong>
 					</p>
 				</>
 			)}

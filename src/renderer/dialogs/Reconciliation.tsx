@@ -1,4 +1,4 @@
-/** Lists the status of every file and student, and lets the teacher assign a file to its authors. */
+/** Dialog that matches submitted files to students: lists the status of each, and lets the teacher assign a file to its authors. */
 import { type ReactElement, useState } from "react";
 import { type ClassResults, type FileResult, fileStatuses, labelOf, statusCounts, studentStatuses } from "../../shared/marking/class-results.ts";
 import { markingLimits, type Student } from "../../shared/marking/records.ts";
@@ -10,28 +10,28 @@ import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
 
 const labels = strings.marking.reconciliation;
-const byUrgency: readonly FileResult["status"][] = ["unmatched", "unreadable", "superseded", "marked", "skipped"];
+const statusesByUrgency: readonly FileResult["status"][] = ["unmatched", "unreadable", "superseded", "marked", "skipped"];
 const rowsMax = 2_000;
 
 export function Reconciliation(): ReactElement | null {
 	const app = useApp();
 	const results = useStore(app.marking.store, ({ opened }) => opened?.results);
-	const [editing, setEditing] = useState<string | null>(null);
+	const [editedFile, setEditedFile] = useState<string | null>(null);
 	if (results === undefined) return null;
 	const { files, students } = results;
-	const absent = students.filter(({ status }) => status === "no submission");
+	const missingStudents = students.filter(({ status }) => status === "no submission");
 	const openRoster = async ([file]: readonly File[]): Promise<void> => {
 		app.openDialog({ kind: "reconciliation" });
 		if (file !== undefined) await app.marking.setRoster(await readFileText(file, markingLimits.windowFileBytes));
 	};
-	const sorted = byUrgency.flatMap((status) => files.filter((file) => file.status === status));
+	const sortedFiles = statusesByUrgency.flatMap((status) => files.filter((file) => file.status === status));
 	return (
 		<Dialog title={labels.title} onClose={() => app.openDialog(null)}>
 			<div className="marking-form">
 				<div role="status">
 					<p>{labels.students(statusCounts(students, studentStatuses))}</p>
 					<p>{labels.files(statusCounts(files, fileStatuses))}</p>
-					{absent.length > 0 && <p className="tone-warning">{labels.absent(absent.map(labelOf))}</p>}
+					{missingStudents.length > 0 && <p className="tone-warning">{labels.absent(missingStudents.map(labelOf))}</p>}
 				</div>
 				<div className="marking-actions">
 					<PickButton
@@ -43,7 +43,7 @@ export function Reconciliation(): ReactElement | null {
 					<span className="soft">{labels.rosterHint}</span>
 				</div>
 				<ul className="marking-files">
-					{sorted.slice(0, rowsMax).map(({ file, status, reason, attempt }) => (
+					{sortedFiles.slice(0, rowsMax).map(({ file, status, reason, attempt }) => (
 						<li key={file}>
 							<strong className={status === "unmatched" || status === "unreadable" ? "tone-warning" : undefined}>{status}</strong>
 							<div>
@@ -54,18 +54,18 @@ export function Reconciliation(): ReactElement | null {
 								type="button"
 								className="button quiet"
 								aria-label={`${labels.assign} ${file}`}
-								aria-expanded={editing === file}
-								onClick={() => setEditing(editing === file ? null : file)}
+								aria-expanded={editedFile === file}
+								onClick={() => setEditedFile(editedFile === file ? null : file)}
 							>
 								{labels.assign}
 							</button>
-							{editing === file && (
-								<Authors
+							{editedFile === file && (
+								<AuthorPicker
 									results={results}
 									current={attempt.group.map(({ student }) => student.id)}
 									decide={(authors) => {
 										app.marking.decide({ kind: "authors", attempt: attempt.id, students: authors });
-										setEditing(null);
+										setEditedFile(null);
 									}}
 								/>
 							)}
@@ -78,13 +78,13 @@ export function Reconciliation(): ReactElement | null {
 	);
 }
 
-interface AuthorsProps {
+interface AuthorPickerProps {
 	readonly results: ClassResults;
 	readonly current: readonly string[];
 	decide(students: readonly Student[] | null): void;
 }
 
-function Authors({ results: { students }, current, decide }: AuthorsProps): ReactElement {
+function AuthorPicker({ results: { students }, current, decide }: AuthorPickerProps): ReactElement {
 	const [ids, setIds] = useState(current);
 	const toggle = (id: string): void => setIds(ids.includes(id) ? ids.filter((other) => other !== id) : [...ids, id].slice(0, markingLimits.groupSize));
 	return (

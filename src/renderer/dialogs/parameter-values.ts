@@ -20,14 +20,14 @@ export type ParameterChanges = { readonly [name: string]: string };
  * @param changes the user's input by parameter name
  */
 export function resolveParameters(lab: LabDescription, variant: string, changes: ParameterChanges): readonly ResolvedParameter[] {
-	const chosen = lab.variants.find(({ id }) => id === variant);
+	const selectedVariant = lab.variants.find(({ id }) => id === variant);
 	return lab.parameters.map((parameter): ResolvedParameter => {
 		const { name } = parameter;
 		const labValue = String(parameter.default);
-		const variantValue = String(chosen?.values[name] ?? parameter.default);
-		const typed = changes[name];
-		if (chosen?.unused.includes(name)) return { parameter, text: "", defaultText: labValue, source: "unused" };
-		if (typed !== undefined && typed !== variantValue) return { parameter, text: typed, defaultText: variantValue, source: "user" };
+		const variantValue = String(selectedVariant?.values[name] ?? parameter.default);
+		const userValue = changes[name];
+		if (selectedVariant?.unused.includes(name)) return { parameter, text: "", defaultText: labValue, source: "unused" };
+		if (userValue !== undefined && userValue !== variantValue) return { parameter, text: userValue, defaultText: variantValue, source: "user" };
 		return { parameter, text: variantValue, defaultText: labValue, source: variantValue === labValue ? "lab" : "variant" };
 	});
 }

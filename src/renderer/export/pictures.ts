@@ -14,7 +14,7 @@ import { currentTheme } from "../state/theme.ts";
 import { timelineRegistry } from "../timeline/timeline-registry.ts";
 import { positionRegistry } from "../topology/position-registry.ts";
 
-function headingOf({ plan, state }: RunController, timeLabel: string): Heading {
+function buildHeading({ plan, state }: RunController, timeLabel: string): Heading {
 	const variant = plan.variant === "" ? [] : [`variant ${plan.variant}`];
 	return { title: plan.title, details: [plan.labId, ...variant, drawingLabels.seed(state.run.seed), timeLabel] };
 }
@@ -25,10 +25,10 @@ function formatClockReading(us: number): string {
 }
 
 /** Embeds the export metadata that the window has available. */
-function withExportMetadata(svg: string, { plan, state: { run } }: RunController, format: string, part: ExportScope): string {
+function withExportMetadata(svg: string, { plan, state: { run } }: RunController, format: string, scope: ExportScope): string {
 	const { seed, session, branch, events, virtualUs, finished } = run;
 	const facts = { format, seed, session, branch, sessionEvents: events, sessionUntilUs: virtualUs, sessionFinished: finished };
-	return withMetadata(svg, metadataAscii(buildExportMetadata(plan, facts, part)));
+	return withMetadata(svg, metadataAscii(buildExportMetadata(plan, facts, scope)));
 }
 
 /** Null if the topology is not mounted. */
@@ -43,7 +43,7 @@ export function topologyPicture(run: RunController): string | null {
 		flights: shown.flights,
 		nodeRoles,
 		skewsUs: shown.clocks.map(({ skewUs }) => skewUs),
-		heading: headingOf(run, drawingLabels.at(formatTime(shown.view.virtualUs))),
+		heading: buildHeading(run, drawingLabels.at(formatTime(shown.view.virtualUs))),
 		palette: palettes[currentTheme()],
 	});
 	return withExportMetadata(svg, run, "png-topology", { atUs: shown.view.virtualUs });
@@ -51,9 +51,9 @@ export function topologyPicture(run: RunController): string | null {
 
 /** Null if the timeline is not mounted or has no data yet. */
 export function timelinePicture(run: RunController): string | null {
-	const shown = timelineRegistry.read(run.id);
-	if (shown === null || shown.visible === null) return null;
-	const { scale, visible } = shown;
+	const timeline = timelineRegistry.read(run.id);
+	if (timeline === null || timeline.visible === null) return null;
+	const { scale, visible } = timeline;
 	const { lanes, marks, timeBase, selection, causality } = run.state;
 	// Clocks that run behind read negative times at the start of the run.
 	const isLocal = timeBase === "local";
@@ -80,7 +80,7 @@ export function timelinePicture(run: RunController): string | null {
 		shownUs: shownUs(run.state),
 		selected: selection?.kind === "event" ? selection.index : null,
 		cone: causality,
-		heading: headingOf(run, drawingLabels.between(formatClockReading(fromUs), formatClockReading(toUs))),
+		heading: buildHeading(run, drawingLabels.between(formatClockReading(fromUs), formatClockReading(toUs))),
 		palette: palettes[currentTheme()],
 		widthPx: 1_440,
 	});

@@ -15,18 +15,18 @@ const signatureBytes = 8;
 const chunkOverheadBytes = 12;
 
 const crcTable = Uint32Array.from({ length: 256 }, (_, value) => {
-	let sum = value;
-	for (let bit = 0; bit < 8; bit++) sum = (sum & 1) === 0 ? sum >>> 1 : (sum >>> 1) ^ 0xedb88320;
-	return sum;
+	let crc = value;
+	for (let bit = 0; bit < 8; bit++) crc = (crc & 1) === 0 ? crc >>> 1 : (crc >>> 1) ^ 0xedb88320;
+	return crc;
 });
 
 function crc32(bytes: Uint8Array): number {
-	let sum = 0xffffffff;
-	for (const byte of bytes) sum = (sum >>> 8) ^ (crcTable[(sum ^ byte) & 0xff] as number);
-	return ~sum >>> 0;
+	let crc = 0xffffffff;
+	for (const byte of bytes) crc = (crc >>> 8) ^ (crcTable[(crc ^ byte) & 0xff] as number);
+	return ~crc >>> 0;
 }
 
-function chunk(type: "tEXt" | "iTXt", content: Uint8Array): Uint8Array {
+function encodeChunk(type: "tEXt" | "iTXt", content: Uint8Array): Uint8Array {
 	const bytes = new Uint8Array(content.length + chunkOverheadBytes);
 	const view = new DataView(bytes.buffer);
 	view.setUint32(0, content.length);
@@ -37,17 +37,17 @@ function chunk(type: "tEXt" | "iTXt", content: Uint8Array): Uint8Array {
 }
 
 /** Uses the widely supported tEXt for ASCII, and uncompressed UTF-8 iTXt otherwise. */
-function textChunk({ keyword, text }: PngText): Uint8Array {
+function encodeTextChunk({ keyword, text }: PngText): Uint8Array {
 	const sanitised = text.replaceAll("\0", " ");
 	const isAscii = /^[\x20-\x7e\n]*$/.test(sanitised);
-	return chunk(isAscii ? "tEXt" : "iTXt", new TextEncoder().encode(isAscii ? `${keyword}\0${sanitised}` : `${keyword}\0\0\0\0\0${sanitised}`));
+	return encodeChunk(isAscii ? "tEXt" : "iTXt", new TextEncoder().encode(isAscii ? `${keyword}\0${sanitised}` : `${keyword}\0\0\0\0\0${sanitised}`));
 }
 
 /** @param png a complete PNG file */
 export function withTexts(png: Uint8Array, texts: readonly PngText[]): Uint8Array<ArrayBuffer> {
 	const view = new DataView(png.buffer, png.byteOffset, png.byteLength);
 	const headerEnd = signatureBytes + chunkOverheadBytes + view.getUint32(signatureBytes);
-	const parts = [png.subarray(0, headerEnd), ...texts.map(textChunk), png.subarray(headerEnd)];
+	const parts = [png.subarray(0, headerEnd), ...texts.map(encodeTextChunk), png.subarray(headerEnd)];
 	const result = new Uint8Array(parts.reduce((sum, part) => sum + part.length, 0));
 	let offset = 0;
 	for (const part of parts) {

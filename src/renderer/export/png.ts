@@ -16,14 +16,14 @@ export async function svgToPng(svg: string): Promise<Uint8Array | null> {
 	for (let scale = scaleMax; scale >= 0.5; scale /= 2) {
 		const bytes = await rasterise(image, Math.min(scale, sidePxMax / Math.max(image.naturalWidth, image.naturalHeight)));
 		if (bytes === null) continue;
-		const png = withTexts(bytes, metadataTexts(svg));
+		const png = withTexts(bytes, extractMetadata(svg));
 		if (png.length <= pngBytesMax) return png;
 	}
 	return null;
 }
 
 /** Extracts the title and the machine-readable metadata. */
-function metadataTexts(svg: string): readonly PngText[] {
+function extractMetadata(svg: string): readonly PngText[] {
 	const root = new DOMParser().parseFromString(svg, "image/svg+xml");
 	const elements = { Title: root.querySelector("title"), Software: null, quorate: root.querySelector("metadata") };
 	return Object.entries(elements).map(([keyword, element]) => ({ keyword, text: element?.textContent ?? "Quorate" }));

@@ -87,18 +87,18 @@ function BranchTree({ branches, currentBranch, onShow, onCompare }: BranchTreePr
 					if (view === undefined) return null;
 					// Branches are named by number, which is their only unique attribute.
 					const name = strings.run.branch(branch);
-					const failed = view.checks.filter(({ result }) => result === "failed").length;
-					const undecided = view.checks.filter(({ result }) => result === "undecided").length;
-					const isOpen = failed === 0 && !view.finished;
-					const Icon = failed > 0 ? CircleX : isOpen ? CircleDashed : undecided > 0 ? CircleQuestionMark : CircleCheck;
-					const tone = failed > 0 ? "tone-bad" : isOpen ? "tone-quiet" : undecided > 0 ? "tone-warning" : "tone-good";
+					const failedCount = view.checks.filter(({ result }) => result === "failed").length;
+					const undecidedCount = view.checks.filter(({ result }) => result === "undecided").length;
+					const isUnfinished = failedCount === 0 && !view.finished;
+					const Icon = failedCount > 0 ? CircleX : isUnfinished ? CircleDashed : undecidedCount > 0 ? CircleQuestionMark : CircleCheck;
+					const tone = failedCount > 0 ? "tone-bad" : isUnfinished ? "tone-quiet" : undecidedCount > 0 ? "tone-warning" : "tone-good";
 					return (
 						<li key={branch} className="branch-row" style={{ insetBlockStart: row * rowPx, blockSize: rowPx, insetInlineStart: widthPx + 14 }}>
 							<div className="branch-words">
 								<p>
 									<strong>{name}</strong>
 									<span className={`state ${tone}`}>
-										<Icon size={16} aria-hidden="true" /> {isOpen ? labels.notFinished : strings.start.checkResults(failed, undecided)}
+										<Icon size={16} aria-hidden="true" /> {isUnfinished ? labels.notFinished : strings.start.checkResults(failedCount, undecidedCount)}
 									</span>
 								</p>
 								{branch > 0 && <p className="soft number">{labels.forkedFrom(view.parent, shortDuration(view.forkUs))}</p>}

@@ -31,7 +31,7 @@ function peakUtilisation({ utilisation, points, nodes }: SeriesView): readonly n
 }
 
 /** Drops the trailing zeros of a live run: work is logged on completion, so the latest load is not known yet. */
-function knownLoad(loads: readonly number[], hasEnded: boolean): readonly number[] {
+function trimUnknownLoad(loads: readonly number[], hasEnded: boolean): readonly number[] {
 	return hasEnded ? loads : loads.slice(0, loads.findLastIndex((load) => load > 0) + 1);
 }
 
@@ -45,19 +45,19 @@ function useSeries(): LoadedSeries | null {
 	const toUs = useRunState((state) => chartEndUs(state.run.virtualUs, !canAdvance(state.run)));
 	const isCommitted = useRunState((state) => state.run.committedEvents >= state.run.events);
 	const [loaded, setLoaded] = useState<LoadedSeries | null>(null);
-	const feed = useRef<LatestRequest<SeriesRequest> | null>(null);
+	const loaderRef = useRef<LatestRequest<SeriesRequest> | null>(null);
 	useEffect(() => {
-		const created = new LatestRequest<SeriesRequest>({
+		const loader = new LatestRequest<SeriesRequest>({
 			async run(request, signal) {
 				const series = await run.queryLog("log.series", { fromUs: 0, toUs: request.toUs, points: pointCount, nodes: null }, signal);
 				if (series !== undefined) setLoaded({ series, ...request });
 			},
 			cooldownMs: () => seriesCooldownMs,
 		});
-		feed.current = created;
-		return () => created.close();
+		loaderRef.current = loader;
+		return () => loader.close();
 	}, [run]);
-	useEffect(() => feed.current?.request({ toUs, isCommitted, hasEnded }), [toUs, isCommitted, hasEnded]);
+	useEffect(() => loaderRef.current?.request({ toUs, isCommitted, hasEnded }), [toUs, isCommitted, hasEnded]);
 	return loaded;
 }
 
@@ -84,7 +84,7 @@ export function Charts(): ReactElement {
 	const alignToPoints = (values: readonly (number | null)[]): readonly (number | null)[] => seconds.map((_, i) => values[i] ?? null);
 	const perSecond = (counts: Uint8Array): readonly (number | null)[] =>
 		alignToPoints(decodeFloats(counts)).map((count) => (count === null ? null : (count * usPerSecond) / stepUs));
-	const common = {
+	const commonProps = {
 		seconds,
 		xRange: [fromUs / usPerSecond, Math.max(toUs, fromUs + 1) / usPerSecond],
 		...(selectedUs < 0 ? {} : { markX: selectedUs / usPerSecond }),
@@ -100,7 +100,7 @@ export function Charts(): ReactElement {
 				</p>
 			)}
 			<Chart
-				{...common}
+				{...commonProps}
 				title={labels.latency}
 				text={shortDuration}
 				curves={[
@@ -109,16 +109,16 @@ export function Charts(): ReactElement {
 				]}
 			/>
 			<Chart
-				{...common}
+				{...commonProps}
 				title={labels.load}
 				text={(value) => `${Math.round(value * 100)}%`}
 				limit={0.8}
 				curves={[
-					{ name: labels.busiest, values: alignToPoints(knownLoad(peakUtilisation(series).slice(0, points), hasEnded)), colour: "good", isFilled: true },
+					{ name: labels.busiest, values: alignToPoints(trimUnknownLoad(peakUtilisation(series).slice(0, points), hasEnded)), colour: "good", isFilled: true },
 				]}
 			/>
 			<Chart
-				{...common}
+				{...commonProps}
 				title={labels.flow}
 				text={(value) => Math.round(value).toLocaleString("en")}
 				curves={[

@@ -19,16 +19,16 @@ const commitDelayMs = 1_000;
 export function Events(): ReactElement {
 	const run = useRun();
 	const search = useRunState((state) => state.search);
-	const [debounced, setDebounced] = useState(search);
+	const [debouncedSearch, setDebouncedSearch] = useState(search);
 	useEffect(() => {
-		const timer = setTimeout(() => setDebounced(search), searchDelayMs);
+		const timer = setTimeout(() => setDebouncedSearch(search), searchDelayMs);
 		return () => clearTimeout(timer);
 	}, [search]);
-	const query = useMemo(() => parseSearch(debounced, run.plan), [debounced, run]);
+	const query = useMemo(() => parseSearch(debouncedSearch, run.plan), [debouncedSearch, run]);
 	const searchError = isSearchError(query) ? query.message : "";
 	const feed = useMemo(() => {
-		const usable = isSearchError(query) ? parseSearch("", run.plan) : query;
-		return isSearchError(usable) ? null : new EventFeed(run, usable);
+		const validQuery = isSearchError(query) ? parseSearch("", run.plan) : query;
+		return isSearchError(validQuery) ? null : new EventFeed(run, validQuery);
 	}, [query, run]);
 	const options = completeSearch(search, run.plan);
 	return (
@@ -56,7 +56,7 @@ export function Events(): ReactElement {
 					</span>
 				)}
 			</search>
-			{feed !== null && <Rows key={debounced} feed={feed} />}
+			{feed !== null && <Rows key={debouncedSearch} feed={feed} />}
 		</div>
 	);
 }
@@ -87,7 +87,7 @@ function Rows({ feed }: { readonly feed: EventFeed }): ReactElement {
 	const atUs = useRunState((state) => Math.floor(shownUs(state)));
 	const detail = useRunState((state) => state.run.detail);
 	const listRef = useRef<HTMLDivElement>(null);
-	const virtual = useVirtualizer({
+	const virtualizer = useVirtualizer({
 		count: rows.length,
 		getScrollElement: () => listRef.current,
 		estimateSize: () => rowHeightPx,
@@ -96,17 +96,17 @@ function Rows({ feed }: { readonly feed: EventFeed }): ReactElement {
 	});
 	const currentRow = lastAtOrBefore(rows, atUs);
 	const selectedIndex = selection?.kind === "event" ? selection.index : -1;
-	const stopFollowing = useAutoScroll({ feed, rows, listRef, selectedIndex, scrollToRow: (row, align) => virtual.scrollToIndex(row, { align }) });
-	const selected = selectedIndex < 0 ? -1 : rows.findIndex(({ event }) => event.index === selectedIndex);
+	const stopFollowing = useAutoScroll({ feed, rows, listRef, selectedIndex, scrollToRow: (row, align) => virtualizer.scrollToIndex(row, { align }) });
+	const selectedRow = selectedIndex < 0 ? -1 : rows.findIndex(({ event }) => event.index === selectedIndex);
 	const select = (row: number): void => {
 		const target = rows[row];
 		if (target === undefined) return;
 		void run.select({ kind: "event", index: target.event.index });
 	};
 	const onKeyDown = (event: KeyboardEvent): void => {
-		const moves: { readonly [key: string]: number } = { ArrowDown: 1, ArrowUp: -1, PageDown: 15, PageUp: -15 };
-		const step = moves[event.key];
-		if (step !== undefined) select(Math.min(rows.length - 1, Math.max(0, (selected < 0 ? currentRow : selected) + step)));
+		const rowDeltaByKey: { readonly [key: string]: number } = { ArrowDown: 1, ArrowUp: -1, PageDown: 15, PageUp: -15 };
+		const step = rowDeltaByKey[event.key];
+		if (step !== undefined) select(Math.min(rows.length - 1, Math.max(0, (selectedRow < 0 ? currentRow : selectedRow) + step)));
 		else if (event.key === "Enter" && selection !== null) run.inspect(selection);
 		else return;
 		event.preventDefault();
@@ -128,7 +128,7 @@ function Rows({ feed }: { readonly feed: EventFeed }): ReactElement {
 				role="listbox"
 				tabIndex={0}
 				aria-label={labels.label}
-				aria-activedescendant={selected < 0 ? undefined : `event-${rows[selected]?.event.index}`}
+				aria-activedescendant={selectedRow < 0 ? undefined : `event-${rows[selectedRow]?.event.index}`}
 				onKeyDown={onKeyDown}
 				onWheel={stopFollowing}
 				onTouchMove={stopFollowing}
@@ -140,8 +140,8 @@ function Rows({ feed }: { readonly feed: EventFeed }): ReactElement {
 				}}
 			>
 				{rows.length === 0 && !isLoading && <p className="empty">{labels.empty}</p>}
-				<div style={{ blockSize: virtual.getTotalSize(), position: "relative" }}>
-					{virtual.getVirtualItems().map(({ index, start }) => {
+				<div style={{ blockSize: virtualizer.getTotalSize(), position: "relative" }}>
+					{virtualizer.getVirtualItems().map(({ index, start }) => {
 						const row = rows[index];
 						if (row === undefined) return null;
 						const { event, text } = row;
@@ -153,7 +153,7 @@ function Rows({ feed }: { readonly feed: EventFeed }): ReactElement {
 								id={`event-${event.index}`}
 								role="option"
 								tabIndex={-1}
-								aria-selected={index === selected}
+								aria-selected={index === selectedRow}
 								className={rowClassName(row, { shownAtUs: atUs, ...highlight })}
 								style={{ transform: `translateY(${start}px)`, blockSize: rowHeightPx }}
 								onClick={() => select(index)}
@@ -171,10 +171,10 @@ function Rows({ feed }: { readonly feed: EventFeed }): ReactElement {
 }
 
 /** An adjacent row (arrow keys) is scrolled into view; a distant one is centred to show its context. */
-function isFarOffScreen(listRef: HTMLDivElement | null, row: number): boolean {
-	if (listRef === null) return false;
+function isFarOffScreen(list: HTMLDivElement | null, row: number): boolean {
+	if (list === null) return false;
 	const top = row * rowHeightPx;
-	return top < listRef.scrollTop - 2 * rowHeightPx || top > listRef.scrollTop + listRef.clientHeight + rowHeightPx;
+	return top < list.scrollTop - 2 * rowHeightPx || top > list.scrollTop + list.clientHeight + rowHeightPx;
 }
 
 interface AutoScrollOptions {
@@ -196,7 +196,7 @@ function useAutoScroll({ feed, rows, listRef, selectedIndex, scrollToRow }: Auto
 	const playing = useRunState(isPlaying);
 	const atUs = useRunState((state) => Math.floor(shownUs(state)));
 	// Ignored during play, when the timer below refreshes the list.
-	const committed = useRunState((state) => (isPlaying(state) ? -1 : state.run.committedEvents));
+	const committedCount = useRunState((state) => (isPlaying(state) ? -1 : state.run.committedEvents));
 	const targetRef = useRef<FeedTarget | null>(null);
 	const previousRows = useRef<readonly EventRow[]>([]);
 	const scroll = useRef(scrollToRow);
@@ -222,10 +222,10 @@ function useAutoScroll({ feed, rows, listRef, selectedIndex, scrollToRow }: Auto
 	useEffect(() => () => feed.close(), [feed]);
 
 	// Resume following when the user seeks, steps or starts playback.
-	const last = useRef({ atUs: Number.NaN, playing: false });
+	const previousRef = useRef({ atUs: Number.NaN, playing: false });
 	useEffect(() => {
-		const isUserSeek = !playing || !last.current.playing || !(atUs >= last.current.atUs);
-		last.current = { atUs, playing };
+		const isUserSeek = !playing || !previousRef.current.playing || !(atUs >= previousRef.current.atUs);
+		previousRef.current = { atUs, playing };
 		if (isUserSeek) goTo({ atUs });
 	}, [atUs, playing, goTo]);
 
@@ -243,17 +243,17 @@ function useAutoScroll({ feed, rows, listRef, selectedIndex, scrollToRow }: Auto
 
 	// Load the events that are committed while the run is paused.
 	useEffect(() => {
-		if (committed < 0) return;
+		if (committedCount < 0) return;
 		const refresh = (): void => void (targetRef.current === null ? feed.loadLater() : feed.show(targetRef.current));
-		if (committed > 0) refresh();
+		if (committedCount > 0) refresh();
 		// Retry, in case a page was in flight during the commit.
 		const timer = setTimeout(refresh, commitDelayMs);
 		return () => clearTimeout(timer);
-	}, [committed, feed]);
+	}, [committedCount, feed]);
 
 	// When the rows change, scroll to the target or, without one, keep the top row in place.
 	useLayoutEffect(() => {
-		const before = previousRows.current;
+		const oldRows = previousRows.current;
 		previousRows.current = rows;
 		if (targetRef.current !== null) {
 			scrollToTarget();
@@ -262,9 +262,9 @@ function useAutoScroll({ feed, rows, listRef, selectedIndex, scrollToRow }: Auto
 		const list = listRef.current;
 		if (list === null) return;
 		const top = Math.floor(list.scrollTop / rowHeightPx);
-		const event = before[top]?.event.index;
-		if (event === undefined) return;
-		const newTop = lastUpTo(rows, event);
+		const topEventIndex = oldRows[top]?.event.index;
+		if (topEventIndex === undefined) return;
+		const newTop = lastUpTo(rows, topEventIndex);
 		if (newTop >= 0 && newTop !== top) list.scrollTop += (newTop - top) * rowHeightPx;
 	}, [rows, listRef, scrollToTarget]);
 

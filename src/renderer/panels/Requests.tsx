@@ -42,11 +42,11 @@ export function Requests(): ReactElement {
 	const [selected, setSelected] = useState<TraceSummary | null>(null);
 	const [detail, setDetail] = useState<TraceDetail>({ spans: [], messages: [] });
 	useEffect(() => {
-		const request = new AbortController();
+		const abortController = new AbortController();
 		void run
-			.queryLog("log.traces", { fromUs: Math.max(0, endUs - windowUs), toUs: endUs, order, limit: tracesMax }, request.signal)
-			.then((reply) => reply !== undefined && !request.signal.aborted && setList({ order, ...reply }));
-		return () => request.abort();
+			.queryLog("log.traces", { fromUs: Math.max(0, endUs - windowUs), toUs: endUs, order, limit: tracesMax }, abortController.signal)
+			.then((reply) => reply !== undefined && !abortController.signal.aborted && setList({ order, ...reply }));
+		return () => abortController.abort();
 	}, [run, endUs, order]);
 	const select = async (trace: TraceSummary): Promise<void> => {
 		setSelected(trace);
@@ -64,7 +64,7 @@ export function Requests(): ReactElement {
 							</button>
 						))}
 					</fieldset>
-					<p className="soft">{countText(list)}</p>
+					<p className="soft">{formatRequestCount(list)}</p>
 				</div>
 				<ul className="request-list scroll" aria-label={labels.list}>
 					{traces.map((trace) => {
@@ -93,7 +93,7 @@ export function Requests(): ReactElement {
 	);
 }
 
-function countText({ order, traces, count }: TraceList): string {
+function formatRequestCount({ order, traces, count }: TraceList): string {
 	if (count === 0) return order === "failed" ? labels.noneFailed : labels.none;
 	return (order === "failed" ? labels.failed : labels.began)(count, traces.length, windowText);
 }
@@ -111,7 +111,7 @@ function Waterfall({ spans, messages }: TraceDetail): ReactElement {
 			{rows.map(({ span, depth, ...extent }) => {
 				const name = plan.names[span.name] ?? "";
 				return (
-					<Bar
+					<WaterfallBar
 						key={`${span.node} ${span.sequence}`}
 						{...extent}
 						depth={depth}
@@ -130,7 +130,7 @@ function Waterfall({ spans, messages }: TraceDetail): ReactElement {
 				const durationText = shortDuration(step.toUs - step.fromUs);
 				if (step.kind === "stay")
 					return (
-						<Bar
+						<WaterfallBar
 							key={`stay ${step.received.sentIndex}`}
 							{...step}
 							nodeLabel={nameOf(step.node)}
@@ -144,7 +144,7 @@ function Waterfall({ spans, messages }: TraceDetail): ReactElement {
 					);
 				const { message } = step;
 				return (
-					<Bar
+					<WaterfallBar
 						key={`message ${message.sentIndex}`}
 						{...step}
 						nodeLabel={`${nameOf(message.from)} \u2192 ${nameOf(message.to)}`}
@@ -178,7 +178,7 @@ interface BarProps extends Extent {
 	onPress(): void;
 }
 
-function Bar({ nodeLabel, name, durationText, variant, depth = 0, isDim, side, leftRatio, widthRatio, onPress }: BarProps): ReactElement {
+function WaterfallBar({ nodeLabel, name, durationText, variant, depth = 0, isDim, side, leftRatio, widthRatio, onPress }: BarProps): ReactElement {
 	const isLabelOnLeft = leftRatio + widthRatio > 0.75;
 	return (
 		<div className={isDim && side === undefined ? "span dim" : "span"}>

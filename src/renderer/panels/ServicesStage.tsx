@@ -34,21 +34,21 @@ export function ServicesStage(): ReactElement {
 	const isSinglePane = useRunState((state) => state.below === null);
 	const hasTopology = isSinglePane && !isWide;
 	const selectedTitle = useRunState((state) => state.serviceView);
-	const current = views.find(({ title }) => title === selectedTitle) ?? views[0];
-	if (current === undefined) return <EmptyView title={labels.none} hint={labels.noneHint} />;
+	const selectedView = views.find(({ title }) => title === selectedTitle) ?? views[0];
+	if (selectedView === undefined) return <EmptyView title={labels.none} hint={labels.noneHint} />;
 	return (
 		<div className={`services ${hasTopology ? "" : "is-wide"}`}>
 			{hasTopology && <Topology />}
 			<Tabs.Root
 				className="service-tabs"
-				value={idOf(current)}
-				onValueChange={(id) => run.setServiceView(views.find((view) => idOf(view) === id)?.title ?? "")}
+				value={toTabId(selectedView)}
+				onValueChange={(id) => run.setServiceView(views.find((view) => toTabId(view) === id)?.title ?? "")}
 				activationMode="manual"
 			>
 				<div className="service-bar">
 					<Tabs.List className="tabs" aria-label={labels.label}>
 						{views.map((view) => (
-							<Tabs.Trigger key={view.title} value={idOf(view)} className="tab">
+							<Tabs.Trigger key={view.title} value={toTabId(view)} className="tab">
 								{view.title}
 							</Tabs.Trigger>
 						))}
@@ -67,7 +67,7 @@ export function ServicesStage(): ReactElement {
 					)}
 				</div>
 				{views.map((view) => (
-					<Tabs.Content key={view.title} value={idOf(view)} className="service-view scroll" tabIndex={0}>
+					<Tabs.Content key={view.title} value={toTabId(view)} className="service-view scroll" tabIndex={0}>
 						<p className="view-explains">{view.description}</p>
 						<ServiceViewHost view={view} />
 					</Tabs.Content>
@@ -78,7 +78,7 @@ export function ServicesStage(): ReactElement {
 }
 
 /** Tab values become element ids, which cannot contain spaces. */
-function idOf({ title }: ServiceView): string {
+function toTabId({ title }: ServiceView): string {
 	return title.replace(/\W+/g, "-");
 }
 
@@ -92,7 +92,7 @@ export function ServiceViewHost({ view }: { readonly view: ServiceView }): React
 	const run = useRun();
 	const { plan } = run;
 	const { state, facts, answeredRequest } = useViewData(run, view);
-	const isStale = useRunState((runState) => answeredRequest === null || !isSameRequest(requestFor(runState), answeredRequest));
+	const isStale = useRunState((runState) => answeredRequest === null || !isSameRequest(buildFactsRequest(runState), answeredRequest));
 	const nodes = state.shown?.view.nodes;
 	const causality = useRunState(({ causality: value }) => value);
 	const { Component } = view;
@@ -112,7 +112,7 @@ export function ServiceViewHost({ view }: { readonly view: ServiceView }): React
 }
 
 /** The request for the facts at the time that a run state displays. */
-function requestFor({ cursorUs, run }: RunState): LatestFactsRequest {
+function buildFactsRequest({ cursorUs, run }: RunState): LatestFactsRequest {
 	return { atUs: cursorUs, version: cursorUs === null ? run.events + run.committedEvents + (run.mode === "ended" ? 0.5 : 0) : 0 };
 }
 
@@ -134,19 +134,19 @@ function useViewData(run: RunController, view: ServiceView): ViewData {
 			intervalMs: renderIntervalMs,
 			whenSettled: afterPaint,
 		});
-		const names = view.factNames.map((name) => plan.names.indexOf(name)).filter((name) => name >= 0);
+		const nameIndexes = view.factNames.map((name) => plan.names.indexOf(name)).filter((name) => name >= 0);
 		const feed = new LatestFactsFeed({
 			client: run.client,
 			run: run.id,
-			names,
+			names: nameIndexes,
 			onFacts: (entries, request) => {
 				[facts, answeredRequest] = [entries, request];
 				throttle.trigger();
 			},
 		});
 		const refresh = (): void => {
-			const request = requestFor(run.state);
-			if (names.length === 0) answeredRequest = request; // nothing to request
+			const request = buildFactsRequest(run.state);
+			if (nameIndexes.length === 0) answeredRequest = request; // nothing to request
 			feed.request(request);
 			throttle.trigger();
 		};

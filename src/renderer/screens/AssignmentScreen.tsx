@@ -29,36 +29,40 @@ export function AssignmentScreen(): ReactElement | null {
 			</TopBar>
 			<main className="assignment" tabIndex={-1}>
 				<NoticeRows />
-				{work === null ? <StudentForm key={app.learners.current?.id} assignment={assignment} /> : <Work key={work.work} assignment={assignment} work={work} />}
+				{work === null ? (
+					<StudentForm key={app.learners.current?.id} assignment={assignment} />
+				) : (
+					<AssignmentWork key={work.work} assignment={assignment} work={work} />
+				)}
 			</main>
 		</div>
 	);
 }
 
-interface WorkProps {
+interface AssignmentWorkProps {
 	readonly assignment: Assignment;
 	readonly work: AssignedWork;
 }
 
-function Work({ assignment, work }: WorkProps): ReactElement {
+function AssignmentWork({ assignment, work }: AssignmentWorkProps): ReactElement {
 	const app = useApp();
 	const [content, setContent] = useState<HandInContent | null>(null);
 	// Reading a log refreshes the learner, and with it the identity of `work`.
-	const [owner] = useState(work);
+	const [initialWork] = useState(work);
 	useEffect(() => {
-		let latest = 0;
+		let latestRequestId = 0;
 		const load = async (): Promise<void> => {
-			const request = ++latest;
-			const loaded = await app.attempt(loadHandIn(app, assignment, owner));
-			if (request === latest && loaded !== undefined) setContent(loaded);
+			const requestId = ++latestRequestId;
+			const loaded = await app.attempt(loadHandIn(app, assignment, initialWork));
+			if (requestId === latestRequestId && loaded !== undefined) setContent(loaded);
 		};
 		void load();
 		window.addEventListener("focus", load);
 		return () => {
-			latest++;
+			latestRequestId++;
 			window.removeEventListener("focus", load);
 		};
-	}, [app, assignment, owner]);
+	}, [app, assignment, initialWork]);
 	return (
 		<div className="assignment-body">
 			<section aria-labelledby="assignment-lessons">
@@ -94,11 +98,11 @@ function Work({ assignment, work }: WorkProps): ReactElement {
 }
 
 /** Previews the hand-in file and saves it. */
-function HandInPreview({ assignment, work, content }: WorkProps & { readonly content: HandInContent }): ReactElement {
+function HandInPreview({ assignment, work, content }: AssignmentWorkProps & { readonly content: HandInContent }): ReactElement {
 	const app = useApp();
 	const [isSaving, setSaving] = useState(false);
 	const { lines, isComplete } = content;
-	const answered = lines.filter(({ answer }) => answer !== "").length;
+	const answeredCount = lines.filter(({ answer }) => answer !== "").length;
 	const { name, number } = work.student;
 	const save = async (): Promise<void> => {
 		if (isSaving) return;
@@ -118,7 +122,7 @@ function HandInPreview({ assignment, work, content }: WorkProps & { readonly con
 			<button type="button" className="button" onClick={() => app.learners.dropAssignedWork(assignment.id)}>
 				{labels.otherName}
 			</button>
-			<p>{labels.counts(answered, lines.length)}</p>
+			<p>{labels.counts(answeredCount, lines.length)}</p>
 			{!isComplete && <strong role="alert">{labels.unsaved}</strong>}
 			<dl className="hand-in-answers">
 				{lines.map(({ name: key, question, answer, isMarkdown, warning }) => (

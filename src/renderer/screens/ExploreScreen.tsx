@@ -141,21 +141,21 @@ function Header(): ReactElement {
 function ModeChip(): ReactElement {
 	const mode = useRunState((state) => state.run.mode);
 	const isLive = useRunState((state) => state.run.kind === "live");
-	const isPast = useRunState((state) => state.cursorUs !== null);
+	const isViewingPast = useRunState((state) => state.cursorUs !== null);
 	const playing = useRunState(isPlaying);
 	const hasEndedEarly = useRunState((state) => canBeResumed(state.run));
-	const problem = useRunState(({ run }) => (run.mode === "ended" ? (run.error?.message ?? null) : null));
+	const errorMessage = useRunState(({ run }) => (run.mode === "ended" ? (run.error?.message ?? null) : null));
 	const executor = useRunState((state) => state.run.executor);
-	const busy = useRunState((state) => state.busy ?? (state.readRatio === null ? null : "reading"));
-	if (busy !== null) return <BusyChip operation={busy} />;
+	const busyOperation = useRunState((state) => state.busy ?? (state.readRatio === null ? null : "reading"));
+	if (busyOperation !== null) return <BusyChip operation={busyOperation} />;
 	if (mode === "failed") return <span className="chip bad">{strings.run.failed}</span>;
-	if (problem !== null)
+	if (errorMessage !== null)
 		return (
-			<span className="chip bad" title={problem}>
+			<span className="chip bad" title={errorMessage}>
 				{strings.run.incomplete}
 			</span>
 		);
-	if (isPast) return <span className="chip accent">{isLive && mode !== "ended" ? strings.run.past : strings.run.recorded}</span>;
+	if (isViewingPast) return <span className="chip accent">{isLive && mode !== "ended" ? strings.run.past : strings.run.recorded}</span>;
 	return (
 		<span className={playing ? "chip good" : "chip"} title={isLive ? strings.run.threads[executor] : undefined}>
 			{mode === "ended" ? (hasEndedEarly ? strings.run.endedEarly : strings.run.endedShort) : playing ? strings.run.playing : strings.run.paused}
@@ -175,18 +175,18 @@ function BusyChip({ operation }: { readonly operation: "forking" | "reading" }):
 
 function CheckPill(): ReactElement | null {
 	const run = useRun();
-	const count = (predicate: (check: VerdictView) => boolean) => (state: RunState) => state.listed?.checks.filter(predicate).length ?? 0;
-	const all = useRunState(count(() => true));
-	const ok = useRunState(count((check) => check.ok));
-	const failed = useRunState(count(({ result }) => result === "failed"));
+	const selectCount = (predicate: (check: VerdictView) => boolean) => (state: RunState) => state.listed?.checks.filter(predicate).length ?? 0;
+	const total = useRunState(selectCount(() => true));
+	const okCount = useRunState(selectCount((check) => check.ok));
+	const failedCount = useRunState(selectCount(({ result }) => result === "failed"));
 	const hasEnded = useRunState(isAtEnd);
-	if (all === 0) return null;
-	const undecided = hasEnded ? all - ok - failed : 0;
-	const Icon = failed > 0 ? CircleX : undecided > 0 ? CircleQuestionMark : CircleCheck;
-	const tone = failed > 0 ? "tone-bad" : undecided > 0 ? "tone-warning" : "tone-good";
+	if (total === 0) return null;
+	const undecidedCount = hasEnded ? total - okCount - failedCount : 0;
+	const Icon = failedCount > 0 ? CircleX : undecidedCount > 0 ? CircleQuestionMark : CircleCheck;
+	const tone = failedCount > 0 ? "tone-bad" : undecidedCount > 0 ? "tone-warning" : "tone-good";
 	return (
 		<button type="button" className={`button quiet check-pill ${tone}`} onClick={() => run.setSide("checks")}>
-			<Icon size={18} aria-hidden="true" /> {strings.checks.summary({ failed, undecided, ok, all })}
+			<Icon size={18} aria-hidden="true" /> {strings.checks.summary({ failed: failedCount, undecided: undecidedCount, ok: okCount, all: total })}
 		</button>
 	);
 }
@@ -222,7 +222,7 @@ function Stage(): ReactElement {
 	);
 }
 
-const views: { readonly [view in Exclude<StageView, "split">]: ComponentType } = {
+const viewComponents: { readonly [view in Exclude<StageView, "split">]: ComponentType } = {
 	topology: Topology,
 	timeline: Timeline,
 	services: ServicesStage,
@@ -232,7 +232,7 @@ const views: { readonly [view in Exclude<StageView, "split">]: ComponentType } =
 };
 
 function View({ view }: { readonly view: Exclude<StageView, "split"> }): ReactElement {
-	const Component = views[view];
+	const Component = viewComponents[view];
 	return (
 		<Suspense fallback={<div />}>
 			<Component />
@@ -240,7 +240,7 @@ function View({ view }: { readonly view: Exclude<StageView, "split"> }): ReactEl
 	);
 }
 
-const panels: { readonly [tab in SideTab]: ComponentType } = {
+const panelComponents: { readonly [tab in SideTab]: ComponentType } = {
 	nodes: Workspace,
 	events: Events,
 	inspect: Inspector,
@@ -253,7 +253,7 @@ function SidePanel(): ReactElement {
 	return (
 		<div className="side">
 			{sideTabs.map((tab) => {
-				const Panel = panels[tab];
+				const Panel = panelComponents[tab];
 				return (
 					<Tabs.Content key={tab} value={tab} className="panel" tabIndex={-1}>
 						<Suspense fallback={null}>

@@ -41,7 +41,7 @@ export function MarkingScreen(): ReactElement {
 		for (const { id, tone } of app.state.notices) if (tone === "fault") app.messages.dismiss(id);
 		if (file !== undefined) await app.attempt(readFileText(file, assignmentLimits.fileBytes).then((key) => marking.openKey(key)));
 	};
-	const add = (files: readonly File[]): void => void app.attempt(marking.add(files));
+	const addFiles = (files: readonly File[]): void => void app.attempt(marking.add(files));
 	const leave = (): void => {
 		marking.close();
 		app.goHome("teacher");
@@ -51,8 +51,8 @@ export function MarkingScreen(): ReactElement {
 			<TopBar back={{ label: strings.teacher.title, onClick: leave }} title={labels.title}>
 				{state !== null && (
 					<>
-						<PickButton label={labels.openFiles} pick={add} />
-						<PickButton label={labels.openFolder} isFolder pick={add} />
+						<PickButton label={labels.openFiles} pick={addFiles} />
+						<PickButton label={labels.openFolder} isFolder pick={addFiles} />
 					</>
 				)}
 			</TopBar>
@@ -78,8 +78,8 @@ export function MarkingScreen(): ReactElement {
 						<div className="marking-begin">
 							<h2>{state.title}</h2>
 							<p>{labels.second}</p>
-							<PickButton label={labels.openFolder} isFolder pick={add} />
-							<PickButton label={labels.openFiles} pick={add} />
+							<PickButton label={labels.openFolder} isFolder pick={addFiles} />
+							<PickButton label={labels.openFiles} pick={addFiles} />
 						</div>
 					)
 				) : (

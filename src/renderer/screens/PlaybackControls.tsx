@@ -17,11 +17,11 @@ const labels = strings.transport;
 export function PlaybackControls(): ReactElement {
 	const run = useRun();
 	const playing = useRunState(isPlaying);
-	const isPast = useRunState((state) => state.cursorUs !== null);
+	const isViewingPast = useRunState((state) => state.cursorUs !== null);
 	const isLive = useRunState(({ run: { kind, mode } }) => kind === "live" && (mode === "running" || mode === "paused"));
 	const hasEndedEarly = useRunState((state) => canBeResumed(state.run));
-	const toEndLabel = isPast ? labels.toPresent : labels.toEnd;
-	const button = (label: string, key: string, icon: ReactElement, onClick: () => void, className = "button icon quiet"): ReactElement => (
+	const toEndLabel = isViewingPast ? labels.toPresent : labels.toEnd;
+	const renderButton = (label: string, key: string, icon: ReactElement, onClick: () => void, className = "button icon quiet"): ReactElement => (
 		<button type="button" className={className} aria-label={label} title={`${label} (${key})`} onClick={onClick}>
 			{icon}
 		</button>
@@ -30,21 +30,21 @@ export function PlaybackControls(): ReactElement {
 		<section className="transport" aria-label={labels.label}>
 			<Scrubber />
 			<div className="transport-row">
-				{button(labels.toStart, "Home", <ChevronFirst size={21} aria-hidden="true" />, () => run.toStart())}
-				{button(labels.stepBack, ",", <StepBack size={19} aria-hidden="true" />, () => void run.stepBack())}
-				{button(
+				{renderButton(labels.toStart, "Home", <ChevronFirst size={21} aria-hidden="true" />, () => run.toStart())}
+				{renderButton(labels.stepBack, ",", <StepBack size={19} aria-hidden="true" />, () => void run.stepBack())}
+				{renderButton(
 					playing ? labels.pause : labels.play,
 					"Space",
 					playing ? <Pause size={21} fill="currentColor" aria-hidden="true" /> : <Play size={21} fill="currentColor" aria-hidden="true" />,
 					() => void run.togglePlay(),
 					"button icon play",
 				)}
-				{button(labels.stepEvent, ".", <StepForward size={19} aria-hidden="true" />, () => void run.stepEvent())}
-				{button(labels.stepMessage, "m", <MailCheck size={19} aria-hidden="true" />, () => void run.stepMessage())}
-				{button(toEndLabel, "End", <ChevronLast size={21} aria-hidden="true" />, () => void run.toEnd())}
-				{isLive && button(strings.run.end, "Q", <Square size={16} fill="currentColor" aria-hidden="true" />, () => void run.commands.end())}
+				{renderButton(labels.stepEvent, ".", <StepForward size={19} aria-hidden="true" />, () => void run.stepEvent())}
+				{renderButton(labels.stepMessage, "m", <MailCheck size={19} aria-hidden="true" />, () => void run.stepMessage())}
+				{renderButton(toEndLabel, "End", <ChevronLast size={21} aria-hidden="true" />, () => void run.toEnd())}
+				{isLive && renderButton(strings.run.end, "Q", <Square size={16} fill="currentColor" aria-hidden="true" />, () => void run.commands.end())}
 				<Clock />
-				<Speed />
+				<SpeedSlider />
 				<span style={{ marginInlineStart: "auto" }} />
 				<button type="button" className="button" onClick={() => void run.fork(shownUs(run.state))}>
 					<GitFork size={17} aria-hidden="true" /> {labels.forkHere} <kbd>f</kbd>
@@ -54,7 +54,7 @@ export function PlaybackControls(): ReactElement {
 						<SkipForward size={17} aria-hidden="true" /> {strings.run.continue}
 					</button>
 				)}
-				{isLive && <RunUntil />}
+				{isLive && <RunUntilMenu />}
 			</div>
 		</section>
 	);
@@ -75,11 +75,11 @@ function Clock(): ReactElement {
 	);
 }
 
-function Speed(): ReactElement {
+function SpeedSlider(): ReactElement {
 	const run = useRun();
 	const speed = useRunState((state) => state.speed);
-	const pace = useRunState((state) => (isPlaying(state) && state.paceRatio > 0 ? Number(state.paceRatio.toPrecision(2)) : 0));
-	const isBehind = pace > 0 && speed !== "max" && pace < speed * 0.8;
+	const actualSpeed = useRunState((state) => (isPlaying(state) && state.paceRatio > 0 ? Number(state.paceRatio.toPrecision(2)) : 0));
+	const isBehind = actualSpeed > 0 && speed !== "max" && actualSpeed < speed * 0.8;
 	return (
 		<label className="speed">
 			<span className="label">{labels.speed}</span>
@@ -92,7 +92,7 @@ function Speed(): ReactElement {
 				onChange={(event) => void run.setSpeed(speedAt(Number(event.target.value)))}
 			/>
 			<output>{speedText(speed)}</output>
-			{(isBehind || (speed === "max" && pace > 0)) && <span className="soft number">{labels.pace(speedText(pace))}</span>}
+			{(isBehind || (speed === "max" && actualSpeed > 0)) && <span className="soft number">{labels.pace(speedText(actualSpeed))}</span>}
 		</label>
 	);
 }
@@ -104,7 +104,7 @@ const eventConditions: readonly (readonly [label: string, waitFor: WaitFor])[] =
 	[labels.until.drop, { kind: "event", event: "messageDropped", node: null }],
 ];
 
-function RunUntil(): ReactElement {
+function RunUntilMenu(): ReactElement {
 	const app = useApp();
 	const run = useRun();
 	const hasLeaders = useMemo(() => serviceStanding.hasLeaders(run.plan), [run]);

@@ -25,8 +25,8 @@ export function StartScreen(): ReactElement {
 				<div className="start-body">
 					<Lessons />
 					<aside className="shelf">
-						<Recent />
-						<More />
+						<RecentSessions />
+						<MoreLinks />
 					</aside>
 				</div>
 			</main>
@@ -34,7 +34,7 @@ export function StartScreen(): ReactElement {
 	);
 }
 
-function Recent(): ReactElement {
+function RecentSessions(): ReactElement {
 	const app = useApp();
 	const sessions = useStore(app.store, (state) => state.sessions);
 	return (
@@ -62,9 +62,9 @@ function Recent(): ReactElement {
 	);
 }
 
-function More(): ReactElement {
+function MoreLinks(): ReactElement {
 	const app = useApp();
-	const count = useStore(app.store, (state) => state.labs.length);
+	const labCount = useStore(app.store, (state) => state.labs.length);
 	const areAnswersOff = useStore(app.store, (state) => state.areAnswersOff);
 	return (
 		<section aria-labelledby="more-title">
@@ -75,7 +75,7 @@ function More(): ReactElement {
 						<FlaskConical aria-hidden="true" />
 						<span>
 							<strong>{labels.allLabs}</strong>
-							<small>{labels.labCount(count)}</small>
+							<small>{labels.labCount(labCount)}</small>
 						</span>
 					</button>
 				</li>

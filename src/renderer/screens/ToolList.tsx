@@ -47,10 +47,10 @@ const panelIcons: { readonly [tab in SideTab]: LucideIcon } = {
 };
 
 /** Shortcuts of the actions in one row of the shortcut list, in the order of `stageViews` or `sideTabs`. */
-const keysOf = (line: WindowActionEntry["line"]): readonly string[] =>
+const findShortcuts = (line: WindowActionEntry["line"]): readonly string[] =>
 	windowActions.flatMap((action: WindowActionEntry) => (action.line === line ? [action.keys?.[0] ?? ""] : []));
-const viewKeys = keysOf("stage");
-const panelKeys = keysOf("side");
+const viewKeys = findShortcuts("stage");
+const panelKeys = findShortcuts("side");
 
 export function ToolList(): ReactElement {
 	const run = useRun();
@@ -126,9 +126,9 @@ function PanelTab({ tab }: { readonly tab: SideTab }): ReactElement {
 }
 
 function CheckCount(): ReactElement | null {
-	const count = (isCounted: (check: { readonly ok: boolean }) => boolean) => (state: RunState) => state.listed?.checks.filter(isCounted).length ?? 0;
-	const total = useRunState(count(() => true));
-	const okCount = useRunState(count((check) => check.ok));
+	const selectCount = (isCounted: (check: { readonly ok: boolean }) => boolean) => (state: RunState) => state.listed?.checks.filter(isCounted).length ?? 0;
+	const total = useRunState(selectCount(() => true));
+	const okCount = useRunState(selectCount((check) => check.ok));
 	return total === 0 ? null : (
 		<span className="tool-count number" title={labels.checks(okCount, total)}>
 			{okCount}/{total}

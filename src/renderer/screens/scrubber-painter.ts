@@ -60,7 +60,7 @@ export class ScrubberPainter implements Drawing {
 		const { untilUs, virtualUs, forkUs } = state.run;
 		const { width, height } = this.#size;
 		const palette = readPalette();
-		const line = (toUs: number, colour: string): void => {
+		const drawTrack = (toUs: number, colour: string): void => {
 			context.strokeStyle = colour;
 			context.lineWidth = 7;
 			context.lineCap = "round";
@@ -69,9 +69,9 @@ export class ScrubberPainter implements Drawing {
 			context.lineTo(this.#xAt(toUs), trackY);
 			context.stroke();
 		};
-		line(untilUs, palette.line);
-		line(virtualUs, palette.faint);
-		line(shownUs(state), palette.ink);
+		drawTrack(untilUs, palette.line);
+		drawTrack(virtualUs, palette.faint);
+		drawTrack(shownUs(state), palette.ink);
 		context.font = tickFont;
 		context.fillStyle = palette.soft;
 		context.textAlign = "center";
@@ -114,10 +114,10 @@ function paintDivergence(context: CanvasRenderingContext2D, x: number, colour: s
 }
 
 /** A fault points down and is filled, a repair points up and is hollow. */
-function paintMark(context: CanvasRenderingContext2D, x: number, mark: RunMark, bad: string, good: string): void {
+function paintMark(context: CanvasRenderingContext2D, x: number, mark: RunMark, faultColour: string, repairColour: string): void {
 	const isRepair = mark === "repair";
-	context.fillStyle = bad;
-	context.strokeStyle = good;
+	context.fillStyle = faultColour;
+	context.strokeStyle = repairColour;
 	context.lineWidth = 2;
 	context.beginPath();
 	if (isRepair) {

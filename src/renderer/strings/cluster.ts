@@ -1,4 +1,4 @@
-/** Texts for nodes, links and messages: states, properties and actions. */
+/** UI strings for nodes, links and messages: states, properties and actions. */
 import { drawingLabels } from "../../shared/drawing/labels.ts";
 import { plural } from "./words.ts";
 
@@ -40,7 +40,7 @@ export const clusterStrings = {
 		futureNear: "nearest effects",
 		commonDelay: (text: string) => `latency ${text} unless shown`,
 	},
-	/** The same texts as in the drawings. */
+	/** Shared with the exported drawings. */
 	nodeStates: drawingLabels.nodeStates,
 	linkStates: drawingLabels.linkStates,
 	linkDirectionStates: { up: "up", cut: "cut", clogged: "holds messages" },

@@ -1,4 +1,4 @@
-/** Texts of "Explore with all tools". */
+/** UI strings for the "Explore with all tools" screen. */
 export const exploreStrings = {
 	explore: {
 		tools: "Tools",

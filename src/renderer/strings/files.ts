@@ -1,4 +1,4 @@
-/** Texts for exports, jobs (long work such as verification) and errors of the window. */
+/** UI strings for exports, background jobs such as verification, and renderer errors. */
 
 export const filesStrings = {
 	export: {

@@ -1,8 +1,8 @@
-/** Texts of the panels and views: events, inspector, checks, timeline, branches, charts, requests, notes. */
+/** UI strings for the panels and views: events, inspector, checks, timeline, branches, charts, requests, notes. */
 import { branchOriginLabel } from "../../shared/common-labels.ts";
 import { plural } from "./words.ts";
 
-const sides = { first: "the first ", last: "the last ", between: "" } as const;
+const rangePrefixes = { first: "the first ", last: "the last ", between: "" } as const;
 
 export const inspectionStrings = {
 	events: {
@@ -149,12 +149,12 @@ export const inspectionStrings = {
 			total,
 			isPlaying,
 		}: {
-			readonly side: keyof typeof sides;
+			readonly side: keyof typeof rangePrefixes;
 			readonly count: number;
 			readonly total: number;
 			readonly isPlaying: boolean;
 		}) =>
-			`${sides[side]}${count.toLocaleString("en")} of ${plural(total, "event")}: ${isPlaying ? "pause to see the others" : "drag or zoom to see the others"}`,
+			`${rangePrefixes[side]}${count.toLocaleString("en")} of ${plural(total, "event")}: ${isPlaying ? "pause to see the others" : "drag or zoom to see the others"}`,
 		lanes: "Lanes",
 		lanesTitle: "Order of lanes",
 		lanesHint: "You can also drag the names",

@@ -1,4 +1,7 @@
-/** Texts of a run's screen: head, stage, panels, playback controls, command palette, keyboard shortcuts. */
+/**
+ * UI strings for the run screen: header, main views, side panels, playback controls (`transport`), command palette and keyboard
+ * shortcuts.
+ */
 
 import { branchLabel } from "../../shared/common-labels.ts";
 import { shortDuration } from "../../shared/drawing/time-scale.ts";
@@ -36,7 +39,7 @@ export const labStrings = {
 		recorded: "Replay",
 		paused: "Paused",
 		playing: "Running",
-		/** By executor. */
+		/** Describes each executor's threading model. */
 		threads: {
 			inline: "All nodes run on one thread, which takes the least time.",
 			threads: "Each node runs on its own thread.",
@@ -59,6 +62,7 @@ export const labStrings = {
 			requests: "Requests",
 		},
 	},
+	/** The side-by-side comparison of two runs. */
 	beside: {
 		comparing: "Comparing events…",
 		goToDifference: "Go to first difference",

@@ -1,4 +1,4 @@
-/** UI strings of the lesson page. */
+/** UI strings for the lesson page. */
 import { formatCount } from "../../shared/units.ts";
 
 export const lessonStrings = {
@@ -140,11 +140,13 @@ export const lessonStrings = {
 			link: (a: string, b: string, state: string) => `Link ${a} – ${b}, ${state}`,
 			selected: (name: string) => `Selected: ${name}`,
 		},
+		/** The drawing of a cluster with many servers. */
 		fleet: {
 			label: "The cluster, with many servers",
 			working: (up: number, all: number) => (up === all ? formatCount(all, "server") : `${up} of ${formatCount(all, "server")}`),
 			load: (load: string) => `busy for ${load} of the time, on average`,
 		},
+		/** The drawing of an active and a standby server that share a database. */
 		pair: {
 			label: "Two servers and their database",
 			role: (role: string) => ({ active: "active: writes orders", standby: "standby: waits", "taking-over": "takes over" })[role] ?? "not started",
@@ -171,6 +173,7 @@ export const lessonStrings = {
 			time: "Time",
 			none: "No data yet",
 		},
+		/** The class view, in which the teacher counts votes. */
 		class: {
 			votes: "Answers of the class",
 			first: "First vote",

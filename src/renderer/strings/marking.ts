@@ -1,4 +1,4 @@
-/** Texts for marking hand-ins. */
+/** UI strings for marking hand-ins. */
 import { assignmentLimits } from "../../shared/assignment/assignment.ts";
 import { formatCount } from "../../shared/units.ts";
 
@@ -64,7 +64,7 @@ export const markingStrings = {
 			open: "Correct the key…",
 			title: "Correct the key",
 			question: "Question",
-			option: (number: number, name: string, set: number | null) => `${number}. ${name}${set === null ? "" : `, case ${set}`}`,
+			option: (number: number, name: string, caseNumber: number | null) => `${number}. ${name}${caseNumber === null ? "" : `, case ${caseNumber}`}`,
 			numbers: "Expected answer (numbers from the list, with commas)",
 			tolerance: "Tolerance",
 			drop: "Drop this question",
@@ -85,8 +85,8 @@ export const markingStrings = {
 		ownPoints: "Your points",
 		pointsRange: (max: number) => (max > assignmentLimits.pointsMax ? "Type a number" : `Type 0 to ${max}`),
 		attempts: "Attempt",
-		attempt: (counts: boolean, points: number | null, file: string) =>
-			`${points === null ? "Not marked" : `${counts ? "Counts" : "Superseded"}, ${formatCount(points, "point")}`}: ${file}`,
+		attempt: (isCounted: boolean, points: number | null, file: string) =>
+			`${points === null ? "Not marked" : `${isCounted ? "Counts" : "Superseded"}, ${formatCount(points, "point")}`}: ${file}`,
 		partners: (names: readonly string[]) => `These points also count for ${names.join(" and ")}.`,
 		unsaved: "Your last change is not saved yet.",
 		cell: (name: string, question: number, state: string, points: number | null) =>

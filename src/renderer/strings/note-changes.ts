@@ -1,4 +1,4 @@
-/** Texts for changing notes. */
+/** UI strings for editing and deleting notes. */
 export const noteChangeStrings = {
 	noteChanges: {
 		edit: "Edit",

@@ -1,4 +1,4 @@
-/** Texts of the banner for a user's open lab file. */
+/** UI strings for the banner shown while a user's lab file is open. */
 export const ownLabFileStrings = {
 	ownLabFiles: {
 		isOpen: (file: string) => `“${file}” is open. When you save changes, you can run them at once.`,

@@ -1,4 +1,4 @@
-/** Texts about labs that teachers add to the labs folder. */
+/** UI strings for custom labs, which teachers add to the labs folder. */
 import { plural } from "./words.ts";
 
 const listedFilesMax = 3;

@@ -1,4 +1,4 @@
-/** Texts of the parameter fields in the new-run dialog. */
+/** UI strings for the parameter fields of the new-run dialog. */
 export const parameterStrings = {
 	parameters: {
 		changed: (defaultText: string) => `Changed from ${defaultText}`,

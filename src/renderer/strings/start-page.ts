@@ -1,4 +1,4 @@
-/** UI strings of the start page and the learner dialogs. */
+/** UI strings for the start page and the learner dialogs. */
 import { plural } from "./words.ts";
 
 /** "Ada", "Ada and Bo", "Ada, Bo and Cy". */

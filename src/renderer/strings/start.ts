@@ -1,4 +1,4 @@
-/** Texts of the start screen, the new-run dialog and the shared components. */
+/** UI strings for the labs and sessions screen, the new-run dialog and the shared components. */
 import type { LabTopic } from "../../shared/lab/topics.ts";
 import { plural } from "./words.ts";
 

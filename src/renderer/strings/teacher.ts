@@ -1,4 +1,4 @@
-/** Texts of the page for teachers. */
+/** UI strings for the teachers' screen. */
 export const teacherStrings = {
 	teacher: {
 		title: "For teachers",

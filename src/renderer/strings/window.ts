@@ -1,4 +1,4 @@
-/** Texts of the text size menu. */
+/** UI strings for the text size menu. */
 
 export const windowStrings = {
 	textSize: {

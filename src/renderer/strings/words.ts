@@ -1,4 +1,4 @@
-/** Helpers for counts and sentences. */
+/** Text helpers for UI strings: pluralisation and punctuation. */
 
 export const plural = (count: number, singular: string, pluralForm = `${singular}s`): string =>
 	`${count.toLocaleString("en")} ${count === 1 ? singular : pluralForm}`;

@@ -39,28 +39,28 @@ export function DiagramCanvas({ canvas, diagram }: { readonly canvas: { current:
 	const drag = useRef<Drag | null>(null);
 	const onPointerMove = (event: PointerEvent): void => {
 		if (diagram === null) return;
-		const at = pointerPosition(event);
-		const from = drag.current;
-		if (from === null) {
-			const hover = hoverInfoAt(at, diagram, run);
+		const pointer = pointerPosition(event);
+		const dragStart = drag.current;
+		if (dragStart === null) {
+			const hover = hoverInfoAt(pointer, diagram, run);
 			(event.currentTarget as HTMLElement).style.cursor = hover.cursor;
 			setHint(hover.hint);
 			return;
 		}
-		const moved = from.moved || Math.abs(at.x - from.x) + Math.abs(at.y - from.y) > 3;
-		drag.current = { ...from, moved };
+		const moved = dragStart.moved || Math.abs(pointer.x - dragStart.x) + Math.abs(pointer.y - dragStart.y) > 3;
+		drag.current = { ...dragStart, moved };
 		if (!moved) return;
-		if (from.lane !== undefined) dragLane(from.lane, at, diagram, run, (canvas.current?.clientHeight ?? 0) / textScale());
-		else if (from.y < axisPx) seekAt(at.x, diagram, run);
+		if (dragStart.lane !== undefined) dragLane(dragStart.lane, pointer, diagram, run, (canvas.current?.clientHeight ?? 0) / textScale());
+		else if (dragStart.y < axisPx) seekAt(pointer.x, diagram, run);
 		else {
-			diagram.lanes.scrollBy(from.y - at.y);
-			diagram.pan(from.x - at.x);
-			drag.current = { ...at, moved, lane: undefined };
+			diagram.lanes.scrollBy(dragStart.y - pointer.y);
+			diagram.pan(dragStart.x - pointer.x);
+			drag.current = { ...pointer, moved, lane: undefined };
 		}
 	};
 	const onPointerUp = (): void => {
 		if (diagram === null || diagram.draggedLane === null) return;
-		announce(laneMovedText(run, diagram.draggedLane));
+		announce(describeLaneMove(run, diagram.draggedLane));
 		diagram.draggedLane = null;
 		diagram.invalidate();
 	};
@@ -70,11 +70,11 @@ export function DiagramCanvas({ canvas, diagram }: { readonly canvas: { current:
 		if (diagram !== null && !moved) clickAt(pointerPosition(event), diagram, run);
 	};
 	const onDoubleClick = (event: MouseEvent): void => {
-		const at = pointerPosition(event);
-		const node = diagram?.lanes.nodeAtY(at.y);
-		const spot = diagram?.spotAt(at.x, at.y);
-		if (at.x < nameColumnPx && node !== undefined) run.arrangement.toggleLane(node);
-		else if (spot !== undefined) run.inspect({ kind: "event", index: spot.index });
+		const pointer = pointerPosition(event);
+		const node = diagram?.lanes.nodeAtY(pointer.y);
+		const mark = diagram?.spotAt(pointer.x, pointer.y);
+		if (pointer.x < nameColumnPx && node !== undefined) run.arrangement.toggleLane(node);
+		else if (mark !== undefined) run.inspect({ kind: "event", index: mark.index });
 	};
 	return (
 		<div className="timeline-stage">
@@ -88,8 +88,8 @@ export function DiagramCanvas({ canvas, diagram }: { readonly canvas: { current:
 				role="application"
 				aria-label={`${labels.label}. ${labels.keys}`}
 				onPointerDown={(event) => {
-					const at = pointerPosition(event);
-					drag.current = { ...at, moved: false, lane: at.x < nameColumnPx ? diagram?.lanes.nodeAtY(at.y) : undefined };
+					const pointer = pointerPosition(event);
+					drag.current = { ...pointer, moved: false, lane: pointer.x < nameColumnPx ? diagram?.lanes.nodeAtY(pointer.y) : undefined };
 					event.currentTarget.setPointerCapture(event.pointerId);
 				}}
 				onPointerMove={onPointerMove}
@@ -140,7 +140,7 @@ function OffscreenLanes({ diagram }: { readonly diagram: Diagram | null }): Reac
 	);
 }
 
-function laneMovedText(run: RunController, node: number): string {
+function describeLaneMove(run: RunController, node: number): string {
 	const { order, hidden } = run.state.lanes;
 	const visibleLanes = order.filter((lane) => !hidden.has(lane));
 	return labels.laneMoved(run.plan.nodes[node]?.name ?? "", visibleLanes.indexOf(node) + 1, visibleLanes.length);
@@ -176,11 +176,11 @@ function clickAt({ x, y }: Point, diagram: Diagram, run: RunController): void {
 		return;
 	}
 	const band = diagram.bandAt(x, y);
-	const spot = diagram.spotAt(x, y);
+	const mark = diagram.spotAt(x, y);
 	const node = x < nameColumnPx ? diagram.lanes.nodeAtY(y) : undefined;
 	if (band !== undefined) void run.select(band.link >= 0 ? { kind: "link", link: band.link } : { kind: "event", index: band.index });
 	else if (x < nameColumnPx) void run.select(node === undefined ? null : { kind: "node", node });
-	else void run.select(spot === undefined ? null : { kind: "event", index: spot.index });
+	else void run.select(mark === undefined ? null : { kind: "event", index: mark.index });
 }
 
 function onDiagramKey(event: KeyboardEvent, diagram: Diagram, run: RunController, announce: (text: string) => void): void {
@@ -205,14 +205,14 @@ function onDiagramKey(event: KeyboardEvent, diagram: Diagram, run: RunController
 			const lane = selection?.kind === "node" ? selection.node : detail?.event.node;
 			if (event.altKey && lane !== undefined) {
 				run.arrangement.moveLane(lane, event.key === "ArrowUp" ? -1 : 1);
-				announce(laneMovedText(run, lane));
+				announce(describeLaneMove(run, lane));
 				break;
 			}
-			const first = diagram.spots.find(({ x }) => x > diagram.scale.widthPx / 2);
+			const centreMark = diagram.spots.find(({ x }) => x > diagram.scale.widthPx / 2);
 			const related = detail?.neighbours.find(({ relation }) =>
 				event.key === "ArrowUp" ? relation === "sending" : relation === "delivery" || relation === "loss",
 			);
-			const index = related?.index ?? (selection?.kind === "event" ? undefined : first?.index);
+			const index = related?.index ?? (selection?.kind === "event" ? undefined : centreMark?.index);
 			if (index !== undefined) void run.select({ kind: "event", index });
 			break;
 		}

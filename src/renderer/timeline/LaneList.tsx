@@ -9,12 +9,12 @@ const labels = strings.timeline;
 
 export function LaneList(): ReactElement {
 	const [isOpen, setOpen] = useState(false);
-	const hidden = useRunState((state) => state.lanes.hidden.size);
+	const hiddenCount = useRunState((state) => state.lanes.hidden.size);
 	return (
 		<Dialog.Root modal={false} open={isOpen} onOpenChange={setOpen}>
 			<div className="lane-list-place">
 				<Dialog.Trigger className="button quiet lane-list-button">
-					<Rows3 size={16} aria-hidden="true" /> {hidden > 0 ? labels.hidden(hidden) : labels.lanes}
+					<Rows3 size={16} aria-hidden="true" /> {hiddenCount > 0 ? labels.hidden(hiddenCount) : labels.lanes}
 				</Dialog.Trigger>
 				<Dialog.Content className="menu lane-list" aria-describedby={undefined}>
 					<Dialog.Title className="menu-label label">{labels.lanesTitle}</Dialog.Title>
@@ -41,7 +41,7 @@ function Lanes(): ReactElement {
 		run.arrangement.moveLane(lane, direction);
 	};
 	const visibleLanes = order.filter((lane) => !hidden.has(lane));
-	const moveButton = (lane: number, direction: 1 | -1): ReactElement => {
+	const renderMoveButton = (lane: number, direction: 1 | -1): ReactElement => {
 		const name = names[lane] ?? "";
 		const label = direction < 0 ? labels.laneUp(name) : labels.laneDown(name);
 		const isDisabled = hidden.has(lane) || (direction < 0 ? visibleLanes[0] : visibleLanes.at(-1)) === lane;
@@ -67,8 +67,8 @@ function Lanes(): ReactElement {
 						<label>
 							<input type="checkbox" checked={!hidden.has(lane)} onChange={() => run.arrangement.toggleLane(lane)} /> {names[lane]}
 						</label>
-						{moveButton(lane, -1)}
-						{moveButton(lane, 1)}
+						{renderMoveButton(lane, -1)}
+						{renderMoveButton(lane, 1)}
 					</li>
 				))}
 			</ul>

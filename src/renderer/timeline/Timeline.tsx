@@ -31,27 +31,27 @@ export function Timeline(): ReactElement {
 	const lanes = useRunState((state) => state.lanes);
 	const playing = useRunState(isPlaying);
 	const theme = useActiveTheme();
-	const committed = useRunState((state) => (isPlaying(state) ? -1 : state.run.committedEvents));
+	const committedCount = useRunState((state) => (isPlaying(state) ? -1 : state.run.committedEvents));
 
 	useEffect(() => {
 		const element = canvas.current;
 		if (element === null) return;
-		const created = new Diagram(run, element);
-		created.onChange = () => setVersion((version) => version + 1);
-		const unsubscribe = run.store.subscribe(created.invalidate);
-		const resizeObserver = new ResizeObserver(() => created.resize());
+		const newDiagram = new Diagram(run, element);
+		newDiagram.onChange = () => setVersion((version) => version + 1);
+		const unsubscribe = run.store.subscribe(newDiagram.invalidate);
+		const resizeObserver = new ResizeObserver(() => newDiagram.resize());
 		resizeObserver.observe(element);
 		const onWheel = (event: WheelEvent): void => {
 			event.preventDefault();
 			const x = (event.clientX - element.getBoundingClientRect().x) / textScale();
-			if (x < nameColumnPx) created.lanes.scrollBy(event.deltaY);
-			else if (event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY)) created.pan(event.deltaX + event.deltaY);
-			else created.zoom(Math.exp(-event.deltaY / 300), x - nameColumnPx);
+			if (x < nameColumnPx) newDiagram.lanes.scrollBy(event.deltaY);
+			else if (event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY)) newDiagram.pan(event.deltaX + event.deltaY);
+			else newDiagram.zoom(Math.exp(-event.deltaY / 300), x - nameColumnPx);
 		};
 		element.addEventListener("wheel", onWheel, { passive: false });
-		setDiagram(created);
+		setDiagram(newDiagram);
 		return () => {
-			created.dispose();
+			newDiagram.dispose();
 			unsubscribe();
 			resizeObserver.disconnect();
 			element.removeEventListener("wheel", onWheel);
@@ -65,8 +65,8 @@ export function Timeline(): ReactElement {
 
 	// Refetch on commit: a paused run's last events reach the file later, much later on a slow disk.
 	useEffect(() => {
-		if (committed >= 0) diagram?.requestData();
-	}, [diagram, committed]);
+		if (committedCount >= 0) diagram?.requestData();
+	}, [diagram, committedCount]);
 
 	const zoom = (factor: number): void => diagram?.zoomAtCursor(factor);
 	const visible = diagram?.model.visible;
@@ -81,7 +81,7 @@ export function Timeline(): ReactElement {
 					))}
 				</select>
 				<span className="soft number" role="status">
-					{visible && eventCountText(visible, diagram.part, playing)}
+					{visible && formatEventCount(visible, diagram.part, playing)}
 				</span>
 				{visible && visible.bandsOmitted > 0 && (
 					<span className="chip warning" title={labels.bandsOmittedHint}>
@@ -109,7 +109,7 @@ export function Timeline(): ReactElement {
 }
 
 /** Status text: how many events are in range and how they are drawn. */
-function eventCountText({ level, eventCount }: VisibleData, part: OrderPart | null, playing: boolean): string {
+function formatEventCount({ level, eventCount }: VisibleData, part: OrderPart | null, playing: boolean): string {
 	if (part !== null) return labels.part({ side: part.side, count: part.eventCount, total: Math.max(part.eventCount, eventCount), isPlaying: playing });
 	return level === "density" ? labels.density(eventCount) : labels.exact(eventCount);
 }
@@ -119,13 +119,13 @@ function FaultList({ bands, omitted }: { readonly bands: readonly Band[]; readon
 	const run = useRun();
 	const headUs = useRunState((state) => state.listed?.view.virtualUs ?? state.run.virtualUs);
 	if (bands.length === 0) return null;
-	const more = omitted + Math.max(0, bands.length - listedBandsMax);
+	const unlistedCount = omitted + Math.max(0, bands.length - listedBandsMax);
 	return (
 		<ul className="hidden-visually" aria-label={labels.lastingFaults}>
 			{bands.slice(0, listedBandsMax).map((band) => (
 				<li key={`${band.index} ${band.kind} ${band.direction}`}>{bandSentence(band, run.plan, headUs)}</li>
 			))}
-			{more > 0 && <li>{labels.moreFaults(more)}</li>}
+			{unlistedCount > 0 && <li>{labels.moreFaults(unlistedCount)}</li>}
 		</ul>
 	);
 }

@@ -27,15 +27,17 @@ const initialSpanUs = 600_000;
  * span keeps the unloaded part small.
  */
 const playSpanMs = 4_000;
+/** Horizontal position of the time cursor during play, as a fraction of the width. */
 const cursorRatio = 0.78;
 const hitRadiusPx = 12;
-/** Auto zoom: from this many visible events, zoom in to about `autoZoomTargetEvents`; below `sparseEvents`, zoom out. */
-const crowdedEvents = 700;
+/** Auto zoom: from this many visible events, zoom in to about `autoZoomTargetEvents`; below `sparseEventsMax`, zoom out. */
+const crowdedEventsMin = 700;
 const autoZoomTargetEvents = 260;
-const sparseEvents = 12;
+const sparseEventsMax = 12;
 const zoomOutFactor = 4;
+/** Largest factor by which the range is widened to fit skewed node clocks. */
 const spreadRatioMax = 40;
-/** Further concurrent network faults are only counted. */
+/** Maximum rows of network faults above the lanes; further concurrent faults are only counted. */
 const stripRowsMax = 3;
 const noEvents: readonly PagedEvent[] = [];
 
@@ -49,19 +51,19 @@ export class Diagram implements Drawing {
 	readonly #canvas: HTMLCanvasElement;
 	readonly model: TimelineModel;
 	readonly #unregisterViewport: () => void;
-	readonly #leaveFrameLoop: () => void;
+	readonly #unregisterDrawing: () => void;
 	#isDirty = true;
 	/** The user changed the viewport, so paint in the next frame. */
 	#isUserDriven = false;
 	#size = { width: 0, height: 0, scale: 1 };
 	/** The diagram chooses the zoom until the user zooms. */
 	isAutoZoom = true;
-	#last = { shownUs: -1, headUs: -1, isPlaying: false };
+	#lastCursor = { shownUs: -1, headUs: -1, isPlaying: false };
 	/** Auto zoom has zoomed in at this cursor time, so it must not zoom out again. */
 	#hasZoomedIn = false;
 	#hasLocalClocks = false;
 	/** On a logical time axis with too many events: the time that the user panned to. Null to follow the cursor. */
-	#aroundUs: number | null = null;
+	#pannedToUs: number | null = null;
 	#partScale: { readonly part: OrderPart; readonly scale: TimeScale } | null = null;
 	readonly #searchMatches: SearchMatches;
 	#strip: BandStrip = emptyStrip;
@@ -94,13 +96,13 @@ export class Diagram implements Drawing {
 			this.#isUserDriven = true;
 			this.onChange();
 		});
-		this.#leaveFrameLoop = frameScheduler.register(this);
+		this.#unregisterDrawing = frameScheduler.register(this);
 		this.#unregisterViewport = timelineRegistry.register(run.id, () => ({ scale: this.scale, visible: this.model.visible }));
 		this.requestData();
 	}
 
 	dispose(): void {
-		this.#leaveFrameLoop();
+		this.#unregisterDrawing();
 		this.model.dispose();
 		this.#unregisterViewport();
 	}
@@ -109,11 +111,11 @@ export class Diagram implements Drawing {
 	#autoZoom(): void {
 		const { scale, bounds } = this;
 		const eventCount = this.model.visible?.eventCount ?? 0;
-		if (!this.isAutoZoom || this.#last.isPlaying) return;
+		if (!this.isAutoZoom || this.#lastCursor.isPlaying) return;
 		// The whole recorded range is visible, so zooming out would add nothing.
 		const showsEverything = scale.fromUs <= bounds.startUs && scale.toUs >= this.#axisBounds({ startUs: 0, endUs: this.#run.state.run.virtualUs }).endUs;
-		const isSparse = eventCount < sparseEvents && !this.#hasZoomedIn && !showsEverything;
-		if (!isSparse && eventCount < crowdedEvents) return;
+		const isSparse = eventCount < sparseEventsMax && !this.#hasZoomedIn && !showsEverything;
+		if (!isSparse && eventCount < crowdedEventsMin) return;
 		this.#hasZoomedIn ||= !isSparse;
 		const anchorPx = Math.min(scale.widthPx, Math.max(0, xOf(scale, this.#axisUs(shownUs(this.#run.state)))));
 		this.setScale(zoomAt(scale, { factor: isSparse ? 1 / zoomOutFactor : eventCount / autoZoomTargetEvents, anchorPx }, bounds));
@@ -123,7 +125,7 @@ export class Diagram implements Drawing {
 	zoomAtCursor(factor: number): void {
 		const { part } = this;
 		if (part !== null && factor > 1) {
-			this.#zoomIntoPart(part, factor, this.#aroundUs ?? shownUs(this.#run.state));
+			this.#zoomIntoPart(part, factor, this.#pannedToUs ?? shownUs(this.#run.state));
 			return;
 		}
 		const x = xOf(this.scale, this.#axisUs(shownUs(this.#run.state)));
@@ -135,7 +137,7 @@ export class Diagram implements Drawing {
 		const clocks = this.#localClocks;
 		const isNew = clocks !== null && !this.#hasLocalClocks;
 		this.#hasLocalClocks = clocks !== null;
-		if (!isNew || !this.isAutoZoom || this.#last.isPlaying) return;
+		if (!isNew || !this.isAutoZoom || this.#lastCursor.isPlaying) return;
 		const { fromUs, toUs } = clocks.spreadUs(shownUs(this.#run.state));
 		const currentSpanUs = this.scale.toUs - this.scale.fromUs;
 		if ((fromUs >= this.scale.fromUs && toUs <= this.scale.toUs) || toUs - fromUs > currentSpanUs * spreadRatioMax) return;
@@ -169,10 +171,10 @@ export class Diagram implements Drawing {
 			return;
 		}
 		const middleUs = events[events.length >> 1]?.atUs ?? part.firstUs;
-		const atUs = pannedUs(this.#aroundUs ?? middleUs, deltaPx, part, this.scale.widthPx);
-		this.#aroundUs = Math.min(Math.max(0, atUs), this.#run.state.run.virtualUs);
+		const atUs = pannedUs(this.#pannedToUs ?? middleUs, deltaPx, part, this.scale.widthPx);
+		this.#pannedToUs = Math.min(Math.max(0, atUs), this.#run.state.run.virtualUs);
 		this.isAutoZoom = false;
-		this.moveTo(reveal(this.scale, this.#aroundUs, bounds));
+		this.moveTo(reveal(this.scale, this.#pannedToUs, bounds));
 	}
 
 	/** The drawn subset on a logical time axis with too many events; otherwise null. */
@@ -194,7 +196,7 @@ export class Diagram implements Drawing {
 	/** Fits the whole recorded range. */
 	showAll(): void {
 		this.isAutoZoom = false;
-		this.#aroundUs = null;
+		this.#pannedToUs = null;
 		const { startUs, endUs } = this.#axisBounds({ startUs: 0, endUs: this.#run.state.run.virtualUs });
 		this.moveTo({ ...this.scale, fromUs: startUs, toUs: endUs + (endUs - startUs) * 0.02 });
 	}
@@ -216,8 +218,8 @@ export class Diagram implements Drawing {
 	/** Simulation time at `x`. On a logical time axis, the time of the latest event drawn there. */
 	timeAt(x: number): number | undefined {
 		if (isLogicalTimeBase(this.#run.state.timeBase)) {
-			const latest = this.spots.reduce((maxIndex, spot) => (Math.abs(spot.x - x) <= hitRadiusPx ? Math.max(maxIndex, spot.index) : maxIndex), -1);
-			return this.model.visible?.events.find(({ index }) => index === latest)?.atUs;
+			const latestIndex = this.spots.reduce((maxIndex, mark) => (Math.abs(mark.x - x) <= hitRadiusPx ? Math.max(maxIndex, mark.index) : maxIndex), -1);
+			return this.model.visible?.events.find(({ index }) => index === latestIndex)?.atUs;
 		}
 		const us = usAt(this.scale, x - nameColumnPx);
 		return this.#localClocks?.simulationUs(us) ?? us;
@@ -242,31 +244,31 @@ export class Diagram implements Drawing {
 		const { state } = this.#run;
 		const { lanes, timeBase, run } = state;
 		const nodes = lanes.order.filter((node) => !lanes.hidden.has(node));
-		const aroundUs = this.#aroundUs ?? shownUs(state);
+		const aroundUs = this.#pannedToUs ?? shownUs(state);
 		this.model.request({ scale: this.scale, nodes, timeBase, headUs: run.virtualUs, aroundUs, isPlaying: isPlaying(state) });
 	}
 
 	/** During play, the cursor keeps its position and the diagram scrolls under it. */
 	move(): boolean {
-		const before = this.#last;
-		this.#follow();
-		return this.#last !== before && this.#last.isPlaying;
+		const previousCursor = this.#lastCursor;
+		this.#followCursor();
+		return this.#lastCursor !== previousCursor && this.#lastCursor.isPlaying;
 	}
 
 	due(): "now" | "soon" | false {
 		return this.#isDirty ? (this.#isUserDriven ? "now" : "soon") : false;
 	}
 
-	#follow(): void {
+	#followCursor(): void {
 		const { state } = this.#run;
 		const atUs = shownUs(state);
 		const headUs = state.run.virtualUs;
 		const playing = isPlaying(state);
-		if (atUs === this.#last.shownUs && headUs === this.#last.headUs && playing === this.#last.isPlaying) return;
-		const spanUs = this.#spanUs(playing);
+		if (atUs === this.#lastCursor.shownUs && headUs === this.#lastCursor.headUs && playing === this.#lastCursor.isPlaying) return;
+		const spanUs = this.#nextSpanUs(playing);
 		this.#hasZoomedIn = false;
-		this.#aroundUs = null;
-		this.#last = { shownUs: atUs, headUs, isPlaying: playing };
+		this.#pannedToUs = null;
+		this.#lastCursor = { shownUs: atUs, headUs, isPlaying: playing };
 		const axisUs = this.#axisUs(atUs);
 		const next =
 			playing || spanUs !== this.scale.toUs - this.scale.fromUs
@@ -276,9 +278,9 @@ export class Diagram implements Drawing {
 	}
 
 	/** The span to show next. With auto zoom, it follows the speed during play and shrinks again on pause. */
-	#spanUs(playing: boolean): number {
+	#nextSpanUs(playing: boolean): number {
 		const currentSpanUs = this.scale.toUs - this.scale.fromUs;
-		if (!this.isAutoZoom || (!playing && !this.#last.isPlaying)) return currentSpanUs;
+		if (!this.isAutoZoom || (!playing && !this.#lastCursor.isPlaying)) return currentSpanUs;
 		if (!playing) return Math.min(currentSpanUs, initialSpanUs);
 		const { speed, paceRatio } = this.#run.state;
 		// At full speed the pace fluctuates, so round it to a power of two.
@@ -301,9 +303,9 @@ export class Diagram implements Drawing {
 		const row = Math.floor((y - axisPx - 2) / stripRowPx);
 		if (y < axisPx + 2 || x < nameColumnPx) return undefined;
 		const atUs = usAt(this.scale, x - nameColumnPx);
-		const slackUs = (this.scale.toUs - this.scale.fromUs) * (3 / this.scale.widthPx);
+		const toleranceUs = (this.scale.toUs - this.scale.fromUs) * (3 / this.scale.widthPx);
 		for (const [band, bandRow] of this.strip.rows)
-			if (bandRow === row && atUs >= band.fromUs - slackUs && atUs <= (band.toUs ?? Number.POSITIVE_INFINITY) + slackUs) return band;
+			if (bandRow === row && atUs >= band.fromUs - toleranceUs && atUs <= (band.toUs ?? Number.POSITIVE_INFINITY) + toleranceUs) return band;
 		return undefined;
 	}
 
@@ -313,8 +315,8 @@ export class Diagram implements Drawing {
 		this.lanes.revealSelected();
 		this.lanes.scrollBy(0);
 		[this.#isDirty, this.#isUserDriven] = [false, false];
-		const scene = this.#scene();
-		const layout = this.#layoutOf(scene);
+		const scene = this.#buildScene();
+		const layout = this.#computeLayout(scene);
 		this.spots = drawTimeline(new CanvasSurface(context, widthOf), scene, layout);
 		const cut = isPlaying(this.#run.state) ? "" : cutSentence(scene, layout);
 		if (cut === this.cutDescription) return;
@@ -337,7 +339,7 @@ export class Diagram implements Drawing {
 		return this.part === null && isLogicalTimeBase(this.#run.state.timeBase) && events.length > 2 * orderedEventsMax ? noEvents : events;
 	}
 
-	#scene(): TimelineScene {
+	#buildScene(): TimelineScene {
 		const { state, plan } = this.#run;
 		const { visible } = this.model;
 		return {
@@ -368,7 +370,7 @@ export class Diagram implements Drawing {
 	}
 
 	/** Memoised, because ordering many events is expensive. */
-	#layoutOf(scene: TimelineScene): TimelineLayout {
+	#computeLayout(scene: TimelineScene): TimelineLayout {
 		const { events, scale, timeBase } = scene;
 		const cached = this.#layoutCache;
 		if (cached?.events === events && cached.scale === scale && cached.timeBase === timeBase) return cached.layout;
@@ -379,9 +381,9 @@ export class Diagram implements Drawing {
 	spotAt(x: number, y: number): EventMark | undefined {
 		let best: EventMark | undefined;
 		let bestPx = hitRadiusPx;
-		for (const spot of this.spots) {
-			const px = Math.hypot(spot.x - x, spot.y - y);
-			if (px < bestPx) [best, bestPx] = [spot, px];
+		for (const mark of this.spots) {
+			const px = Math.hypot(mark.x - x, mark.y - y);
+			if (px < bestPx) [best, bestPx] = [mark, px];
 		}
 		return best;
 	}

@@ -7,7 +7,7 @@ import { peerOf } from "../state/event-feed.ts";
 
 export class SearchMatches {
 	readonly #plan: Plan;
-	#last: { readonly events: unknown; readonly search: string; readonly indexes: ReadonlySet<number> | null } | null = null;
+	#cache: { readonly events: unknown; readonly search: string; readonly indexes: ReadonlySet<number> | null } | null = null;
 
 	constructor(plan: Plan) {
 		this.#plan = plan;
@@ -15,7 +15,7 @@ export class SearchMatches {
 
 	/** Indexes of the matching events; null without a valid search. */
 	find(events: readonly PagedEvent[] | undefined, search: string): ReadonlySet<number> | null {
-		if (this.#last?.events === events && this.#last?.search === search) return this.#last.indexes;
+		if (this.#cache?.events === events && this.#cache?.search === search) return this.#cache.indexes;
 		const query = parseSearch(search, this.#plan);
 		const indexes =
 			isSearchError(query) || query.isEmpty || events === undefined
@@ -23,7 +23,7 @@ export class SearchMatches {
 				: new Set(
 						events.flatMap((event) => (matchesSearch(query, { ...event, peer: peerOf(event), text: eventText(event, this.#plan) }) ? [event.index] : [])),
 					);
-		this.#last = { events, search, indexes };
+		this.#cache = { events, search, indexes };
 		return indexes;
 	}
 }

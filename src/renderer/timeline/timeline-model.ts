@@ -15,6 +15,7 @@ import type { ArrowView } from "../state/contract-types.ts";
 import { LatestRequest } from "../state/latest-request.ts";
 import type { FaultMark, TimeBase } from "../state/run-state.ts";
 
+/** Event counts per node and time bucket, drawn when the range has too many events to show individually. */
 export interface Density {
 	readonly fromUs: number;
 	readonly bucketUs: number;
@@ -71,11 +72,11 @@ interface Range {
 	readonly toUs: number;
 }
 
-const pageEvents = 2_000;
+const eventsPerPage = 2_000;
 const arrowsMax = 4_000;
-const clockPoints = 128;
+const clockSampleCount = 128;
 /** Reload the run's clock data once the run has grown by this factor. */
-const clocksAgeRatio = 1.02;
+const clocksReloadRatio = 1.02;
 const marginRatio = 0.15;
 const cooldownMs = 160;
 
@@ -130,9 +131,9 @@ export class TimelineModel {
 		const marginUs = (scale.toUs - scale.fromUs) * marginRatio;
 		const axisRange = { fromUs: scale.fromUs - marginUs, toUs: scale.toUs + marginUs };
 		// A range of node clock readings maps to a different range of simulation time.
-		const trueRange = timeBase === "local" ? (await this.#runClocks(headUs)).simulationRange(axisRange.fromUs, axisRange.toUs) : axisRange;
-		const fromUs = Math.min(Math.max(0, Math.floor(trueRange.fromUs)), Math.max(0, headUs - 1));
-		const toUs = Math.max(fromUs + 1, Math.min(Math.ceil(trueRange.toUs), headUs));
+		const simulationRange = timeBase === "local" ? (await this.#loadRunClocks(headUs)).simulationRange(axisRange.fromUs, axisRange.toUs) : axisRange;
+		const fromUs = Math.min(Math.max(0, Math.floor(simulationRange.fromUs)), Math.max(0, headUs - 1));
+		const toUs = Math.max(fromUs + 1, Math.min(Math.ceil(simulationRange.toUs), headUs));
 		const range = { run: this.#run, fromUs, toUs };
 		const reply = await this.#client.call("log.density", { ...range, buckets: bucketCount(scale.widthPx), nodes }, this.#callOptions);
 		const counts = toUint32Array(reply.counts);
@@ -140,7 +141,7 @@ export class TimelineModel {
 		const density: Density = { ...reply, counts, lost: toUint32Array(reply.lost), countMax: counts.reduce((max, count) => Math.max(max, count), 1) };
 		const common = { fromUs, toUs, eventCount, density, faults: reply.faults, bands: reply.bands, bandsOmitted: reply.bandsOmitted };
 		if (isLogicalTimeBase(timeBase) && eventCount > windowSizeFor(scale.widthPx))
-			return { ...common, ...(await this.#fetchPart(range, request)), level: "events", clocks: null };
+			return { ...common, ...(await this.#fetchSubset(range, request)), level: "events", clocks: null };
 		const level = isLogicalTimeBase(timeBase) ? "events" : detailLevel(eventCount, this.visible?.level);
 		const isExact = level === "events";
 		const [events, arrows, clocks] = await Promise.all([
@@ -152,7 +153,7 @@ export class TimelineModel {
 	}
 
 	/** Fetches the events nearest to `aroundUs`, for a logical time axis. */
-	async #fetchPart(range: Range, { scale, nodes, aroundUs, isPlaying }: TimelineRequest): Promise<Pick<VisibleData, "part" | "events" | "arrows">> {
+	async #fetchSubset(range: Range, { scale, nodes, aroundUs, isPlaying }: TimelineRequest): Promise<Pick<VisibleData, "part" | "events" | "arrows">> {
 		const atUs = windowCentreUs(Math.floor(aroundUs), range);
 		const countMax = windowSizeFor(scale.widthPx);
 		const [before, after] = await Promise.all([
@@ -202,22 +203,22 @@ export class TimelineModel {
 		const nodeFilter = this.#nodeFilter(nodes);
 		do {
 			const bounds = { ...range, fromIndex, toIndex: null, kinds: null, nodes: nodeFilter, text: null };
-			const page: EventPage = await this.#client.call("log.events", { ...bounds, limit: pageEvents, backwards: false }, this.#callOptions);
+			const page: EventPage = await this.#client.call("log.events", { ...bounds, limit: eventsPerPage, backwards: false }, this.#callOptions);
 			events.push(...readEventPage(page));
 			fromIndex = page.nextIndex;
 		} while (fromIndex !== null && events.length < eventsDrawnMax * 1.3 && !this.#lifetime.signal.aborted);
 		return events;
 	}
 
-	async #runClocks(headUs: number): Promise<LocalClocks> {
-		if (this.clocks !== null && headUs <= this.#clocksUntilUs * clocksAgeRatio && headUs >= this.#clocksUntilUs) return this.clocks;
+	async #loadRunClocks(headUs: number): Promise<LocalClocks> {
+		if (this.clocks !== null && headUs <= this.#clocksUntilUs * clocksReloadRatio && headUs >= this.#clocksUntilUs) return this.clocks;
 		this.clocks = await this.#fetchClocks({ run: this.#run, fromUs: 0, toUs: Math.max(1, headUs) });
 		this.#clocksUntilUs = headUs;
 		return this.clocks;
 	}
 
 	async #fetchClocks(range: Range): Promise<LocalClocks> {
-		const reply = await this.#client.call("log.clocks", { ...range, points: clockPoints, nodes: null }, this.#callOptions);
+		const reply = await this.#client.call("log.clocks", { ...range, points: clockSampleCount, nodes: null }, this.#callOptions);
 		const copy = reply.wallUs.slice();
 		return new LocalClocks({ ...reply, wallUs: new Float64Array(copy.buffer, 0, copy.length >>> 3) });
 	}

@@ -30,7 +30,7 @@ export function LassoLayer({ graph, from, onDone }: LassoProps): ReactElement {
 		const box = layer.current?.getBoundingClientRect();
 		return { x: event.clientX - (box?.x ?? 0), y: event.clientY - (box?.y ?? 0) };
 	};
-	const add = (event: PointerEvent | globalThis.PointerEvent): void => {
+	const addPoint = (event: PointerEvent | globalThis.PointerEvent): void => {
 		if (path.current.length === 0) return;
 		path.current.push(localPoint(event));
 		setPoints([...path.current]);
@@ -49,13 +49,13 @@ export function LassoLayer({ graph, from, onDone }: LassoProps): ReactElement {
 		}
 		onDone();
 	};
-	const latest = useRef({ add, finish });
-	latest.current = { add, finish };
+	const handlersRef = useRef({ add: addPoint, finish });
+	handlersRef.current = { add: addPoint, finish };
 	useEffect(() => {
 		if (from === null) return;
 		// The press began before this layer was mounted, so listen on the window.
-		const onMove = (event: globalThis.PointerEvent): void => latest.current.add(event);
-		const onUp = (): void => latest.current.finish();
+		const onMove = (event: globalThis.PointerEvent): void => handlersRef.current.add(event);
+		const onUp = (): void => handlersRef.current.finish();
 		window.addEventListener("pointermove", onMove);
 		window.addEventListener("pointerup", onUp);
 		return () => {
@@ -73,7 +73,7 @@ export function LassoLayer({ graph, from, onDone }: LassoProps): ReactElement {
 				event.currentTarget.setPointerCapture(event.pointerId);
 				path.current = [localPoint(event)];
 			}}
-			onPointerMove={from === null ? add : undefined}
+			onPointerMove={from === null ? addPoint : undefined}
 			onPointerUp={from === null ? finish : undefined}
 		>
 			<polygon points={points.map(({ x, y }) => `${x},${y}`).join(" ")} />

@@ -32,7 +32,7 @@ function isTarget(selection: NonNullable<Selection>): selection is Target {
 }
 
 /** An overlay's box within the stage; empty if it is hidden. */
-function boxIn(stage: HTMLElement, { offsetLeft: left, offsetTop: top, offsetWidth, offsetHeight }: HTMLElement): readonly Box[] {
+function measureOverlay(stage: HTMLElement, { offsetLeft: left, offsetTop: top, offsetWidth, offsetHeight }: HTMLElement): readonly Box[] {
 	return stage.isConnected && offsetWidth > 0 ? [{ left, top, right: left + offsetWidth, bottom: top + offsetHeight }] : [];
 }
 
@@ -95,7 +95,7 @@ export function Topology(): ReactElement {
 			if (target.isParent()) run.arrangement.setPositions(positionsOf(core));
 			else run.arrangement.moveNode(vertexOf(target.id()), { ...target.position() });
 		});
-		const leaveFrameLoop = frameScheduler.register(painter);
+		const unregisterDrawing = frameScheduler.register(painter);
 		const stage = containerRef.current;
 		const overlays = [...(stage.parentElement?.querySelectorAll<HTMLElement>(".floating") ?? [])];
 		const fitter = new ViewportFitter(core, stage.parentElement?.querySelector<HTMLElement>(".legend") ?? null);
@@ -106,11 +106,11 @@ export function Topology(): ReactElement {
 		const resizeObserver = new ResizeObserver((entries) => {
 			fitter.onResize();
 			if (entries.some(({ target }) => target === stage)) painter.resize();
-			painter.setOverlays(overlays.flatMap((overlay) => boxIn(stage, overlay)));
+			painter.setOverlays(overlays.flatMap((overlay) => measureOverlay(stage, overlay)));
 		});
 		for (const observed of [stage, ...overlays]) resizeObserver.observe(observed);
 		return () => {
-			leaveFrameLoop();
+			unregisterDrawing();
 			resizeObserver.disconnect();
 			saveViewport(run.state.run.session, fitter.userViewport);
 			unregister();
@@ -202,7 +202,7 @@ export function Topology(): ReactElement {
 			</div>
 			<div className="floating tools">
 				{picked.size > 0 ? (
-					<PickedBar picked={picked} />
+					<PartitionButtons picked={picked} />
 				) : (
 					<button
 						type="button"
@@ -222,17 +222,17 @@ export function Topology(): ReactElement {
 	);
 }
 
-function PickedBar({ picked }: { readonly picked: ReadonlySet<number> }): ReactElement {
+function PartitionButtons({ picked }: { readonly picked: ReadonlySet<number> }): ReactElement {
 	const run = useRun();
-	const line = partitionCommand(run.plan, picked);
+	const command = partitionCommand(run.plan, picked);
 	return (
 		<>
 			<button
 				type="button"
 				className="button primary"
-				disabled={line === undefined}
+				disabled={command === undefined}
 				onClick={() => {
-					if (line !== undefined) void run.command(line);
+					if (command !== undefined) void run.command(command);
 					run.pick([]);
 				}}
 			>

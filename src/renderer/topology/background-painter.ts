@@ -67,13 +67,13 @@ function strokeLine(context: CanvasRenderingContext2D, { from, to }: Line, colou
 
 export function paintLink(context: CanvasRenderingContext2D, { line, state, isSelected, highlight, isThin }: LinkViewModel, palette: Palette): void {
 	if (isSelected) strokeLine(context, line, withOpacity(palette.select, 0.6), 12);
-	const isPlain = state === "up";
-	const colour = isPlain ? (isThin ? withOpacity(palette.faint, 0.55) : palette.faint) : palette[linkTones[state]];
+	const isUp = state === "up";
+	const colour = isUp ? (isThin ? withOpacity(palette.faint, 0.55) : palette.faint) : palette[linkTones[state]];
 	if (highlight === "future" || highlight === "both") strokeLine(context, line, palette.future, 5);
 	if (highlight === "past") strokeLine(context, line, palette.past, 5, [3, 5]);
 	if (highlight === "both") strokeLine(context, line, palette.past, 5, [3, 9]);
 	context.globalAlpha = highlight === "dim" ? 0.35 : 1;
-	strokeLine(context, line, colour, isPlain ? (isThin ? 1.2 : 2) : 3.2, dashes[state]);
+	strokeLine(context, line, colour, isUp ? (isThin ? 1.2 : 2) : 3.2, dashes[state]);
 	context.globalAlpha = 1;
 }
 
@@ -134,16 +134,16 @@ export function paintLinkLabel(
 }
 
 /** Paints the outline and letter of one partition group. */
-export function paintBoundary(context: CanvasRenderingContext2D, { corners: hull, groupIndex: group, letterPosition }: GroupOutline, palette: Palette): void {
+export function paintBoundary(context: CanvasRenderingContext2D, { corners, groupIndex, letterPosition }: GroupOutline, palette: Palette): void {
 	context.beginPath();
-	for (const { x, y } of hull) context.lineTo(x, y);
+	for (const { x, y } of corners) context.lineTo(x, y);
 	context.closePath();
-	context.fillStyle = withOpacity(group === 0 ? palette.bad : palette.accent, 0.07);
+	context.fillStyle = withOpacity(groupIndex === 0 ? palette.bad : palette.accent, 0.07);
 	context.fill();
 	context.strokeStyle = palette.bad;
 	context.lineWidth = 3;
 	context.lineJoin = "round";
-	context.setLineDash([...groupDashes(group)]);
+	context.setLineDash([...groupDashes(groupIndex)]);
 	context.stroke();
 	context.setLineDash([]);
 	context.fillStyle = palette.bad;
@@ -153,5 +153,5 @@ export function paintBoundary(context: CanvasRenderingContext2D, { corners: hull
 	context.font = `700 14px ${sansFont}`;
 	context.textAlign = "center";
 	context.fillStyle = palette.raised;
-	context.fillText(groupLetter(group), letterPosition.x, Math.max(13, letterPosition.y) + 5);
+	context.fillText(groupLetter(groupIndex), letterPosition.x, Math.max(13, letterPosition.y) + 5);
 }

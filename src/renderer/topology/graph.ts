@@ -33,6 +33,7 @@ export const topologyTextScale = (): number => labelScale * textScale();
 export const nodeId = (vertex: number): string => `n${vertex}`;
 const regionId = (region: number): string => `r${region}`;
 export const linkId = (link: number): string => `l${link}`;
+/** The vertex, link or region index in an element ID. */
 export const vertexOf = (id: string): number => Number(id.slice(1));
 
 /** The content security policy forbids style elements. Cytoscape does not add its own if this ID exists. */
@@ -49,7 +50,7 @@ function initialPosition(vertex: number): Point {
 	return { x: (vertex % 16) * 100, y: Math.floor(vertex / 16) * 100 };
 }
 
-function elementsOf(plan: Plan): ElementDefinition[] {
+function buildElements(plan: Plan): ElementDefinition[] {
 	const parent = (region: number): { parent?: string } => (region < 0 ? {} : { parent: regionId(region) });
 	return [
 		...plan.regions.map((_, region): ElementDefinition => ({ data: { id: regionId(region) }, classes: "region", selectable: false })),
@@ -94,7 +95,7 @@ export function createGraph(container: HTMLElement, plan: Plan, positions: Reado
 	suppressCytoscapeStylesheet();
 	const graph = cytoscape({
 		container,
-		elements: elementsOf(plan),
+		elements: buildElements(plan),
 		style: hitTestStyles,
 		minZoom: 0.03,
 		maxZoom: 4,
@@ -108,18 +109,18 @@ export function createGraph(container: HTMLElement, plan: Plan, positions: Reado
 
 /** Positions each node by its saved position, else the lab's, else the automatic layout. */
 export function arrange(graph: Core, plan: Plan, positions: ReadonlyMap<number, Point>): void {
-	const known = initialPositions(plan);
-	for (const [vertex, position] of positions) known.set(vertex, position);
+	const knownPositions = initialPositions(plan);
+	for (const [vertex, position] of positions) knownPositions.set(vertex, position);
 	graph.batch(() => {
-		for (const [vertex, position] of known) graph.getElementById(nodeId(vertex)).position({ ...position });
+		for (const [vertex, position] of knownPositions) graph.getElementById(nodeId(vertex)).position({ ...position });
 	});
 	const vertexCount = plan.nodes.length + plan.switches.length;
-	if (known.size < vertexCount) layOut(graph, known);
+	if (knownPositions.size < vertexCount) layOut(graph, knownPositions);
 }
 
-function layOut(graph: Core, known: ReadonlyMap<number, Point>): void {
-	const fixed = [...known].map(([vertex, position]) => ({ nodeId: nodeId(vertex), position }));
-	const random = Math.random;
+function layOut(graph: Core, knownPositions: ReadonlyMap<number, Point>): void {
+	const fixed = [...knownPositions].map(([vertex, position]) => ({ nodeId: nodeId(vertex), position }));
+	const originalRandom = Math.random;
 	let state = layoutSeed;
 	// fCoSE uses Math.random; seed it so that a lab always gets the same layout.
 	Math.random = () => {
@@ -139,7 +140,7 @@ function layOut(graph: Core, known: ReadonlyMap<number, Point>): void {
 		};
 		graph.layout(options as unknown as cytoscape.LayoutOptions).run();
 	} finally {
-		Math.random = random;
+		Math.random = originalRandom;
 	}
 }
 
@@ -169,14 +170,14 @@ export class ViewportFitter {
 	fit(): void {
 		const graph = this.#graph;
 		const box = graph.elements().boundingBox({ includeLabels: false, includeOverlays: false });
-		const fitted = [marginsPx, sideMarginsPx].map((margins) => this.#viewWithin(margins, box)).reduce((best, other) => (other.zoom > best.zoom ? other : best));
+		const fitted = [marginsPx, sideMarginsPx].map((margins) => this.#fitWithin(margins, box)).reduce((best, other) => (other.zoom > best.zoom ? other : best));
 		if (fitted.zoom > 0) graph.viewport(fitted);
 		[this.#fittedZoom, this.#fittedPan] = [graph.zoom(), { ...graph.pan() }];
 		this.#size = { width: graph.width(), height: graph.height() };
 	}
 
 	/** @returns a zoom of 0 if there is no room */
-	#viewWithin(
+	#fitWithin(
 		margins: typeof marginsPx,
 		box: { readonly x1: number; readonly y1: number; readonly w: number; readonly h: number },
 	): { zoom: number; pan: Point } {
@@ -184,10 +185,11 @@ export class ViewportFitter {
 		const width = graph.width() - margins.left - margins.right;
 		const zoomFor = (heightPx: number): number => Math.min(width / box.w, heightPx / box.h, fitZoomMax * textScale());
 		const legendPx = this.#legend?.offsetHeight ? graph.height() - this.#legend.offsetTop + legendGapPx : 0;
-		const free = graph.height() - margins.top - Math.max(margins.bottom, legendPx);
+		const freeHeightPx = graph.height() - margins.top - Math.max(margins.bottom, legendPx);
 		// The label size depends on the zoom, so estimate it from the zoom without labels.
 		const height =
-			free - labelTypography(nodeRadius * zoomFor(free), topologyTextScale()).lineHeight * (free < shortStagePx ? labelLines.low : labelLines.high);
+			freeHeightPx -
+			labelTypography(nodeRadius * zoomFor(freeHeightPx), topologyTextScale()).lineHeight * (freeHeightPx < shortStagePx ? labelLines.low : labelLines.high);
 		if (box.w <= 0 || width <= 0 || height <= 0) return { zoom: 0, pan: { x: 0, y: 0 } };
 		const zoom = zoomFor(height);
 		return { zoom, pan: { x: margins.left + (width - box.w * zoom) / 2 - box.x1 * zoom, y: margins.top + (height - box.h * zoom) / 2 - box.y1 * zoom } };

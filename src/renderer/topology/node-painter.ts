@@ -39,13 +39,13 @@ export interface NodeViewModel extends NodeLabelData {
 	readonly highlight: ConeSide | "dim" | null;
 }
 
-const paths = new Map<NodeState, Path2D>();
+const iconPathCache = new Map<NodeState, Path2D>();
 
-function iconOf(state: NodeState): Path2D {
-	const cached = paths.get(state);
+function getIconPath(state: NodeState): Path2D {
+	const cached = iconPathCache.get(state);
 	if (cached !== undefined) return cached;
 	const path = new Path2D(nodeIcons[state]);
-	paths.set(state, path);
+	iconPathCache.set(state, path);
 	return path;
 }
 
@@ -87,13 +87,13 @@ function traceOutline(
 	}
 }
 
-const barSteps = 40;
-const dimRatio = 0.42;
+const loadBarSteps = 40;
+const dimOpacity = 0.42;
 
 /** Cache key over the node's appearance: equal keys need no repaint. */
 export function appearanceKey(node: NodeViewModel, level: LabelLevel): string {
 	const { state, queue, suspectedBy, clockText, skewUs, utilisationRatio, isSelected, isFocused, isPicked, highlight } = node;
-	const bar = node.radiusPx < barRadiusPx ? loadTone(utilisationRatio) : Math.round(Math.min(1, utilisationRatio) * barSteps);
+	const bar = node.radiusPx < barRadiusPx ? loadTone(utilisationRatio) : Math.round(Math.min(1, utilisationRatio) * loadBarSteps);
 	const clock = level >= 3 || isFocused ? clockText : "";
 	const skew = skewText(skewUs);
 	return [state, queue, suspectedBy, clock, skew, bar, level, isSelected, isFocused, isPicked, highlight].join("|");
@@ -104,7 +104,7 @@ export function paintNode(context: CanvasRenderingContext2D, node: NodeViewModel
 	const { x, y, radiusPx: r, state } = node;
 	const colour = palette[nodeTones[state]];
 	const isOffline = state === "down" || state === "booting";
-	context.globalAlpha = node.highlight === "dim" && !node.isSelected ? dimRatio : 1;
+	context.globalAlpha = node.highlight === "dim" && !node.isSelected ? dimOpacity : 1;
 	if (node.isSelected || node.isPicked) paintSelectionHalo(context, node, palette);
 	if (node.highlight !== null && node.highlight !== "dim") paintConeHalo(context, node, node.highlight, palette);
 	traceOutline(context, node.shape, node);
@@ -125,7 +125,7 @@ export function paintNode(context: CanvasRenderingContext2D, node: NodeViewModel
 		context.fillStyle = palette.ink;
 		context.fillText(inside.text, x, middle + inside.sizePx * 0.36);
 	} else paintIcon(context, { state, colour, x, y: middle, sizePx: r * (hasBar ? 0.92 : 1.15) });
-	if (hasBar) paintBar(context, node, palette);
+	if (hasBar) paintLoadBar(context, node, palette);
 	else if (!isOffline && node.utilisationRatio > loadLimitRatio) paintOverload(context, node, palette);
 	if (node.queue > 0 && r >= 8) paintQueue(context, node, palette);
 	context.globalAlpha = 1;
@@ -148,7 +148,7 @@ function coneRings(radiusPx: number): { readonly gap: number; readonly width: nu
 /** Dashed ring for causes, solid ring for effects. */
 function paintConeHalo(context: CanvasRenderingContext2D, node: NodeViewModel, side: ConeSide, palette: Palette): void {
 	const rings = coneRings(node.radiusPx);
-	const ring = (gapPx: number, colour: string, dash: readonly number[]): void => {
+	const strokeRing = (gapPx: number, colour: string, dash: readonly number[]): void => {
 		traceOutline(context, node.shape, { ...node, radiusPx: node.radiusPx + gapPx });
 		context.strokeStyle = colour;
 		context.lineWidth = rings.width;
@@ -157,8 +157,8 @@ function paintConeHalo(context: CanvasRenderingContext2D, node: NodeViewModel, s
 		context.setLineDash([]);
 	};
 	const inner = rings.gap + (node.isSelected || node.isPicked ? 5 : 0);
-	if (side !== "future") ring(inner, palette.past, [rings.width * 1.3, rings.width * 1.3]);
-	if (side !== "past") ring(side === "both" ? inner + rings.gap : inner, palette.future, []);
+	if (side !== "future") strokeRing(inner, palette.past, [rings.width * 1.3, rings.width * 1.3]);
+	if (side !== "past") strokeRing(side === "both" ? inner + rings.gap : inner, palette.future, []);
 }
 
 function paintIcon(
@@ -173,11 +173,11 @@ function paintIcon(
 	context.lineWidth = 2.9;
 	context.lineCap = "round";
 	context.lineJoin = "round";
-	context.stroke(iconOf(icon.state));
+	context.stroke(getIconPath(icon.state));
 	context.restore();
 }
 
-function paintBar(context: CanvasRenderingContext2D, node: NodeViewModel, palette: Palette): void {
+function paintLoadBar(context: CanvasRenderingContext2D, node: NodeViewModel, palette: Palette): void {
 	const { frame, filled, over, line } = loadBar(node, node.radiusPx, node.utilisationRatio);
 	const fill = ({ left, top, right, bottom }: Box, colour: string): void => {
 		context.fillStyle = colour;
@@ -219,7 +219,7 @@ function paintOverload(context: CanvasRenderingContext2D, node: NodeViewModel, p
 /** Paints a clock skew tag, for nodes whose label does not show the skew. */
 export function paintSkewTag(context: CanvasRenderingContext2D, tag: SkewTag, palette: Palette, isDim: boolean): void {
 	const { left, right, top, bottom } = tag.box;
-	context.globalAlpha = isDim ? dimRatio + 0.2 : 1;
+	context.globalAlpha = isDim ? dimOpacity + 0.2 : 1;
 	context.beginPath();
 	for (const { x, y } of skewTagCorners(tag)) context.lineTo(x, y);
 	context.closePath();
@@ -263,9 +263,9 @@ function haloPx({ isSelected, isPicked, highlight, radiusPx }: NodeViewModel): n
 	return selectionPx + (highlight === null || highlight === "dim" ? 0 : highlight === "both" ? gap * 2 + 1 : gap + 1);
 }
 
-function fontOf({ face }: LabelLine, type: LabelTypography): string {
-	if (face === "name") return `650 ${type.name}px ${sansFont}`;
-	return face === "word" ? `650 ${type.word}px ${sansFont}` : `500 ${type.digits}px ${monoFont}`;
+function labelFont({ face }: LabelLine, typography: LabelTypography): string {
+	if (face === "name") return `650 ${typography.name}px ${sansFont}`;
+	return face === "word" ? `650 ${typography.word}px ${sansFont}` : `500 ${typography.digits}px ${monoFont}`;
 }
 
 /** Paints a node's label, with a backdrop if links or other labels cross it. */
@@ -277,7 +277,7 @@ export function paintNodeLabel(
 	palette: Palette,
 ): void {
 	const lines = nodeLines(node, node.isFocused ? 3 : level, node.isFocused || hasSpare).map((line) => {
-		const font = fontOf(line, type);
+		const font = labelFont(line, type);
 		const gap = type[line.face] * runGapRatio;
 		const widths = line.runs.map(({ text }) => widthOf(text, font));
 		return { ...line, font, gap, widths, width: widths.reduce((sum, width) => sum + width, 0) + gap * (line.runs.length - 1) };
@@ -288,7 +288,7 @@ export function paintNodeLabel(
 	const offsetPx = haloPx(node);
 	const left = side === "right" ? box.left + offsetPx : side === "left" ? box.right - width - offsetPx : centre - width / 2;
 	const top = side === "below" ? box.top + offsetPx : side === "above" ? box.bottom - height - offsetPx : (box.top + box.bottom - height) / 2;
-	context.globalAlpha = node.highlight === "dim" && !node.isSelected ? dimRatio + 0.2 : 1;
+	context.globalAlpha = node.highlight === "dim" && !node.isSelected ? dimOpacity + 0.2 : 1;
 	if (crossedLength > 0 || overlap > 0) {
 		context.fillStyle = withOpacity(node.isInRegion ? palette.surface : palette.paper, 0.85);
 		context.beginPath();

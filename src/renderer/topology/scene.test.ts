@@ -21,8 +21,8 @@ afterAll(() => vi.unstubAllGlobals());
 
 const plan = { nodes: [], links: [], switches: [], regions: [], names: [] };
 const canvas = { clientWidth: 100, clientHeight: 100 };
-const sceneOf = () => new module.Scene({ plan, state: {} }, { on: () => {} }, { staticLayer: canvas, messageLayer: canvas });
-const running = {
+const createScene = () => new module.Scene({ plan, state: {} }, { on: () => {} }, { staticLayer: canvas, messageLayer: canvas });
+const runningState = {
 	cursorUs: null,
 	isReplaying: false,
 	run: { mode: "running", virtualUs: 5_000_000 },
@@ -33,13 +33,13 @@ const running = {
 
 test("extrapolates the time between snapshots at the run's pace, for at most 250 ms", () => {
 	reducedMotion.matches = false;
-	const scene = sceneOf();
-	expect(scene.drawnUs(running, 1_100)).toBe(5_200_000);
-	expect(scene.drawnUs(running, 9_000)).toBe(5_500_000);
-	expect(scene.drawnUs({ ...running, run: { ...running.run, mode: "paused" } }, 1_100)).toBe(5_000_000);
+	const scene = createScene();
+	expect(scene.drawnUs(runningState, 1_100)).toBe(5_200_000);
+	expect(scene.drawnUs(runningState, 9_000)).toBe(5_500_000);
+	expect(scene.drawnUs({ ...runningState, run: { ...runningState.run, mode: "paused" } }, 1_100)).toBe(5_000_000);
 });
 
 test("does not extrapolate when the user prefers reduced motion", () => {
 	reducedMotion.matches = true;
-	expect(sceneOf().drawnUs(running, 1_100)).toBe(5_000_000);
+	expect(createScene().drawnUs(runningState, 1_100)).toBe(5_000_000);
 });

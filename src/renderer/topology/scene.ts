@@ -56,9 +56,10 @@ interface Geometry extends TopologyLayout {
 	readonly radiusPx: number;
 }
 
-const stateOf = (view: LinkView | undefined): LinkState => (view === undefined ? "up" : linkStateOf(view));
-const isSame = (a: readonly unknown[], b: readonly unknown[]): boolean => a.length === b.length && a.every((value, i) => value === b[i]);
-const measure = (text: string, sizePx: number, isMono: boolean): number => widthOf(text, `${isMono ? 500 : 650} ${sizePx}px ${isMono ? monoFont : sansFont}`);
+const linkStateOrUp = (view: LinkView | undefined): LinkState => (view === undefined ? "up" : linkStateOf(view));
+const isShallowEqual = (a: readonly unknown[], b: readonly unknown[]): boolean => a.length === b.length && a.every((value, i) => value === b[i]);
+const measureText = (text: string, sizePx: number, isMono: boolean): number =>
+	widthOf(text, `${isMono ? 500 : 650} ${sizePx}px ${isMono ? monoFont : sansFont}`);
 
 export class Scene implements Drawing {
 	readonly #run: RunController;
@@ -68,7 +69,7 @@ export class Scene implements Drawing {
 	readonly #sprites = new MessageSprites();
 	/** The stage's size, cached and updated by `resize`. */
 	#size = { width: 0, height: 0 };
-	#covered: readonly Box[] = [];
+	#overlayBoxes: readonly Box[] = [];
 	/** The inputs last checked for the static layer; `#staticKey` is the appearance they produced. */
 	#staticInputs: readonly unknown[] = [];
 	#staticKey = "";
@@ -78,7 +79,7 @@ export class Scene implements Drawing {
 	#version = 0;
 	#paintedVersion = -1;
 	#geometry: Geometry | null = null;
-	/** Cached label placement, with the notable nodes and geometry that it was computed for. */
+	/** Cached label placement, with the geometry and the notable nodes (those whose labels take priority) that it was computed for. */
 	#labelCache: { readonly key: string; readonly geometry: Geometry; readonly layout: Geometry } | null = null;
 	#lastSnapshot: unknown = null;
 	/** Painted above moving messages but below lost ones, so that both stay legible. */
@@ -112,26 +113,26 @@ export class Scene implements Drawing {
 
 	move(nowMs: number): boolean {
 		const { state } = this.#run;
-		const isFresh = state.shown !== this.#lastSnapshot && isPlaying(state);
+		const hasNewSnapshot = state.shown !== this.#lastSnapshot && isPlaying(state);
 		this.#lastSnapshot = state.shown;
 		const atUs = this.drawnUs(state, nowMs);
 		const flights = state.shown?.flights;
 		const inputs = [flights, state.selection, state.causality, flights?.length ? Math.round(atUs) : 0, this.#version, this.#linkLabels, readPalette()];
 		// Nothing moved: keep the last frame.
-		if (isSame(inputs, this.#messageInputs)) return isFresh;
+		if (isShallowEqual(inputs, this.#messageInputs)) return hasNewSnapshot;
 		this.#messageInputs = inputs;
 		const context = prepareCanvas(this.#canvases.messageLayer, this.#size);
 		if (context !== null) this.#paintMessages(context, state, atUs);
-		return isFresh;
+		return hasNewSnapshot;
 	}
 
 	due(): "now" | "soon" | false {
 		if (this.#version !== this.#paintedVersion) return "now";
 		const { shown, selection, picked, causality, nodeRoles } = this.#run.state;
 		const inputs = [shown, selection, picked, causality, nodeRoles, this.hovered, readPalette()];
-		if (isSame(inputs, this.#staticInputs)) return this.#isRepaintDue ? "soon" : false;
+		if (isShallowEqual(inputs, this.#staticInputs)) return this.#isRepaintDue ? "soon" : false;
 		this.#staticInputs = inputs;
-		const key = this.#appearanceKeyOf(this.#run.state);
+		const key = this.#buildAppearanceKey(this.#run.state);
 		if (key !== this.#staticKey) [this.#staticKey, this.#isRepaintDue] = [key, true];
 		return this.#isRepaintDue ? "soon" : false;
 	}
@@ -144,7 +145,7 @@ export class Scene implements Drawing {
 			this.#geometry = null;
 			this.#messageInputs = [];
 		}
-		this.#staticKey = this.#appearanceKeyOf(state);
+		this.#staticKey = this.#buildAppearanceKey(state);
 		const context = prepareCanvas(this.#canvases.staticLayer, this.#size);
 		if (context === null) return;
 		const palette = readPalette();
@@ -170,18 +171,18 @@ export class Scene implements Drawing {
 			return { x: x * zoom + pan.x, y: y * zoom + pan.y };
 		});
 		const radiusPx = nodeRadius * zoom;
-		this.#geometry = { ...layOutTopology(plan, positions, radiusPx, planIndexOf(plan).vertexNames, measure, this.#visibleArea()), positions, radiusPx };
+		this.#geometry = { ...layOutTopology(plan, positions, radiusPx, planIndexOf(plan).vertexNames, measureText, this.#visibleArea()), positions, radiusPx };
 		return this.#geometry;
 	}
 
 	/** The visible area and the overlays that cover it. */
 	#visibleArea(): Viewport {
-		return { left: 0, top: 0, right: this.#size.width, bottom: this.#size.height, overlays: this.#covered, textScale: topologyTextScale() };
+		return { left: 0, top: 0, right: this.#size.width, bottom: this.#size.height, overlays: this.#overlayBoxes, textScale: topologyTextScale() };
 	}
 
 	/** @param boxes the areas covered by buttons and the legend */
 	setOverlays(boxes: readonly Box[]): void {
-		this.#covered = boxes;
+		this.#overlayBoxes = boxes;
 		this.#version++;
 	}
 
@@ -191,25 +192,25 @@ export class Scene implements Drawing {
 		const notable = notableNodes(nodes);
 		const key = notable.map(({ node, isFocused }) => (isFocused ? -1 - node : node)).join();
 		if (this.#labelCache?.key === key && this.#labelCache.geometry === geometry) return this.#labelCache.layout;
-		const layout = { ...geometry, ...prioritiseLabels(geometry, planIndexOf(this.#run.plan).vertexNames, notable, measure, this.#visibleArea()) };
+		const layout = { ...geometry, ...prioritiseLabels(geometry, planIndexOf(this.#run.plan).vertexNames, notable, measureText, this.#visibleArea()) };
 		this.#labelCache = { key, geometry, layout };
 		return layout;
 	}
 
 	/** Cache key over the static layer's appearance. */
-	#appearanceKeyOf(state: RunState): string {
+	#buildAppearanceKey(state: RunState): string {
 		const nodes = this.#nodeModels(state);
 		const { levels } = this.#withLabels(nodes);
 		const { shown, selection } = state;
 		const links = shown?.view.links.map((view) => linkStateOf(view)[0] + view.changes.join()).join("") ?? "";
 		const { partition } = shown?.view ?? {};
-		const cone = state.causality?.index ?? -1;
+		const selectedEventIndex = state.causality?.index ?? -1;
 		const selectedLink = selection?.kind === "link" ? selection.link : -1;
 		return [
 			...nodes.map((model, node) => appearanceKey(model, levels[node] ?? 0)),
 			links,
 			JSON.stringify(partition),
-			cone,
+			selectedEventIndex,
 			selectedLink,
 			readPalette().paper,
 		].join(";");
@@ -260,15 +261,15 @@ export class Scene implements Drawing {
 			if (line === undefined) return [];
 			const isSelected = selection?.kind === "link" && selection.link === link;
 			const highlight = causality === null ? null : causality.rings.ofLink(link);
-			return [{ line, view, state: stateOf(view), isSelected, highlight, isThin: plan.links.length >= thinLinksMin }];
+			return [{ line, view, state: linkStateOrUp(view), isSelected, highlight, isThin: plan.links.length >= thinLinksMin }];
 		});
 		for (const link of links) paintLink(context, link, palette);
 		const texts = linkTexts(plan, shown?.view.links);
-		const signs = links.flatMap((link) => signPosition(link) ?? []);
+		const iconPositions = links.flatMap((link) => signPosition(link) ?? []);
 		for (const link of links) paintLinkSign(context, link, palette);
-		const labelPositions = placeLinkLabels(geometry, texts, signs, linkLabelPx, measure);
+		const labelPositions = placeLinkLabels(geometry, texts, iconPositions, linkLabelPx, measureText);
 		const linkLabels = labelPositions.flatMap((at, link) =>
-			at === undefined ? [] : [{ ...at, text: texts[link] ?? "", state: stateOf(shown?.view.links[link]) }],
+			at === undefined ? [] : [{ ...at, text: texts[link] ?? "", state: linkStateOrUp(shown?.view.links[link]) }],
 		);
 		if (JSON.stringify(linkLabels) !== JSON.stringify(this.#linkLabels)) this.#linkLabels = linkLabels;
 	}
@@ -278,12 +279,12 @@ export class Scene implements Drawing {
 		const names = planIndexOf(plan).vertexNames;
 		plan.switches.forEach((_, index) => {
 			const vertex = plan.nodes.length + index;
-			const [spot, label] = [circles[vertex], labels[vertex]];
-			if (spot === undefined) return;
+			const [circle, label] = [circles[vertex], labels[vertex]];
+			if (circle === undefined) return;
 			context.beginPath();
 			for (let i = 0; i < 8; i++) {
 				const angle = ((i + 0.5) / 8) * Math.PI * 2;
-				context.lineTo(spot.x + Math.cos(angle) * spot.radius, spot.y + Math.sin(angle) * spot.radius);
+				context.lineTo(circle.x + Math.cos(angle) * circle.radius, circle.y + Math.sin(angle) * circle.radius);
 			}
 			context.closePath();
 			context.fillStyle = palette.surface;
@@ -305,12 +306,13 @@ export class Scene implements Drawing {
 			paintNode(context, model, palette, levels[node] === 0 && !model.isFocused ? insideNumbers[node] : undefined);
 		});
 		for (const heading of headings) paintHeading(context, heading, palette);
-		const isSpare = (model: NodeViewModel, node: number): boolean => model.isFocused || (levels[node] ?? 0) > 1 || hasSpareLine[node] === true;
+		const hasRoomForExtraLine = (model: NodeViewModel, node: number): boolean => model.isFocused || (levels[node] ?? 0) > 1 || hasSpareLine[node] === true;
 		const skews = nodes.map((model, node) =>
-			skewTagText({ ...model, name: texts[node] ?? model.name }, model.isFocused ? 3 : (levels[node] ?? 0), isSpare(model, node)),
+			skewTagText({ ...model, name: texts[node] ?? model.name }, model.isFocused ? 3 : (levels[node] ?? 0), hasRoomForExtraLine(model, node)),
 		);
-		const queues = new Set(nodes.flatMap(({ queue }, node) => (queue > 0 ? [node] : [])));
-		for (const tag of skewTags(geometry, skews, queues, measure, this.#covered)) paintSkewTag(context, tag, palette, nodes[tag.node]?.highlight === "dim");
+		const nodesWithQueue = new Set(nodes.flatMap(({ queue }, node) => (queue > 0 ? [node] : [])));
+		for (const tag of skewTags(geometry, skews, nodesWithQueue, measureText, this.#overlayBoxes))
+			paintSkewTag(context, tag, palette, nodes[tag.node]?.highlight === "dim");
 		// Paint selected and hovered labels last, on top of whatever they overlap.
 		for (const isTopPass of [false, true])
 			nodes.forEach((model, node) => {
@@ -318,7 +320,13 @@ export class Scene implements Drawing {
 				if (label === undefined || model.isFocused !== isTopPass) return;
 				const level = levels[node] ?? 0;
 				if (model.isFocused || level > 0)
-					paintNodeLabel(context, { ...model, name: texts[node] ?? model.name }, label, { type: typography, level, hasSpare: isSpare(model, node) }, palette);
+					paintNodeLabel(
+						context,
+						{ ...model, name: texts[node] ?? model.name },
+						label,
+						{ type: typography, level, hasSpare: hasRoomForExtraLine(model, node) },
+						palette,
+					);
 			});
 	}
 

@@ -19,35 +19,35 @@ export function Guide(): ReactElement | null {
 	const app = useApp();
 	const { plan, id } = useRun();
 	/** `none`: the session's lab is not installed. */
-	const [described, setDescribed] = useState<CallReply<"labs.describe"> | "none" | null>(null);
+	const [describeReply, setDescribeReply] = useState<CallReply<"labs.describe"> | "none" | null>(null);
 	useEffect(() => {
-		app.client.call("labs.describe", { lab: plan.labId, like: id }).then(setDescribed, () => setDescribed("none"));
+		app.client.call("labs.describe", { lab: plan.labId, like: id }).then(setDescribeReply, () => setDescribeReply("none"));
 	}, [app, plan, id]);
-	if (described === null) return null;
-	if (described === "none") return <p className="panel-body soft">{labels.none}</p>;
-	const variants = described.lab.variants.map(({ id }) => id);
-	const code = (text: string, isBlock: boolean): ReactNode => <Code text={text} isBlock={isBlock} mention={mentionOf(text, { plan, variants })} />;
+	if (describeReply === null) return null;
+	if (describeReply === "none") return <p className="panel-body soft">{labels.none}</p>;
+	const variants = describeReply.lab.variants.map(({ id }) => id);
+	const renderCode = (text: string, isBlock: boolean): ReactNode => <GuideCode text={text} isBlock={isBlock} mention={mentionOf(text, { plan, variants })} />;
 	return (
 		<Scroll label={labels.label}>
 			<div className="panel-body guide">
-				{described.guideFrom === "program" && <p className="soft">{strings.ownLabs.fallbackGuide}</p>}
-				{described.guide === "" ? <LabIntro lab={described.lab} /> : <Markdown text={described.guide} code={code} headingLevel={2} />}
+				{describeReply.guideFrom === "program" && <p className="soft">{strings.ownLabs.fallbackGuide}</p>}
+				{describeReply.guide === "" ? <LabIntro lab={describeReply.lab} /> : <Markdown text={describeReply.guide} code={renderCode} headingLevel={2} />}
 			</div>
 		</Scroll>
 	);
 }
 
-interface CodeProps {
+interface GuideCodeProps {
 	readonly text: string;
 	readonly isBlock: boolean;
 	readonly mention: Mention | null;
 }
 
-function Code({ text, isBlock, mention }: CodeProps): ReactElement {
+function GuideCode({ text, isBlock, mention }: GuideCodeProps): ReactElement {
 	const app = useApp();
 	const run = useRun();
-	const plain = <code>{text}</code>;
-	if (mention === null) return isBlock ? <pre>{plain}</pre> : plain;
+	const codeElement = <code>{text}</code>;
+	if (mention === null) return isBlock ? <pre>{codeElement}</pre> : codeElement;
 	const onClick = (): void => {
 		if (mention.kind === "run") app.openDialog({ kind: "newRun", lab: run.plan.labId, like: run.id, ...mention.options });
 		else if (mention.kind === "check") run.setSide("checks");

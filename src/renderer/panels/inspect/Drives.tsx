@@ -5,7 +5,7 @@ import { Badge } from "../../views/parts/Badge.tsx";
 import { flagIn, listIn, numberIn, textIn, textsIn } from "../../views/parts/values.ts";
 import { DataTree } from "./DataTree.tsx";
 
-type Plain = Parameters<typeof textIn>[0];
+type PlainValue = Parameters<typeof textIn>[0];
 
 const labels = strings.inspect;
 const filesMax = 40;
@@ -20,8 +20,8 @@ export interface DrivesProps {
 }
 
 export function Drives({ disks, before }: DrivesProps): ReactElement {
-	const drives = Array.isArray(disks) ? (disks as readonly Plain[]) : [];
-	const previousDrives = Array.isArray(before) ? (before as readonly Plain[]) : null;
+	const drives = Array.isArray(disks) ? (disks as readonly PlainValue[]) : [];
+	const previousDrives = Array.isArray(before) ? (before as readonly PlainValue[]) : null;
 	if (drives.length === 0) return <p className="soft">{labels.emptyDrive}</p>;
 	return (
 		<>
@@ -35,25 +35,25 @@ export function Drives({ disks, before }: DrivesProps): ReactElement {
 }
 
 /** @param previous the drive at the previous inspection; null for no diff */
-function Drive({ drive, index, previous }: { readonly drive: Plain; readonly index: number; readonly previous: Plain | null }): ReactElement {
+function Drive({ drive, index, previous }: { readonly drive: PlainValue; readonly index: number; readonly previous: PlainValue | null }): ReactElement {
 	const files = listIn(drive, "files");
 	const unsynced = textsIn(drive, "unsynced");
-	const isDead = flagIn(drive, "dead");
+	const hasFailed = flagIn(drive, "dead");
 	return (
 		<section className="inspect-drive" aria-label={labels.drive(index)}>
 			<p className="inspect-drive-head">
 				<span className="label">{labels.drive(index)}</span>
-				{isDead && <Badge tone="bad" icon="cross" text={labels.driveDead} />}
+				{hasFailed && <Badge tone="bad" icon="cross" text={labels.driveDead} />}
 				{unsynced.length > 0 ? (
 					<Badge tone="warning" icon="warning" text={labels.unsynced(unsynced.length)} />
 				) : (
-					!isDead && <Badge tone="good" icon="disk" text={labels.synced} />
+					!hasFailed && <Badge tone="good" icon="disk" text={labels.synced} />
 				)}
 			</p>
 			{files.slice(0, filesMax).map((file) => {
 				const path = textIn(file, "path");
 				const before = previous === null ? null : listIn(previous, "files").find((other) => textIn(other, "path") === path);
-				return <File key={path} path={path} records={listIn(file, "records")} before={before === null ? null : listIn(before, "records")} />;
+				return <DriveFile key={path} path={path} records={listIn(file, "records")} before={before === null ? null : listIn(before, "records")} />;
 			})}
 			{files.length > filesMax && <p className="soft">{labels.more(files.length - filesMax)}</p>}
 			{unsynced.length > 0 && (
@@ -70,16 +70,17 @@ function Drive({ drive, index, previous }: { readonly drive: Plain; readonly ind
 	);
 }
 
-interface FileProps {
+interface DriveFileProps {
 	readonly path: string;
-	readonly records: readonly Plain[];
+	readonly records: readonly PlainValue[];
 	/** The records at the previous inspection; null for no diff. */
-	readonly before: readonly Plain[] | null;
+	readonly before: readonly PlainValue[] | null;
 }
 
-function File({ path, records, before }: FileProps): ReactElement {
-	const from = Math.max(0, records.length - recordsMax);
-	const numbered = (list: readonly Plain[]): object => Object.fromEntries(list.slice(from).map((record, position) => [String(from + position + 1), record]));
+function DriveFile({ path, records, before }: DriveFileProps): ReactElement {
+	const firstShownIndex = Math.max(0, records.length - recordsMax);
+	const keyByRecordNumber = (list: readonly PlainValue[]): object =>
+		Object.fromEntries(list.slice(firstShownIndex).map((record, position) => [String(firstShownIndex + position + 1), record]));
 	const isChanged = before !== null && JSON.stringify(before) !== JSON.stringify(records);
 	return (
 		<details open={records.length <= recordsMax || isChanged}>
@@ -87,8 +88,8 @@ function File({ path, records, before }: FileProps): ReactElement {
 				<span className="mono">{path}</span> <span className="soft number">{labels.records(records.length)}</span>
 				{isChanged && <span className="tree-mark">{labels.changed}</span>}
 			</summary>
-			{from > 0 && <p className="soft">{labels.earlierRecords(from)}</p>}
-			<DataTree value={numbered(records)} {...(before === null ? {} : { before: numbered(before) })} />
+			{firstShownIndex > 0 && <p className="soft">{labels.earlierRecords(firstShownIndex)}</p>}
+			<DataTree value={keyByRecordNumber(records)} {...(before === null ? {} : { before: keyByRecordNumber(before) })} />
 		</details>
 	);
 }

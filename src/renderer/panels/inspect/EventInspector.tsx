@@ -56,7 +56,7 @@ export function EventInspector(): ReactElement | null {
 				{card === null ? (
 					<>
 						{causes.length > 0 && <Neighbours title={labels.received} items={causes} />}
-						<Contents event={event} />
+						<EventContents event={event} />
 						{effects.length > 0 && <Neighbours title={labels.sent} items={effects} />}
 					</>
 				) : (
@@ -68,7 +68,7 @@ export function EventInspector(): ReactElement | null {
 }
 
 /** The event's fields and body. */
-function Contents({ event }: { readonly event: PagedEvent }): ReactElement {
+function EventContents({ event }: { readonly event: PagedEvent }): ReactElement {
 	const run = useRun();
 	const fields = Object.entries(new NameResolver(run.plan).fields(event)).filter(([, value]) => value !== null);
 	const body = decodeEventBody(event, run.plan, run.bodies);

@@ -15,7 +15,7 @@ import { ActionButtons } from "./ActionButtons.tsx";
 
 const labels = strings.inspect;
 
-function jitterText(jitter: JitterModel): string {
+function formatJitter(jitter: JitterModel): string {
 	switch (jitter.kind) {
 		case "constant":
 			return jitter.us === 0 ? labels.noJitter : labels.jitters.constant(shortDuration(jitter.us));
@@ -41,7 +41,7 @@ function linkModelItems({ floorUs, jitter, lossRatio, duplicateRatio, corruptRat
 	];
 	return [
 		{ key: labels.facts.floor, value: shortDuration(floorUs) },
-		{ key: labels.facts.jitter, value: jitterText(jitter) },
+		{ key: labels.facts.jitter, value: formatJitter(jitter) },
 		...ratios
 			.filter(([, ratio], index) => ratio > 0 || index === 0)
 			.map(([key, ratio]) => ({ key, value: ratio === 0 ? labels.nothingLost : formatRatio(ratio) })),
@@ -53,11 +53,11 @@ function linkModelItems({ floorUs, jitter, lossRatio, duplicateRatio, corruptRat
 export function LinkInspector({ link }: { readonly link: number }): ReactElement | null {
 	const run = useRun();
 	const view = useRunState((state) => state.listed?.view.links[link]);
-	const plan = run.plan.links[link];
-	if (view === undefined || plan === undefined) return null;
-	const { forward, backward } = plan;
+	const linkPlan = run.plan.links[link];
+	if (view === undefined || linkPlan === undefined) return null;
+	const { forward, backward } = linkPlan;
 	const names = planIndexOf(run.plan).vertexNames;
-	const [a, b] = [names[plan.a] ?? "?", names[plan.b] ?? "?"];
+	const [a, b] = [names[linkPlan.a] ?? "?", names[linkPlan.b] ?? "?"];
 	const isSymmetric = JSON.stringify(forward) === JSON.stringify(backward);
 	return (
 		<Scroll label={strings.side.inspect}>

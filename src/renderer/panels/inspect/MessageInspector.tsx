@@ -16,54 +16,56 @@ import { ActionButtons } from "./ActionButtons.tsx";
 import { DataTree } from "./DataTree.tsx";
 
 const labels = strings.inspect;
-const searchMax = 2_000;
+const searchedEventsMax = 2_000;
 
 /** Searches backwards for the send event, from the time the message entered its current link. */
 async function findSendEvent(run: RunController, { from, sequence, enteredUs }: FlightView): Promise<PagedEvent | undefined> {
-	const filter = { fromIndex: null, toIndex: null, fromUs: null, toUs: enteredUs, text: null, limit: searchMax, backwards: true };
+	const filter = { fromIndex: null, toIndex: null, fromUs: null, toUs: enteredUs, text: null, limit: searchedEventsMax, backwards: true };
 	const page = await run.queryLog("log.events", { ...filter, kinds: ["messageSent"], nodes: [from] });
 	return page === undefined ? undefined : readEventPage(page).find(({ fields }) => fields.sequence === sequence);
 }
 
 /** @param nowUs null if the message is no longer in flight, which omits the relative times */
 function timeItems({ enteredUs, arrivesUs, fate, lostUs }: FlightView, nowUs: number | null): readonly KeyValueItem[] {
-	const since = (atUs: number): string => (nowUs === null || nowUs < atUs ? formatTime(atUs) : labels.since(formatTime(atUs), shortDuration(nowUs - atUs)));
-	const till = (atUs: number): string => (nowUs === null || nowUs > atUs ? formatTime(atUs) : labels.till(formatTime(atUs), shortDuration(atUs - nowUs)));
-	const entered = { key: labels.entered, value: since(enteredUs) };
-	if (lostUs !== null) return [entered, { key: labels.lostAt, value: since(lostUs) }];
-	return [entered, { key: fate === "lost" ? labels.lostAt : labels.arrives, value: arrivesUs < 0 ? labels.unknown : till(arrivesUs) }];
+	const formatPastTime = (atUs: number): string =>
+		nowUs === null || nowUs < atUs ? formatTime(atUs) : labels.since(formatTime(atUs), shortDuration(nowUs - atUs));
+	const formatFutureTime = (atUs: number): string =>
+		nowUs === null || nowUs > atUs ? formatTime(atUs) : labels.till(formatTime(atUs), shortDuration(atUs - nowUs));
+	const entered = { key: labels.entered, value: formatPastTime(enteredUs) };
+	if (lostUs !== null) return [entered, { key: labels.lostAt, value: formatPastTime(lostUs) }];
+	return [entered, { key: fate === "lost" ? labels.lostAt : labels.arrives, value: arrivesUs < 0 ? labels.unknown : formatFutureTime(arrivesUs) }];
 }
 
 export function MessageInspector({ picked }: { readonly picked: FlightView }): ReactElement {
 	const run = useRun();
-	const current = useRunState((state) => state.listed?.flights.find((flight) => isSameFlight(flight, picked)));
-	const [sent, setSent] = useState<PagedEvent | null>(null);
+	const liveFlight = useRunState((stateLabel) => stateLabel.listed?.flights.find((flight) => isSameFlight(flight, picked)));
+	const [sendEvent, setSendEvent] = useState<PagedEvent | null>(null);
 	useEffect(() => {
 		let isCancelled = false;
-		void findSendEvent(run, picked).then((event) => event !== undefined && !isCancelled && setSent(event));
+		void findSendEvent(run, picked).then((event) => event !== undefined && !isCancelled && setSendEvent(event));
 		return () => {
 			isCancelled = true;
 		};
 	}, [run, picked]);
-	const flight = current ?? picked;
+	const flight = liveFlight ?? picked;
 	const nowUs = useRunState(({ listed }) => listed?.view.virtualUs ?? 0);
-	const name = (node: number): string => run.plan.nodes[node]?.name ?? "?";
-	const body = sent === null ? null : decodeEventBody(sent, run.plan, run.bodies);
-	const state = current === undefined ? labels.notInTransit : current.fate === "lost" ? strings.topology.lost : strings.topology.inTransit;
+	const nameOfNode = (node: number): string => run.plan.nodes[node]?.name ?? "?";
+	const body = sendEvent === null ? null : decodeEventBody(sendEvent, run.plan, run.bodies);
+	const stateLabel = liveFlight === undefined ? labels.notInTransit : liveFlight.fate === "lost" ? strings.topology.lost : strings.topology.inTransit;
 	return (
 		<Scroll label={strings.side.inspect}>
 			<div className="panel-body">
 				<div className="inspect-head">
 					<h2>{nameOf(run, { kind: "message", flight })}</h2>
-					<span className="chip">{state}</span>
+					<span className="chip">{stateLabel}</span>
 					{isCopy(flight) && <span className="chip warning">{strings.topology.copy}</span>}
 				</div>
-				{current !== undefined && <ActionButtons target={{ kind: "message", flight: current }} />}
+				{liveFlight !== undefined && <ActionButtons target={{ kind: "message", flight: liveFlight }} />}
 				<KeyValue
 					items={[
-						{ key: labels.from, value: name(flight.from) },
-						{ key: labels.to, value: name(flight.to) },
-						...timeItems(flight, current === undefined ? null : nowUs),
+						{ key: labels.from, value: nameOfNode(flight.from) },
+						{ key: labels.to, value: nameOfNode(flight.to) },
+						...timeItems(flight, liveFlight === undefined ? null : nowUs),
 					]}
 				/>
 				{body !== null && (
@@ -76,9 +78,9 @@ export function MessageInspector({ picked }: { readonly picked: FlightView }): R
 						</div>
 					</section>
 				)}
-				{sent !== null && (
+				{sendEvent !== null && (
 					<div className="inspect-actions">
-						<button type="button" className="button" onClick={() => run.inspect({ kind: "event", index: sent.index })}>
+						<button type="button" className="button" onClick={() => run.inspect({ kind: "event", index: sendEvent.index })}>
 							{labels.showAllEvents}
 						</button>
 					</div>

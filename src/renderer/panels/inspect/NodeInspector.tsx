@@ -44,14 +44,14 @@ function useInspection(node: number): { readonly inspections: InspectionPair | n
 	const [isFailed, setFailed] = useState(false);
 	const atUs = useRunState((state) => Math.floor(shownUs(state)));
 	const isPresent = useRunState(({ cursorUs, run: { mode } }) => cursorUs === null && (mode === "running" || mode === "paused"));
-	const events = useRunState(({ cursorUs, shown }) => (cursorUs === null ? (shown?.view.events ?? 0) : 0));
-	const lastMs = useRef(Number.NEGATIVE_INFINITY);
+	const eventCount = useRunState(({ cursorUs, shown }) => (cursorUs === null ? (shown?.view.events ?? 0) : 0));
+	const lastRequestAtMs = useRef(Number.NEGATIVE_INFINITY);
 	// biome-ignore lint/correctness/useExhaustiveDependencies: an event can change a node without advancing the time
 	useEffect(() => {
 		let isCancelled = false;
-		const waitMs = Math.max(0, lastMs.current + refreshIntervalMs - performance.now());
+		const waitMs = Math.max(0, lastRequestAtMs.current + refreshIntervalMs - performance.now());
 		const timer = setTimeout(() => {
-			lastMs.current = performance.now();
+			lastRequestAtMs.current = performance.now();
 			run.client.call("nodes.inspect", { run: run.id, node, atUs: isPresent ? null : atUs }).then(
 				(current) => {
 					if (isCancelled) return;
@@ -66,51 +66,51 @@ function useInspection(node: number): { readonly inspections: InspectionPair | n
 			);
 		}, waitMs);
 		return () => {
-			isCancelled = performance.now() < lastMs.current;
+			isCancelled = performance.now() < lastRequestAtMs.current;
 			clearTimeout(timer);
 		};
-	}, [run, node, atUs, isPresent, events]);
+	}, [run, node, atUs, isPresent, eventCount]);
 	return { inspections, isFailed };
 }
 
 export function NodeInspector({ node }: { readonly node: number }): ReactElement | null {
 	const view = useRunState((state) => state.listed?.view.nodes[node]);
 	const isLeader = useRunState((state) => state.nodeRoles.leaders.has(node));
-	const suspectedBy = useRunState((state) => state.nodeRoles.suspectedBy.get(node) ?? 0);
+	const suspecterCount = useRunState((state) => state.nodeRoles.suspectedBy.get(node) ?? 0);
 	const clock = useRunState((state) => state.listed?.clocks[node]);
 	const playing = useRunState(isPlaying);
 	const { inspections, isFailed } = useInspection(node);
 	if (view === undefined) return null;
 	const localTime = clock === undefined ? "" : clockText(clock.wallUs).main;
-	const crash = `${formatDurationText(view.lastErrorUs)}, ${view.lastError === "command" ? labels.byCommand : view.lastError}`;
-	const facts: readonly KeyValueItem[] = [
+	const lastCrashText = `${formatDurationText(view.lastErrorUs)}, ${view.lastError === "command" ? labels.byCommand : view.lastError}`;
+	const summaryItems: readonly KeyValueItem[] = [
 		{ key: labels.wall, value: clock === undefined || clock.skewUs === 0 ? localTime : `${localTime} (${labels.skew(shortDuration(clock.skewUs))})` },
 		{ key: labels.load, value: `${Math.round(view.utilisationRatio * 100)}%` },
 		{ key: labels.wait, value: shortDuration(view.cpuWaitUs) },
 		{ key: labels.messages, value: `${view.messagesIn} / ${view.messagesOut}` },
 		{ key: labels.boots, value: `${view.incarnation}` },
-		...(view.lastError === "" ? [] : [{ key: labels.lastError, value: crash }]),
+		...(view.lastError === "" ? [] : [{ key: labels.lastError, value: lastCrashText }]),
 	];
 	const services = inspections?.current.services;
 	// No diff during play, when nearly everything changes.
 	const before = playing ? undefined : inspections?.before;
-	const changes = before === undefined || services == null ? 0 : countChanges(dataRows(services, before.services ?? {}).rows);
+	const changeCount = before === undefined || services == null ? 0 : countChanges(dataRows(services, before.services ?? {}).rows);
 	return (
 		<Scroll label={strings.side.inspect}>
 			<div className="panel-body">
 				<div className="inspect-head">
 					<h2>{view.name}</h2>
-					<NodeStateText state={nodeStateOf(view, { isLeader, isSuspected: suspectedBy > 0 })} />
-					{suspectedBy > 0 && <span className="chip warning">{strings.topology.suspectedBy(suspectedBy)}</span>}
+					<NodeStateText state={nodeStateOf(view, { isLeader, isSuspected: suspecterCount > 0 })} />
+					{suspecterCount > 0 && <span className="chip warning">{strings.topology.suspectedBy(suspecterCount)}</span>}
 					<span className="chip">{view.role}</span>
 				</div>
 				<ActionButtons target={{ kind: "node", node }} />
-				<KeyValue items={facts} />
+				<KeyValue items={summaryItems} />
 				<section className="block ram">
 					<header>
 						<h3>{labels.ram}</h3>
 						<span className="soft">{labels.ramHint}</span>
-						{changes > 0 && <span className="tree-mark">{labels.changes(changes)}</span>}
+						{changeCount > 0 && <span className="tree-mark">{labels.changes(changeCount)}</span>}
 					</header>
 					<div>
 						{services === null || view.status === "down" ? (
@@ -149,14 +149,14 @@ function TimersAndInbox({ inspection }: { readonly inspection: NodeInspection })
 	return (
 		<>
 			{timers !== null && (
-				<List
+				<TitledList
 					title={labels.timers}
 					omitted={timersOmitted + Math.max(0, timers.length - rowsMax)}
 					rows={timers.slice(0, rowsMax).map(({ name, dueUs }) => [name, labels.dueIn(shortDuration(Math.max(0, dueUs - atUs)))] as const)}
 				/>
 			)}
 			{inbox !== null && (
-				<List
+				<TitledList
 					title={labels.inbox}
 					omitted={inboxOmitted + Math.max(0, inbox.length - rowsMax)}
 					rows={inbox.slice(0, rowsMax).map(({ from, sequence, name }) => [`${plan.names[name] ?? "?"} #${sequence}`, plan.nodes[from]?.name ?? "?"] as const)}
@@ -166,13 +166,13 @@ function TimersAndInbox({ inspection }: { readonly inspection: NodeInspection })
 	);
 }
 
-interface ListProps {
+interface TitledListProps {
 	readonly title: string;
 	readonly rows: readonly (readonly [name: string, text: string])[];
 	readonly omitted: number;
 }
 
-function List({ title, rows, omitted }: ListProps): ReactElement {
+function TitledList({ title, rows, omitted }: TitledListProps): ReactElement {
 	return (
 		<section className="block">
 			<header>

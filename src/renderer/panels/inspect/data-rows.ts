@@ -37,7 +37,7 @@ export function leafText(value: unknown): string {
 }
 
 /** Formats a value on one line; null if it is too long or too deep. */
-function inlineText(value: unknown, depth = 0): string | null {
+function formatInline(value: unknown, depth = 0): string | null {
 	if (!isContainer(value)) return leafText(value);
 	const entries = Object.entries(value);
 	if (entries.length === 0) return Array.isArray(value) ? "[]" : "{}";
@@ -46,7 +46,7 @@ function inlineText(value: unknown, depth = 0): string | null {
 	const parts: string[] = [];
 	let length = 0;
 	for (const [name, item] of entries) {
-		const text = inlineText(item, depth + 1);
+		const text = formatInline(item, depth + 1);
 		if (text === null) return null;
 		const inner = isContainer(item) ? `[${text}]` : text;
 		parts.push(Array.isArray(value) ? inner : `${name} ${inner}`);
@@ -60,13 +60,15 @@ const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.s
 
 /** @param before the earlier value to diff against; undefined for no diff */
 export function dataRows(value: object, before?: unknown, depth = 0): DataRows {
-	const isCompared = before !== undefined;
-	const old = isContainer(before) ? (before as { readonly [name: string]: unknown }) : {};
+	const isDiffed = before !== undefined;
+	const previousByName = isContainer(before) ? (before as { readonly [name: string]: unknown }) : {};
 	const entries = Object.entries(value);
-	const rows = entries.slice(0, rowsMax).map(([name, item]) => rowOf(name, item, { previous: old[name], isCompared, isIndex: Array.isArray(value), depth }));
-	const removedNames = isCompared ? Object.keys(old).filter((name) => !Object.hasOwn(value, name)) : [];
+	const rows = entries
+		.slice(0, rowsMax)
+		.map(([name, item]) => buildRow(name, item, { previous: previousByName[name], isCompared: isDiffed, isIndex: Array.isArray(value), depth }));
+	const removedNames = isDiffed ? Object.keys(previousByName).filter((name) => !Object.hasOwn(value, name)) : [];
 	const removedRows = removedNames.map(
-		(name): DataRow => ({ name, text: inlineText(old[name]) ?? "…", rows: [], hidden: 0, change: "gone", isIndex: Array.isArray(value) }),
+		(name): DataRow => ({ name, text: formatInline(previousByName[name]) ?? "…", rows: [], hidden: 0, change: "gone", isIndex: Array.isArray(value) }),
 	);
 	return { rows: [...rows, ...removedRows.slice(0, rowsMax)], hidden: Math.max(0, entries.length - rowsMax) };
 }
@@ -78,12 +80,12 @@ interface RowContext {
 	readonly depth: number;
 }
 
-function rowOf(name: string, item: unknown, { previous, isCompared, isIndex, depth }: RowContext): DataRow {
-	const line = inlineText(item);
-	const change = isCompared && !isSame(item, previous) ? "changed" : null;
+function buildRow(name: string, item: unknown, { previous, isCompared: isDiffed, isIndex, depth }: RowContext): DataRow {
+	const line = formatInline(item);
+	const change = isDiffed && !isSame(item, previous) ? "changed" : null;
 	if (line !== null || !isContainer(item)) return { name, text: line, rows: [], hidden: 0, change, isIndex };
 	if (depth >= depthMax) return { name, text: "…", rows: [], hidden: 0, change, isIndex };
-	const { rows, hidden } = dataRows(item, isCompared ? (previous ?? {}) : undefined, depth + 1);
+	const { rows, hidden } = dataRows(item, isDiffed ? (previous ?? {}) : undefined, depth + 1);
 	return { name, text: null, rows, hidden, change: null, isIndex };
 }
 

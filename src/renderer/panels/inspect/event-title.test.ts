@@ -5,7 +5,7 @@ import type { DecodedEvent } from "../../../shared/event-record.ts";
 import { eventTitle } from "./event-title.ts";
 
 const plan = { ...tinyPlan({ nodes: { a: { services: [] }, b: { services: [] } }, links: [] }, new Map()), names: ["what.was"] };
-const event = (kind: string, fields: object, body: unknown): DecodedEvent =>
+const makeEvent = (kind: string, fields: object, body: unknown): DecodedEvent =>
 	({
 		kind,
 		node: 0,
@@ -17,7 +17,7 @@ const event = (kind: string, fields: object, body: unknown): DecodedEvent =>
 	}) as unknown as DecodedEvent;
 
 test("the title omits only the event's body", () => {
-	expect(eventTitle(event("factStated", {}, { key: "k" }), plan)).toBe("a published what.was");
-	expect(eventTitle(event("messageSent", { to: 1, sequence: 7, inReplyTo: 0 }, ["x", "y"]), plan)).toBe("a#7 sent to b: what.was");
-	expect(eventTitle(event("measured", { value: 3 }, undefined), plan)).toBe("a measured what.was = 3");
+	expect(eventTitle(makeEvent("factStated", {}, { key: "k" }), plan)).toBe("a published what.was");
+	expect(eventTitle(makeEvent("messageSent", { to: 1, sequence: 7, inReplyTo: 0 }, ["x", "y"]), plan)).toBe("a#7 sent to b: what.was");
+	expect(eventTitle(makeEvent("measured", { value: 3 }, undefined), plan)).toBe("a measured what.was = 3");
 });

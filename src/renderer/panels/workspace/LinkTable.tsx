@@ -12,9 +12,9 @@ import { TargetTable } from "./TargetTable.tsx";
 
 const labels = strings.workspace;
 
-function delayText(link: LinkView, floorUs: number): string {
-	const changed = link.changes.find((change) => change.startsWith("floorUs "));
-	return changed === undefined ? shortDuration(floorUs) : shortDuration(Number(changed.split(" ").at(-1)));
+function formatLatency(link: LinkView, floorUs: number): string {
+	const latencyChange = link.changes.find((change) => change.startsWith("floorUs "));
+	return latencyChange === undefined ? shortDuration(floorUs) : shortDuration(Number(latencyChange.split(" ").at(-1)));
 }
 
 export function LinkTable({ filter, onMenu }: TableProps): ReactElement {
@@ -44,7 +44,7 @@ export function LinkTable({ filter, onMenu }: TableProps): ReactElement {
 						link={index}
 						name={name}
 						state={linkStateOf(view)}
-						delay={delayText(view, floorUs)}
+						delay={formatLatency(view, floorUs)}
 						isSelected={selection?.kind === "link" && selection.link === index}
 						onMenu={onMenu}
 					/>

@@ -25,8 +25,8 @@ function Rows({ filter, onMenu }: TableProps): ReactElement {
 	const { plan } = useRun();
 	const flights = useRunState((state) => state.listed?.flights);
 	const selection = useRunState((state) => state.selection);
-	const name = (node: number): string => plan.nodes[node]?.name ?? "?";
-	const matches = (flights ?? []).filter(({ from, to }) => name(from).includes(filter) || name(to).includes(filter));
+	const nameOfNode = (node: number): string => plan.nodes[node]?.name ?? "?";
+	const matches = (flights ?? []).filter(({ from, to }) => nameOfNode(from).includes(filter) || nameOfNode(to).includes(filter));
 	return (
 		<>
 			<TargetTable
@@ -46,9 +46,9 @@ function Rows({ filter, onMenu }: TableProps): ReactElement {
 							onMenu={onMenu}
 						>
 							<td className="message-way">
-								{name(flight.from)} → {name(flight.to)}
+								{nameOfNode(flight.from)} → {nameOfNode(flight.to)}
 							</td>
-							<td className={flight.fate === "lost" ? "tone-bad" : ""}>{stateOf(flight)}</td>
+							<td className={flight.fate === "lost" ? "tone-bad" : ""}>{formatFlightState(flight)}</td>
 						</TargetRow>
 					);
 				}}
@@ -58,7 +58,7 @@ function Rows({ filter, onMenu }: TableProps): ReactElement {
 	);
 }
 
-function stateOf({ fate, arrivesUs, link }: FlightView): string {
+function formatFlightState({ fate, arrivesUs, link }: FlightView): string {
 	if (fate === "lost") return `✕ ${strings.topology.lost}`;
 	return arrivesUs < 0 && link >= 0 ? `‖ ${strings.topology.held}` : `→ ${strings.topology.inTransit}`;
 }

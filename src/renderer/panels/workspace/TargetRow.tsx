@@ -24,8 +24,8 @@ export interface TargetRowProps {
 	readonly onMenu: OpenMenu;
 }
 
-/** The target's side of the selected event's causal cone, if any. */
-function sideOf(cone: CausalCone | undefined, target: Target): ConeSide | undefined {
+/** Whether the target is among the causes or the effects of the selected event (its causal cone); undefined if neither. */
+function findConeSide(cone: CausalCone | undefined, target: Target): ConeSide | undefined {
 	if (cone === undefined) return undefined;
 	switch (target.kind) {
 		case "node":
@@ -46,7 +46,7 @@ export function TargetRow({ rowIndex, target, name, isSelected, leadingCell, chi
 	};
 	const menu = rowMenu(target, target.kind === "link" ? name : nameOf(run, target), onMenu);
 	const onKey = (event: KeyboardEvent<HTMLElement>): void => (event.key === "Enter" ? run.inspect(target) : menu.onKeyDown(event));
-	const side = useRunState(({ causality }) => sideOf(causality?.cone, target));
+	const side = useRunState(({ causality }) => findConeSide(causality?.cone, target));
 	return (
 		<tr aria-rowindex={rowIndex + 2} aria-selected={isSelected} className={side === undefined ? undefined : `cone-${side}`} onContextMenu={menu.onContextMenu}>
 			{leadingCell}

@@ -4,7 +4,7 @@ import { type ReactElement, useLayoutEffect, useRef, useState } from "react";
 import { strings } from "../../strings.ts";
 
 /** Tables up to this length are not virtualised. */
-const plainRowsMax = 40;
+const unvirtualisedRowsMax = 40;
 const rowPx = 32;
 const overscanRows = 12;
 
@@ -36,29 +36,29 @@ export function TargetTable({ title, columns, count, row }: TargetTableProps): R
 					))}
 				</tr>
 			</thead>
-			{count > plainRowsMax ? <VirtualBody count={count} row={row} /> : <tbody>{Array.from({ length: count }, (_, rowIndex) => row(rowIndex))}</tbody>}
+			{count > unvirtualisedRowsMax ? <VirtualBody count={count} row={row} /> : <tbody>{Array.from({ length: count }, (_, rowIndex) => row(rowIndex))}</tbody>}
 		</table>
 	);
 }
 
 function VirtualBody({ count, row }: Pick<TargetTableProps, "count" | "row">): ReactElement {
-	const body = useRef<HTMLTableSectionElement>(null);
+	const bodyRef = useRef<HTMLTableSectionElement>(null);
 	const [offsetPx, setOffset] = useState(0);
-	const scroller = (): Element | null => body.current?.closest(".scroll") ?? null;
+	const findScrollElement = (): Element | null => bodyRef.current?.closest(".scroll") ?? null;
 	// Measured on every render, because the filter changes the height of the tables above.
 	useLayoutEffect(() => {
-		const scrollElement = body.current?.closest(".scroll");
-		if (!scrollElement || body.current === null) return;
-		setOffset(Math.round(body.current.getBoundingClientRect().top - scrollElement.getBoundingClientRect().top + scrollElement.scrollTop));
+		const scrollElement = bodyRef.current?.closest(".scroll");
+		if (!scrollElement || bodyRef.current === null) return;
+		setOffset(Math.round(bodyRef.current.getBoundingClientRect().top - scrollElement.getBoundingClientRect().top + scrollElement.scrollTop));
 	});
-	const rows = useVirtualizer({ count, getScrollElement: scroller, estimateSize: () => rowPx, overscan: overscanRows, scrollMargin: offsetPx });
-	const items = rows.getVirtualItems();
+	const virtualizer = useVirtualizer({ count, getScrollElement: findScrollElement, estimateSize: () => rowPx, overscan: overscanRows, scrollMargin: offsetPx });
+	const items = virtualizer.getVirtualItems();
 	const [first, last] = [items[0], items.at(-1)];
 	return (
-		<tbody ref={body}>
+		<tbody ref={bodyRef}>
 			<Spacer heightPx={(first?.start ?? offsetPx) - offsetPx} />
 			{items.map(({ index }) => row(index))}
-			<Spacer heightPx={rows.getTotalSize() - ((last?.end ?? offsetPx) - offsetPx)} />
+			<Spacer heightPx={virtualizer.getTotalSize() - ((last?.end ?? offsetPx) - offsetPx)} />
 		</tbody>
 	);
 }

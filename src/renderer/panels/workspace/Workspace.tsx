@@ -18,10 +18,10 @@ const labels = strings.workspace;
 /** Moves the focus between rows with the arrow keys, across tables. */
 function moveFocus(event: KeyboardEvent): void {
 	if (event.key !== "ArrowDown" && event.key !== "ArrowUp") return;
-	const names = [...event.currentTarget.querySelectorAll<HTMLElement>(".row-name")];
+	const nameButtons = [...event.currentTarget.querySelectorAll<HTMLElement>(".row-name")];
 	const row = (event.target as HTMLElement).closest("tr")?.querySelector<HTMLElement>(".row-name");
-	const index = row ? names.indexOf(row) : -1;
-	const button = index < 0 ? undefined : names[index + (event.key === "ArrowDown" ? 1 : -1)];
+	const index = row ? nameButtons.indexOf(row) : -1;
+	const button = index < 0 ? undefined : nameButtons[index + (event.key === "ArrowDown" ? 1 : -1)];
 	if (button === undefined) return;
 	button.focus();
 	event.preventDefault();
@@ -34,7 +34,7 @@ export function Workspace(): ReactElement {
 	const [filter, setFilter] = useState("");
 	const [menu, setMenu] = useState<MenuTarget | null>(null);
 	const onMenu = useCallback<OpenMenu>((target, at) => setMenu({ target, ...at }), []);
-	const tables: TableProps = { filter: filter.trim(), onMenu };
+	const tableProps: TableProps = { filter: filter.trim(), onMenu };
 	return (
 		<div className="workspace panel">
 			<div className="workspace-tools">
@@ -49,10 +49,10 @@ export function Workspace(): ReactElement {
 			</div>
 			{/* biome-ignore lint/a11y/noStaticElementInteractions: handles the arrow keys of the rows inside */}
 			<div className="scroll" onKeyDown={moveFocus}>
-				<NodeTable {...tables} />
-				<LinkTable {...tables} />
-				<MessageTable {...tables} />
-				<GroupTable {...tables} />
+				<NodeTable {...tableProps} />
+				<LinkTable {...tableProps} />
+				<MessageTable {...tableProps} />
+				<GroupTable {...tableProps} />
 			</div>
 			<ActionMenu app={app} run={run} menu={menu} onClose={() => setMenu(null)} />
 		</div>

@@ -14,16 +14,16 @@ const labels = strings.assignment;
 export function StudentForm({ assignment }: { readonly assignment: Assignment }): ReactElement {
 	const app = useApp();
 	const { learners } = app;
-	const current = useStore(learners.store, (state) => state.current);
+	const currentLearner = useStore(learners.store, (state) => state.current);
 	// After "Correct the name…", the learner's work is inactive.
-	const earlier = current?.works.findLast((work) => work.assignment === assignment.id && work.lessons.length > 0)?.student;
-	const [typed, setTyped] = useState<{ readonly name?: string; readonly number?: string }>({});
-	const [offer, setOffer] = useState<readonly LearnerChoice[]>([]);
-	const { name = earlier?.name ?? current?.people.join(", ") ?? "", number = earlier?.number ?? "" } = typed;
+	const previousStudent = currentLearner?.works.findLast((work) => work.assignment === assignment.id && work.lessons.length > 0)?.student;
+	const [edits, setEdits] = useState<{ readonly name?: string; readonly number?: string }>({});
+	const [resumeChoices, setResumeChoices] = useState<readonly LearnerChoice[]>([]);
+	const { name = previousStudent?.name ?? currentLearner?.people.join(", ") ?? "", number = previousStudent?.number ?? "" } = edits;
 	const student = { name: name.trim(), number: number.trim() };
-	const edit = (change: typeof typed): void => {
-		setTyped({ ...typed, ...change });
-		setOffer([]);
+	const edit = (change: typeof edits): void => {
+		setEdits({ ...edits, ...change });
+		setResumeChoices([]);
 	};
 	const isCurrentName = (): boolean => isSameName(learners.current?.people ?? [], [name]);
 	const begin = (): void => {
@@ -37,8 +37,8 @@ export function StudentForm({ assignment }: { readonly assignment: Assignment })
 	const submit = async (): Promise<void> => {
 		await app.attempt(learners.load());
 		if (hasWork(learners.current, assignment.id, student)) return learners.beginAssignedWork(assignment.id, student);
-		const known = knownStudents(learners.store.get().all, assignment.id, student).filter(({ work }) => work !== undefined || !isCurrentName());
-		if (known.length > 0) setOffer(known);
+		const matches = knownStudents(learners.store.get().all, assignment.id, student).filter(({ work }) => work !== undefined || !isCurrentName());
+		if (matches.length > 0) setResumeChoices(matches);
 		else begin();
 	};
 	return (
@@ -66,9 +66,9 @@ export function StudentForm({ assignment }: { readonly assignment: Assignment })
 				/>
 				<small className="soft">{labels.numberHint}</small>
 			</label>
-			{earlier !== undefined && <p>{earlier.number === "" ? labels.answersFollowName : labels.answersFollowNumber}</p>}
-			{offer.length > 0 ? (
-				<ContinueOffer choices={offer} onChoose={resume} onSeparate={begin} />
+			{previousStudent !== undefined && <p>{previousStudent.number === "" ? labels.answersFollowName : labels.answersFollowNumber}</p>}
+			{resumeChoices.length > 0 ? (
+				<ContinueOffer choices={resumeChoices} onChoose={resume} onSeparate={begin} />
 			) : (
 				<button type="submit" className="button primary" aria-disabled={student.name === ""}>
 					<Play aria-hidden="true" /> {labels.begin}

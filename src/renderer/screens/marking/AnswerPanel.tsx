@@ -23,7 +23,7 @@ interface AnswerPanelProps {
 export function AnswerPanel({ marking, state }: AnswerPanelProps): ReactElement | null {
 	const app = useApp();
 	const { results, open, isSaved } = state;
-	const [studentId, answerId] = [useId(), useId()];
+	const [studentElementId, answerId] = [useId(), useId()];
 	const form = useRef<HTMLFormElement>(null);
 	const selectionKey = `${open?.student} ${open?.attempt} ${open?.question}`;
 	const previousKey = useRef<string | null>(null);
@@ -51,7 +51,7 @@ export function AnswerPanel({ marking, state }: AnswerPanelProps): ReactElement 
 	return (
 		<section className="marking-one" aria-label={labelOf(result)}>
 			<header>
-				<h2 id={studentId}>{labelOf(result)}</h2>
+				<h2 id={studentElementId}>{labelOf(result)}</h2>
 				{isReadable && (
 					<button type="button" className="button" onClick={() => void openRun()}>
 						{labels.openRun}
@@ -99,7 +99,7 @@ export function AnswerPanel({ marking, state }: AnswerPanelProps): ReactElement 
 						marking.next();
 					}}
 				>
-					<MarkFields key={selectionKey} mark={mark} describedBy={`${studentId} ${answerId}`} change={(fields) => marking.edit(attempt, mark, fields)} />
+					<MarkFields key={selectionKey} mark={mark} describedBy={`${studentElementId} ${answerId}`} change={(fields) => marking.edit(attempt, mark, fields)} />
 					{nextUnmarked(results, open) === null ? (
 						<p className="soft">{mark.points === null ? labels.last : isSaved ? labels.saved : labels.unsaved}</p>
 					) : (

@@ -21,7 +21,7 @@ const average = (numbers: readonly number[]): string =>
 /** Fewer right answers than this suggest a mistake in the key. */
 const suspiciousRatio = 0.25;
 
-/** Texts are marked by the teacher, not by the key. */
+/** Free-text answers are exempt: the teacher marks them, not the key. */
 const isSuspicious = ({ kind, rightRatio }: Pick<QuestionSummary, "kind" | "rightRatio">): boolean =>
 	kind !== "write" && rightRatio !== null && rightRatio < suspiciousRatio;
 
@@ -30,7 +30,7 @@ export function MarkTable({ marking, state }: MarkTableProps): ReactElement {
 	const { title, results, open, changes } = state;
 	const { students, questions, files } = results;
 	// Listed above the table too, because their columns can be scrolled out of view.
-	const suspicious = questions.flatMap((question, index) => (isSuspicious(question) ? index + 1 : []));
+	const suspiciousQuestionNumbers = questions.flatMap((question, index) => (isSuspicious(question) ? index + 1 : []));
 	return (
 		<section className="marking-all" aria-labelledby="marking-title">
 			<div className="marking-head">
@@ -40,7 +40,7 @@ export function MarkTable({ marking, state }: MarkTableProps): ReactElement {
 						{labels.counts(students.length, results.toMark)} {labels.reconciliation.files(statusCounts(files, fileStatuses))}{" "}
 						{changes.length > 0 && labels.correction.changed(changes.length)}
 					</p>
-					{[...results.warnings, ...(suspicious.length === 0 ? [] : [labels.checkQuestions(suspicious)])].map((warning) => (
+					{[...results.warnings, ...(suspiciousQuestionNumbers.length === 0 ? [] : [labels.checkQuestions(suspiciousQuestionNumbers)])].map((warning) => (
 						<p key={warning} className="marking-flag">
 							{warning}
 						</p>
@@ -73,7 +73,7 @@ export function MarkTable({ marking, state }: MarkTableProps): ReactElement {
 					</thead>
 					<tbody>
 						{students.map((result) => (
-							<Row
+							<MemoisedStudentRow
 								key={result.student.id}
 								result={result}
 								columns={questions.length}
@@ -201,7 +201,7 @@ function StudentRow({ result, columns, pointsMax, openQuestion, marking }: RowPr
 }
 
 /** Results are recomputed on each keystroke, so rows are compared by their displayed content. */
-function signatureOf({
+function serialiseRow({
 	result: {
 		attempts: [best],
 		...result
@@ -212,7 +212,7 @@ function signatureOf({
 	return JSON.stringify([result, props, best?.id, best?.marks.map(({ state, points }) => [state, points])]);
 }
 
-const Row = memo(StudentRow, (before, after) => signatureOf(before) === signatureOf(after));
+const MemoisedStudentRow = memo(StudentRow, (before, after) => serialiseRow(before) === serialiseRow(after));
 
 function Points({ mark: { state, points } }: { readonly mark: QuestionMark }): ReactElement {
 	if (state === "toMark") return <span className="marking-wait">{labels.toMark}</span>;

@@ -18,11 +18,11 @@ interface PointsInputProps {
 export function PointsInput({ label, given, pointsMax, change }: PointsInputProps): ReactElement {
 	/** `start` is restored while the text is invalid: typing 15 passes through 1. */
 	const [draft, setDraft] = useState<{ readonly text: string; readonly start: number | null; readonly points: number | null } | null>(null);
-	const current = draft?.points === given ? draft : null;
+	const activeDraft = draft?.points === given ? draft : null;
 	const isValid = (text: string): boolean => text.trim() === "" || (parsePoints(text) ?? Infinity) <= pointsMax;
-	const isInvalid = current !== null && !isValid(current.text);
+	const isInvalid = activeDraft !== null && !isValid(activeDraft.text);
 	const handleInput = (text: string): void => {
-		const start = current === null ? given : current.start;
+		const start = activeDraft === null ? given : activeDraft.start;
 		const points = isValid(text) ? (parsePoints(text) ?? null) : start;
 		setDraft({ text, start, points });
 		if (points !== given) change(points);
@@ -35,7 +35,7 @@ export function PointsInput({ label, given, pointsMax, change }: PointsInputProp
 				className="input"
 				inputMode="decimal"
 				aria-invalid={isInvalid}
-				value={current?.text ?? given ?? ""}
+				value={activeDraft?.text ?? given ?? ""}
 				onChange={({ target }) => handleInput(target.value)}
 				onBlur={() => isInvalid || setDraft(null)}
 			/>

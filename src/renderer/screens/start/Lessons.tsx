@@ -12,7 +12,7 @@ import { ClusterThumbnail } from "./Thumbnail.tsx";
 const labels = strings.startPage;
 type ListedLesson = AppState["lessons"][number];
 /** Up to this many lessons are laid out in one row, with their summaries. */
-const oneRowMax = 4;
+const singleRowLessonsMax = 4;
 
 export function Lessons(): ReactElement {
 	const app = useApp();
@@ -22,11 +22,11 @@ export function Lessons(): ReactElement {
 	const unreadable = useStore(app.learners.store, (state) => state.unreadable);
 	const lessons = lessonPath(unordered);
 	const isDone = ({ id }: ListedLesson): boolean => app.learners.progressOf(id)?.isDone === true;
-	const done = lessons.filter(isDone).length;
-	const last = lessons.find(({ id }) => id === learner?.lesson);
-	const current = last !== undefined && !isDone(last) ? last : lessons.find((lesson) => !isDone(lesson));
+	const doneCount = lessons.filter(isDone).length;
+	const lastOpenedLesson = lessons.find(({ id }) => id === learner?.lesson);
+	const currentLesson = lastOpenedLesson !== undefined && !isDone(lastOpenedLesson) ? lastOpenedLesson : lessons.find((lesson) => !isDone(lesson));
 	const renderItem = (lesson: ListedLesson): ReactElement => (
-		<PathItem key={lesson.id} lesson={lesson} position={lessons.indexOf(lesson) + 1} isDone={isDone(lesson)} isCurrent={lesson === current} />
+		<PathItem key={lesson.id} lesson={lesson} position={lessons.indexOf(lesson) + 1} isDone={isDone(lesson)} isCurrent={lesson === currentLesson} />
 	);
 	return (
 		<section className="chapter" aria-labelledby="chapter-title">
@@ -34,19 +34,19 @@ export function Lessons(): ReactElement {
 				<h1 id="chapter-title">{labels.title}</h1>
 				{lessons.length > 0 && (
 					<div className="progress">
-						<span>{labels.done(done, lessons.length)}</span>
+						<span>{labels.done(doneCount, lessons.length)}</span>
 						<ol aria-hidden="true">
 							{lessons.map((lesson) => (
-								<li key={lesson.id} className={isDone(lesson) ? "done" : lesson === current ? "here" : ""} />
+								<li key={lesson.id} className={isDone(lesson) ? "done" : lesson === currentLesson ? "here" : ""} />
 							))}
 						</ol>
 					</div>
 				)}
 			</div>
 			<FileProblems summary={strings.learner.unreadable(unreadable.length)} files={unreadable} />
-			{lessons.length > 0 && <NextLessonCard lesson={current} position={current === undefined ? 0 : lessons.indexOf(current) + 1} />}
+			{lessons.length > 0 && <NextLessonCard lesson={currentLesson} position={currentLesson === undefined ? 0 : lessons.indexOf(currentLesson) + 1} />}
 			<nav aria-label={labels.lessons}>
-				{lessons.length <= oneRowMax ? (
+				{lessons.length <= singleRowLessonsMax ? (
 					<ol className="path-row">{lessons.map(renderItem)}</ol>
 				) : (
 					<div className="path">

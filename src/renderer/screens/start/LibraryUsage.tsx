@@ -10,11 +10,11 @@ export function LibraryUsage(): ReactElement {
 	const app = useApp();
 	const [usage, setUsage] = useState<CallReply<"sessions.usage">>();
 	useEffect(() => {
-		let latest = 0;
+		let latestRequestId = 0;
 		const refresh = async (): Promise<void> => {
-			const request = ++latest;
+			const requestId = ++latestRequestId;
 			const reply = await app.attempt(app.client.call("sessions.usage", {}));
-			if (request === latest) setUsage(reply);
+			if (requestId === latestRequestId) setUsage(reply);
 		};
 		void refresh();
 		return app.client.on("library", () => void refresh());

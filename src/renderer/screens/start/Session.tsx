@@ -22,7 +22,7 @@ interface SessionAction {
 function sessionActions(app: AppController, { session, content, problem }: SessionView): readonly SessionAction[] {
 	const run = app.state.runs.find((candidate) => candidate.session === session && canAdvance(candidate));
 	const canContinue = content !== null && problem === null && !content.finished && run === undefined;
-	const refreshAfter = (done: Promise<unknown>): void => void app.attempt(done).then(() => app.listings.refreshSessions());
+	const refreshAfter = (operation: Promise<unknown>): void => void app.attempt(operation).then(() => app.listings.refreshSessions());
 	return [
 		...(canContinue ? [{ label: labels.continue, perform: () => void app.continueSession(session) }] : []),
 		...(run === undefined ? [] : [{ label: labels.endRunAction, perform: () => void app.endRun(run).then(() => app.listings.refreshRuns()) }]),

@@ -23,13 +23,13 @@ export function LessonPages(): ReactElement {
 	const lessons = lessonPath(useStore(app.store, (state) => state.lessons));
 	const [preview, setPreview] = useState<Preview | null>(null);
 	/** Id of the most recently selected lesson; replies for earlier selections are ignored. */
-	const selected = useRef("");
+	const selectedIdRef = useRef("");
 	const exportLesson = (lesson: string, format: LessonFormat) => app.attempt(app.client.call("lessons.export", { lesson, language: userLanguage(), format }));
-	const show = async (lesson: LessonSummary): Promise<void> => {
-		selected.current = lesson.id;
+	const showPreview = async (lesson: LessonSummary): Promise<void> => {
+		selectedIdRef.current = lesson.id;
 		setPreview({ lesson, exported: null });
 		const exported = await exportLesson(lesson.id, "page");
-		if (selected.current === lesson.id) setPreview(exported === undefined ? null : { lesson, exported });
+		if (selectedIdRef.current === lesson.id) setPreview(exported === undefined ? null : { lesson, exported });
 	};
 	return (
 		<div className="teacher-body">
@@ -42,7 +42,7 @@ export function LessonPages(): ReactElement {
 								type="button"
 								className="shelf-row"
 								aria-current={preview?.lesson.id === lesson.id ? "true" : undefined}
-								onClick={() => void show(lesson)}
+								onClick={() => void showPreview(lesson)}
 							>
 								<b className="number">{index + 1}</b>
 								<span>{lesson.title}</span>
@@ -79,17 +79,17 @@ interface PageBarProps {
 
 function PageBar({ ticket, exportAs }: PageBarProps): ReactElement {
 	const app = useApp();
-	const [saving, setSaving] = useState<LessonFormat | null>(null);
+	const [savingFormat, setSavingFormat] = useState<LessonFormat | null>(null);
 	const save = async (format: LessonFormat): Promise<void> => {
-		if (saving !== null) return;
-		setSaving(format);
+		if (savingFormat !== null) return;
+		setSavingFormat(format);
 		const file = format === "page" ? { ticket } : await exportAs(format);
 		if (file !== undefined) await app.save(file.ticket);
-		setSaving(null);
+		setSavingFormat(null);
 	};
 	const saveButton = (format: LessonFormat, label: string, title?: string): ReactElement => (
-		<button type="button" className="button" title={title} aria-busy={saving === format} onClick={() => void save(format)}>
-			{saving === format ? <LoaderCircle className="turning" aria-hidden="true" /> : <Download aria-hidden="true" />} {label}
+		<button type="button" className="button" title={title} aria-busy={savingFormat === format} onClick={() => void save(format)}>
+			{savingFormat === format ? <LoaderCircle className="turning" aria-hidden="true" /> : <Download aria-hidden="true" />} {label}
 		</button>
 	);
 	return (

@@ -5,9 +5,9 @@
 import { type ReactElement, useEffect, useRef } from "react";
 
 export function PaperPage({ html }: { readonly html: string }): ReactElement {
-	const host = useRef<HTMLDivElement>(null);
+	const hostRef = useRef<HTMLDivElement>(null);
 	useEffect(() => {
-		const { current } = host;
+		const { current } = hostRef;
 		if (current === null) return;
 		const root = current.shadowRoot ?? current.attachShadow({ mode: "open" });
 		// The content security policy forbids inline styles, even during parsing, so they move to a constructed stylesheet.
@@ -17,5 +17,5 @@ export function PaperPage({ html }: { readonly html: string }): ReactElement {
 		root.adoptedStyleSheets = [style];
 		root.replaceChildren(...new DOMParser().parseFromString(html.replace(styleElement, ""), "text/html").body.children);
 	}, [html]);
-	return <div ref={host} className="paper" />;
+	return <div ref={hostRef} className="paper" />;
 }
