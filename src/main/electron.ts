@@ -9,7 +9,7 @@ import { registerPageScheme } from "./window/page-scheme.ts";
 import { installQuitHandlers, quitFlag } from "./window/quit-handlers.ts";
 
 function startApp(): void {
-	const failure = new FatalErrorHandler(new ErrorLog(defaultLibraryFolder()));
+	const fatalErrors = new FatalErrorHandler(new ErrorLog(defaultLibraryFolder()));
 	let desktop: Desktop | null = null;
 	/** Files requested before the app was ready. */
 	let pendingFiles: readonly string[] = sessionFilesInArgs(process.argv.slice(1), process.cwd());
@@ -35,15 +35,15 @@ function startApp(): void {
 		if (process.platform !== "darwin") app.quit();
 	});
 	app.on("will-quit", (event) => {
-		if (isClosed || (desktop === null && !failure.hasFailed)) return;
+		if (isClosed || (desktop === null && !fatalErrors.hasFailed)) return;
 		// Close open recordings before quitting.
 		event.preventDefault();
 		const closed = desktop?.close() ?? Promise.resolve();
 		void closed
-			.catch((error: unknown) => failure.fail(error))
+			.catch((error: unknown) => fatalErrors.fail(error))
 			.then(() => {
 				isClosed = true;
-				failure.exit();
+				fatalErrors.exit();
 			});
 	});
 	// Not awaited: Electron becomes ready only after this module has finished loading.

@@ -41,23 +41,23 @@ function parseLessonArgument(argument: string): AssignedLesson {
 	return { text, isOpen, questions: list.split(",").filter((question) => question !== "") };
 }
 
-/** A lesson file gets the name of its folder. Different files that would share an id are named after themselves. */
+/** A lesson file's id is its folder name. If different files would share an id, each gets a unique id derived from its path. */
 function withDistinctIds(lessons: readonly AssignedLesson[]): readonly AssignedLesson[] {
 	const collides = ({ text, isOpen }: AssignedLesson): boolean =>
 		!isOpen && lessons.some((other) => other.text.id === text.id && resolve(other.text.fileName) !== resolve(text.fileName));
-	const taken = lessons.filter((lesson) => !collides(lesson)).map(({ text }) => text.id);
+	const usedIds = lessons.filter((lesson) => !collides(lesson)).map(({ text }) => text.id);
 	return lessons.map((lesson) => {
 		if (!collides(lesson)) return lesson;
 		const path = resolve(lesson.text.fileName);
-		const id = lessonIdFor(basename(basename(path) === "lesson.md" ? dirname(path) : path), taken);
-		taken.push(id);
+		const id = lessonIdFor(basename(basename(path) === "lesson.md" ? dirname(path) : path), usedIds);
+		usedIds.push(id);
 		return { ...lesson, text: { ...lesson.text, id } };
 	});
 }
 
-function titleOf(lessons: readonly AssignedLesson[], given: string | undefined): string {
+function resolveTitle(lessons: readonly AssignedLesson[], titleOption: string | undefined): string {
 	const title =
-		given ??
+		titleOption ??
 		questionsToAssign(lessons)
 			.map((lesson) => lesson.title)
 			.join(", ");
@@ -94,7 +94,7 @@ const slugify = (title: string): string =>
 export async function newAssignmentCommand(names: readonly string[], flags: NewAssignmentFlags, terminal: Terminal): Promise<ExitCode> {
 	const lessons = withDistinctIds(names.map(parseLessonArgument));
 	const seeds = parseIntegerOption("--seeds", flags.seeds, 1_000);
-	const title = titleOf(lessons, flags.title);
+	const title = resolveTitle(lessons, flags.title);
 	const [assignmentFile, keyFile] = ["assignment", "key"].map((kind) => join(flags.out, `${slugify(title)}.${kind}.json`)) as [string, string];
 	const existing = [assignmentFile, keyFile].find((path) => existsSync(path));
 	if (existing !== undefined && flags.force !== true)

@@ -35,8 +35,8 @@ describe("crash report", () => {
 	});
 
 	test("an internal error writes the seed, repro command and stack, and returns exit code 70", () => {
-		const { terminal: to, stderr } = createTerminal();
-		const code = printRunError(assertionError(), { lab: "ping", seed: 42, again: "quorate run ping --seed 42", saved: "a.quorate" }, to);
+		const { terminal, stderr } = createTerminal();
+		const code = printRunError(assertionError(), { lab: "ping", seed: 42, again: "quorate run ping --seed 42", saved: "a.quorate" }, terminal);
 		const [name = ""] = readdirSync(folder);
 		const report = JSON.parse(readFileSync(join(folder, name), "utf8")) as { seed: number; again: string; error: string; stack: string };
 		expect(code).toBe(70);
@@ -50,30 +50,30 @@ describe("crash report", () => {
 	});
 
 	test("is also written for errors that are not a QuorateError", () => {
-		const { terminal: to } = createTerminal();
-		expect(printRunError(new TypeError("undefined is not a function"), {}, to)).toBe(70);
+		const { terminal } = createTerminal();
+		expect(printRunError(new TypeError("undefined is not a function"), {}, terminal)).toBe(70);
 		expect(readdirSync(folder)).toHaveLength(1);
 	});
 
 	test("is not written for expected errors", () => {
-		const { terminal: to, stderr } = createTerminal();
-		expect(printRunError(new QuorateError("usage", "no such thing", { kept: "All is well.", advice: "Ask for another." }), {}, to)).toBe(2);
-		expect(printRunError(new QuorateError("verify-differs", "it differs"), {}, to)).toBe(3);
+		const { terminal, stderr } = createTerminal();
+		expect(printRunError(new QuorateError("usage", "no such thing", { kept: "All is well.", advice: "Ask for another." }), {}, terminal)).toBe(2);
+		expect(printRunError(new QuorateError("verify-differs", "it differs"), {}, terminal)).toBe(3);
 		expect(stderr()).toBe("quorate: no such thing\n  All is well.\n  Ask for another.\nquorate: it differs\n");
 		expect(readdirSync(folder)).toEqual([]);
 	});
 });
 
 describe("Terminal", () => {
-	test("ignores EPIPE and notifies listeners that the reader is gone", () => {
+	test("ignores EPIPE and notifies listeners that the pipe is closed", () => {
 		const out = new PassThrough();
-		const to = new Terminal(out as unknown as WriteStream, new PassThrough() as unknown as WriteStream, {});
+		const terminal = new Terminal(out as unknown as WriteStream, new PassThrough() as unknown as WriteStream, {});
 		let notifications = 0;
-		to.onPipeClosed(() => notifications++);
+		terminal.onPipeClosed(() => notifications++);
 		out.emit("error", Object.assign(new Error("write EPIPE"), { code: "EPIPE" }));
 		expect(notifications).toBe(1);
-		expect(to.readerGone).toBe(true);
-		expect(to.line("nobody hears this")).toBe(true);
+		expect(terminal.readerGone).toBe(true);
+		expect(terminal.line("nobody hears this")).toBe(true);
 	});
 
 	test("uses colour only on a TTY, and respects NO_COLOR", () => {

@@ -64,8 +64,8 @@ function uniqueOutputPath(folder: string | undefined, name: string, usedPaths: S
 		});
 	const { dir, base } = parse(name);
 	const dot = base.indexOf(".", 1);
-	for (let copy = 1; ; copy++) {
-		const path = join(folder, dir, copy === 1 ? base : `${base.slice(0, dot)}-${copy}${base.slice(dot)}`);
+	for (let suffixNumber = 1; ; suffixNumber++) {
+		const path = join(folder, dir, suffixNumber === 1 ? base : `${base.slice(0, dot)}-${suffixNumber}${base.slice(dot)}`);
 		// Some file systems are case-insensitive.
 		if (usedPaths.has(path.toLowerCase())) continue;
 		usedPaths.add(path.toLowerCase());

@@ -116,10 +116,10 @@ function branchLines(session: Session, branchNumber: number): string[] {
 	const origin = parent < 0 ? branchLabel(branchNumber) : `${branchOriginLabel(parent, formatDurationUs(forkUs))}, event ${formatCount(forkIndex)}`;
 	const commands = [...session.commands(branchNumber)];
 	const state = head.finished ? "finished" : "not finished";
-	const shown = commands
+	const commandLines = commands
 		.slice(0, commandsShownMax)
 		.map(({ atUs, origin: commandOrigin, line }) => `              ${formatTime(atUs).padStart(12)}  ${line} (${commandOrigin})`);
-	if (commands.length > shown.length) shown.push(`              and ${commands.length - shown.length} more`);
+	if (commands.length > commandLines.length) commandLines.push(`              and ${commands.length - commandLines.length} more`);
 	return [
 		`  branch ${branchNumber}  ${origin}: ${pluralise(head.eventCount, "event")} up to ${formatDurationUs(head.untilUs)}, ${state}`,
 		`              digest ${toHex(head.digest)}`,
@@ -127,6 +127,6 @@ function branchLines(session: Session, branchNumber: number): string[] {
 			(verdict) =>
 				`              ${checkStatusLabel(verdict, head.finished)}  ${verdict.id}${typeof verdict.observed === "string" ? `: ${verdict.observed}` : ""}`,
 		),
-		...shown,
+		...commandLines,
 	];
 }

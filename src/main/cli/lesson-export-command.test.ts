@@ -11,20 +11,21 @@ import { Terminal } from "./terminal.ts";
 const folder = mkdtempSync(join(tmpdir(), "quorate-lessons-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-function terminal(isTty = false): { readonly out: PassThrough; readonly terminal: Terminal } {
+function createTerminal(isTty = false): { readonly out: PassThrough; readonly terminal: Terminal } {
 	const out = Object.assign(new PassThrough(), { isTTY: isTty });
 	return { out, terminal: new Terminal(out as unknown as WriteStream, new PassThrough() as unknown as WriteStream, {}) };
 }
 
 test("writes a page to standard output", async () => {
-	const output = terminal();
+	const output = createTerminal();
 	expect(await exportLessonsCommand("lost-messages", { format: "page" }, output.terminal)).toBe(exitCodes.ok);
 	expect(String(output.out.read())).toContain("<h1>Lost messages</h1>");
 });
 
 test("saves questions to a file and overwrites it only with --force", async () => {
 	const out = join(folder, "questions.xml");
-	const save = (flags: { readonly force?: boolean } = {}) => exportLessonsCommand("lost-messages", { format: "moodle", out, ...flags }, terminal().terminal);
+	const save = (flags: { readonly force?: boolean } = {}) =>
+		exportLessonsCommand("lost-messages", { format: "moodle", out, ...flags }, createTerminal().terminal);
 	expect(await save()).toBe(exitCodes.ok);
 	expect(readFileSync(out, "utf8")).toContain('<question type="numerical">');
 	await expect(save()).rejects.toThrow(/already exists/);
@@ -32,6 +33,6 @@ test("saves questions to a file and overwrites it only with --force", async () =
 });
 
 test("rejects unknown formats and binary output to a terminal", async () => {
-	await expect(exportLessonsCommand("lost-messages", { format: "pdf" }, terminal().terminal)).rejects.toThrow(/page/);
-	await expect(exportLessonsCommand("lost-messages", { format: "qti" }, terminal(true).terminal)).rejects.toThrow("qti is a binary format");
+	await expect(exportLessonsCommand("lost-messages", { format: "pdf" }, createTerminal().terminal)).rejects.toThrow(/page/);
+	await expect(exportLessonsCommand("lost-messages", { format: "qti" }, createTerminal(true).terminal)).rejects.toThrow("qti is a binary format");
 });

@@ -17,10 +17,10 @@ const defaultSeedCount = 3;
 const seedsMax = 1_000;
 
 export function lessonsCommand(file: string | undefined, flags: LessonsFlags, terminal: Terminal): ExitCode {
-	return file === undefined ? list(flags, terminal) : check(file, flags, terminal);
+	return file === undefined ? printLessonList(flags, terminal) : checkLesson(file, flags, terminal);
 }
 
-function list({ json }: LessonsFlags, terminal: Terminal): ExitCode {
+function printLessonList({ json }: LessonsFlags, terminal: Terminal): ExitCode {
 	const { lessons, invalid } = listLessons("en");
 	if (json === true) terminal.line(JSON.stringify({ lessons, invalid }));
 	else for (const { id, title, minutes, summary } of lessons) terminal.line(`${terminal.style(id, "bold")}  ${title} (${minutes} min)\n    ${summary}`);
@@ -28,15 +28,15 @@ function list({ json }: LessonsFlags, terminal: Terminal): ExitCode {
 	return exitCodes.ok;
 }
 
-function readSeeds(text: string | undefined): readonly number[] {
+function parseSeedsOption(text: string | undefined): readonly number[] {
 	const count = text === undefined ? defaultSeedCount : /^\d{1,4}$/.test(text) ? Number(text) : 0;
 	if (count < 1 || count > seedsMax) throw new QuorateError("usage", `"${text}" is not a number of seeds; write 1 to ${seedsMax}`);
 	return Array.from({ length: count }, (_, index) => (index === 0 ? defaultLessonSeed : index));
 }
 
 /** @throws QuorateError `lab-invalid` listing the errors in the file */
-function check(name: string, { seeds: seedCount, json }: LessonsFlags, terminal: Terminal): ExitCode {
-	const seeds = readSeeds(seedCount);
+function checkLesson(name: string, { seeds: seedCount, json }: LessonsFlags, terminal: Terminal): ExitCode {
+	const seeds = parseSeedsOption(seedCount);
 	const file = lessonIds().includes(name) ? join(lessonsFolder(), name, "lesson.md") : name;
 	const parsed = readLessonFile(file);
 	const { steps } = parsed.lesson;

@@ -67,16 +67,16 @@ describe("the live status table", () => {
 			{ ...check, id: "three", result: "failed", final: true, observed: "81%" },
 			{ ...check, id: "four", result: "undecided", reason: "no crash happened", observed: "0" },
 		] as const;
-		const checkLinesIn = (mode: "running" | "ended"): readonly string[] =>
+		const renderCheckLines = (mode: "running" | "ended"): readonly string[] =>
 			frameLines("Test", { ...buildStatus(plan, () => {}, { checks }), mode }, size, plain).slice(-4);
-		expect(checkLinesIn("running")).toEqual([
+		expect(renderCheckLines("running")).toEqual([
 			" checks    OK so far   one: 0",
 			"           passed      two: 5",
 			"           failed      three: 81%",
 			"           open        four: 0",
 		]);
-		expect(checkLinesIn("ended")[0]).toBe(" checks    passed      one: 0");
-		expect(checkLinesIn("ended")[3]).toBe("           not decided four: no crash happened");
+		expect(renderCheckLines("ended")[0]).toBe(" checks    passed      one: 0");
+		expect(renderCheckLines("ended")[3]).toBe("           not decided four: no crash happened");
 	});
 
 	test("fits the screen, and prefers faulty nodes when rows are omitted", () => {

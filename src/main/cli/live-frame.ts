@@ -23,7 +23,7 @@ const utilisationBarWidth = 10;
 const labelWidth = 10;
 
 /** Selects `count` nodes, preferring faulty and then busy ones, and returns them in plan order. */
-function shownNodes(nodes: readonly NodeView[], count: number): readonly NodeView[] {
+function selectVisibleNodes(nodes: readonly NodeView[], count: number): readonly NodeView[] {
 	if (nodes.length <= count) return nodes;
 	const priority = (node: NodeView): number => (node.status === "up" ? node.utilisationRatio : 2);
 	const ranked = [...nodes.keys()].sort((a, b) => priority(nodes[b] as NodeView) - priority(nodes[a] as NodeView) || a - b);
@@ -41,14 +41,17 @@ function stateStyle({ status, factorMilli }: NodeView): Style {
 }
 
 function nodeLine(node: NodeView, nameWidth: number, columns: number, paint: Paint): string {
-	const busy = node.utilisationRatio;
-	const load = node.status === "down" ? " ".repeat(utilisationBarWidth + 6) : `${bar(busy, utilisationBarWidth)} ${formatPercent(busy).padStart(5)}`;
+	const utilisationRatio = node.utilisationRatio;
+	const load =
+		node.status === "down"
+			? " ".repeat(utilisationBarWidth + 6)
+			: `${bar(utilisationRatio, utilisationBarWidth)} ${formatPercent(utilisationRatio).padStart(5)}`;
 	const head = ` ${padded(node.name, nameWidth)} `;
 	const wait = node.cpuWaitUs === 0 ? "" : `${(node.cpuWaitUs / 1_000).toFixed(1)} ms`;
 	const numbers = ` ${wait.padStart(9)} ${formatCount(node.messagesInPerSecond).padStart(8)} ${formatCount(node.messagesOutPerSecond).padStart(8)} ${String(node.incarnation).padStart(6)}  `;
-	const available = columns - head.length - 11 - load.length - numbers.length;
-	const error = available > 8 && node.lastErrorUs >= 0 ? padded(`${formatSeconds(node.lastErrorUs)} ${node.lastError}`, available).trimEnd() : "";
-	return head + paint(padded(stateText(node), 11), stateStyle(node)) + (busy > 0.8 ? paint(load, "yellow") : load) + numbers + paint(error, "dim");
+	const errorWidth = columns - head.length - 11 - load.length - numbers.length;
+	const error = errorWidth > 8 && node.lastErrorUs >= 0 ? padded(`${formatSeconds(node.lastErrorUs)} ${node.lastError}`, errorWidth).trimEnd() : "";
+	return head + paint(padded(stateText(node), 11), stateStyle(node)) + (utilisationRatio > 0.8 ? paint(load, "yellow") : load) + numbers + paint(error, "dim");
 }
 
 function headerLine(nameWidth: number): string {
@@ -73,9 +76,9 @@ function messagesLine({ messages, events }: ProjectionSnapshot): string {
 }
 
 function linksLine({ links, partition, nodes }: ProjectionSnapshot, paint: Paint): string | undefined {
-	const broken = links.filter(({ forward, backward }) => forward !== "up" || backward !== "up");
-	const parts = broken.slice(0, 4).map(({ name, forward, backward }) => `${name} ${forward === backward ? forward : `${forward}/${backward}`}`);
-	if (broken.length > 4) parts.push(`${broken.length - 4} more`);
+	const faultyLinks = links.filter(({ forward, backward }) => forward !== "up" || backward !== "up");
+	const parts = faultyLinks.slice(0, 4).map(({ name, forward, backward }) => `${name} ${forward === backward ? forward : `${forward}/${backward}`}`);
+	if (faultyLinks.length > 4) parts.push(`${faultyLinks.length - 4} more`);
 	if (partition !== null) parts.push(`partition ${partition.map((group) => `{${group.map((node) => nodes[node]?.name ?? "?").join(" ")}}`).join(" ")}`);
 	return parts.length === 0 ? undefined : ` ${padded("network", labelWidth)}${paint(parts.join(", "), "red")}`;
 }
@@ -94,8 +97,8 @@ export function truncateLine(line: string, columns: number): string {
 	let width = 0;
 	let index = 0;
 	while (index < line.length) {
-		const sequence = line.charCodeAt(index) === 27 ? line.indexOf("m", index) : -1;
-		if (sequence >= 0) index = sequence + 1;
+		const escapeEnd = line.charCodeAt(index) === 27 ? line.indexOf("m", index) : -1;
+		if (escapeEnd >= 0) index = escapeEnd + 1;
 		else if (width === columns) break;
 		else {
 			width++;
@@ -108,19 +111,19 @@ export function truncateLine(line: string, columns: number): string {
 /** The whole table, at most `rows` lines of at most `columns` characters. */
 export function frameLines(title: string, status: RunStatus, { columns, rows }: FrameSize, paint: Paint): string[] {
 	const { view } = status;
-	const above = [progressLine(status, columns, paint)];
-	const below = [messagesLine(view), linksLine(view, paint), ...checkLines(status, paint)].filter((line) => line !== undefined);
-	const available = Math.max(1, rows - 5 - below.length);
-	const nodes = shownNodes(view.nodes, available);
+	const linesAbove = [progressLine(status, columns, paint)];
+	const linesBelow = [messagesLine(view), linksLine(view, paint), ...checkLines(status, paint)].filter((line) => line !== undefined);
+	const nodeRowsMax = Math.max(1, rows - 5 - linesBelow.length);
+	const nodes = selectVisibleNodes(view.nodes, nodeRowsMax);
 	const nameWidth = Math.max(4, Math.min(nameWidthMax, ...[Math.max(...nodes.map(({ name }) => name.length), 4)]));
-	const hidden = view.nodes.length - nodes.length;
+	const hiddenCount = view.nodes.length - nodes.length;
 	const lines = [
 		paint(title, "bold"),
-		...above,
+		...linesAbove,
 		paint(headerLine(nameWidth), "dim"),
 		...nodes.map((node) => nodeLine(node, nameWidth, columns, paint)),
-		...(hidden > 0 ? [paint(` … and ${hidden} more nodes`, "dim")] : []),
-		...below,
+		...(hiddenCount > 0 ? [paint(` … and ${hiddenCount} more nodes`, "dim")] : []),
+		...linesBelow,
 	];
 	return lines.slice(0, rows).map((line) => truncateLine(line, columns));
 }

@@ -58,12 +58,12 @@ export class LiveView implements RunView {
 		this.#terminal.write(`${showCursor}\n`);
 	}
 
-	#draw(above: readonly string[]): void {
+	#draw(scrollingLines: readonly string[]): void {
 		const { columns, rows } = this.#terminal;
 		const size = { columns, rows: rows - 1 };
 		const paint = this.#terminal.style.bind(this.#terminal);
 		const table = this.#status === null ? [] : frameLines(this.#title, this.#status, size, paint);
-		const lines = [...above.map((line) => truncateLine(line, columns)), ...table];
+		const lines = [...scrollingLines.map((line) => truncateLine(line, columns)), ...table];
 		const cursorUp = this.#drawnRows > 0 ? `\x1b[${this.#drawnRows}A\r` : "";
 		this.#terminal.write(`${beginFrame}${cursorUp}${lines.map((line) => `${line}${clearToLineEnd}\n`).join("")}${clearBelow}${endFrame}`);
 		this.#drawnRows = table.length;

@@ -80,10 +80,10 @@ export async function markCommand(
 		for (const warning of warnings) terminal.note(`quorate: ${printable(warning)}`);
 	};
 	// Tables are checked first, because marking can take long.
-	const fill = flags.fill === undefined ? null : readTable(flags.fill);
+	const gradebookFile = flags.fill === undefined ? null : readTable(flags.fill);
 	const platform = platforms.find((candidate) => candidate === gradebook);
-	if (fill !== null && platform !== undefined) readPlatformTable(fill.table, platform);
-	else if (fill !== null) warn(["--fill has no effect without --for moodle or --for canvas."]);
+	if (gradebookFile !== null && platform !== undefined) readPlatformTable(gradebookFile.table, platform);
+	else if (gradebookFile !== null) warn(["--fill has no effect without --for moodle or --for canvas."]);
 	const roster = flags.roster === undefined ? null : readRoster(readTable(flags.roster).table);
 	const folder = detailsFolderOf(flags.out);
 	const { database, warnings } = locateDatabase(key.assignment.id, { keyPath: flags.key, folder });
@@ -100,16 +100,16 @@ export async function markCommand(
 	const imported = marking.importSheets();
 	warn([...warnings, ...imported.warnings]);
 	if (roster !== null) marking.setRoster(roster);
-	else if (fill !== null && platform !== undefined && flags.assign.length + flags.set.length > 0) marking.setRoster(readRoster(fill.table));
+	else if (gradebookFile !== null && platform !== undefined && flags.assign.length + flags.set.length > 0) marking.setRoster(readRoster(gradebookFile.table));
 	applyDecisions(marking, flags);
-	const exported = exportGradebook(marking, { gradebook, fill, column: flags.column ?? null, overwrite: flags.overwrite === true });
-	const replaced = writeOutputs(marking, { ...exported, out: flags.out, imported });
-	report(marking, exported.results, flags.out, terminal);
-	warn([...exported.results.warnings, ...exported.warnings, ...replaced]);
+	const exported = exportGradebook(marking, { gradebook, fill: gradebookFile, column: flags.column ?? null, overwrite: flags.overwrite === true });
+	const outputWarnings = writeOutputs(marking, { ...exported, out: flags.out, imported });
+	printSummary(marking, exported.results, flags.out, terminal);
+	warn([...exported.results.warnings, ...exported.warnings, ...outputWarnings]);
 	return exitCodes.ok;
 }
 
-interface Input {
+interface MarkInputOptions {
 	readonly path: string;
 	readonly part: Part | null;
 	readonly flags: MarkFlags;
@@ -117,7 +117,7 @@ interface Input {
 }
 
 /** @returns the number of hand-ins; null if interrupted */
-async function markInput(marking: ClassMarking, { path, part, flags, createPool }: Input, terminal: Terminal): Promise<number | null> {
+async function markInput(marking: ClassMarking, { path, part, flags, createPool }: MarkInputOptions, terminal: Terminal): Promise<number | null> {
 	const pool = createPool({
 		threads: flags.threads === undefined ? undefined : parsePositiveInteger("--threads", flags.threads),
 		heapMb: parsePositiveInteger("--memory-mb", flags.memoryMb),
@@ -152,17 +152,17 @@ async function markInput(marking: ClassMarking, { path, part, flags, createPool 
 	}
 }
 
-function report(marking: ClassMarking, results: ClassResults, out: string, terminal: Terminal): void {
+function printSummary(marking: ClassMarking, results: ClassResults, out: string, terminal: Terminal): void {
 	const { students, files, toMark } = results;
-	const flag = (word: string, text: string): void => void terminal.line(`${terminal.style(word, "yellow")} ${printable(text)}`);
+	const printNotice = (tag: string, text: string): void => void terminal.line(`${terminal.style(tag, "yellow")} ${printable(text)}`);
 	for (const result of students) {
-		if (result.status === "no submission") flag("NO SUBMISSION", labelOf(result));
-		else if (result.notes.length > 0) flag("LOOK", `${labelOf(result)} (${result.attempts[0]?.files[0] ?? "no file"}): ${result.notes.join(" ")}`);
+		if (result.status === "no submission") printNotice("NO SUBMISSION", labelOf(result));
+		else if (result.notes.length > 0) printNotice("LOOK", `${labelOf(result)} (${result.attempts[0]?.files[0] ?? "no file"}): ${result.notes.join(" ")}`);
 	}
 	for (const { student, before, after } of marking.trackTotals(results))
-		flag("CHANGED", `${student}: ${before} -> ${after} points since the key was corrected`);
-	const shares = results.questions.flatMap(({ name, rightRatio }) => (rightRatio === null ? [] : `${name} ${Math.round(rightRatio * 100)}%`));
-	if (shares.length > 0) terminal.line(`Right answers: ${shares.join(", ")}`);
+		printNotice("CHANGED", `${student}: ${before} -> ${after} points since the key was corrected`);
+	const correctRates = results.questions.flatMap(({ name, rightRatio }) => (rightRatio === null ? [] : `${name} ${Math.round(rightRatio * 100)}%`));
+	if (correctRates.length > 0) terminal.line(`Right answers: ${correctRates.join(", ")}`);
 	terminal.line(`${out}: ${formatCount(students.length, "student")} (${statusCounts(students, studentStatuses)})`);
 	terminal.line(`${join(marking.folder, "reconciliation.csv")}: ${formatCount(files.length, "file")} (${statusCounts(files, fileStatuses)})`);
 	if (students.some(({ status }) => status === "unmatched"))

@@ -7,32 +7,36 @@ import { type Decision, emptyMark, type MarkEdit, parsePoints } from "../../shar
 import { suggestionHint } from "../../shared/nearest.ts";
 import type { ClassMarking } from "../marking/class-marking.ts";
 
-function findStudent({ students }: ClassResults, typed: string): StudentResult {
-	const wanted = typed.trim();
+function findStudent({ students }: ClassResults, studentText: string): StudentResult {
+	const query = studentText.trim();
 	// Students choose their names and numbers, so an id takes precedence.
-	const byId = students.filter(({ student }) => student.id === wanted);
+	const byId = students.filter(({ student }) => student.id === query);
 	const matches =
-		byId.length > 0 ? byId : students.filter(({ student }) => (wanted !== "" && student.number === wanted) || nameKey(student.name) === nameKey(wanted));
+		byId.length > 0 ? byId : students.filter(({ student }) => (query !== "" && student.number === query) || nameKey(student.name) === nameKey(query));
 	const [match, ...others] = matches;
 	if (match === undefined)
 		throw new QuorateError(
 			"usage",
-			`There is no student "${wanted}"${suggestionHint(
-				wanted,
+			`There is no student "${query}"${suggestionHint(
+				query,
 				students.map(({ student }) => student.name),
 			)}`,
 		);
 	if (others.length === 0) return match;
 	const choices = matches.map(({ student, attempts: [best] }) => `${student.id} (${best?.files[0] ?? "no submission"})`);
-	throw new QuorateError("usage", `"${wanted}" fits ${matches.length} students`, { advice: `Use an id: ${choices.join(", ")}` });
+	throw new QuorateError("usage", `"${query}" fits ${matches.length} students`, { advice: `Use an id: ${choices.join(", ")}` });
 }
 
-function parseAssign(results: ClassResults, typed: string): Decision {
-	const [, path, studentText] = /^(.+)=([^=]*)$/s.exec(typed) ?? [];
-	if (path === undefined || studentText === undefined) throw new QuorateError("usage", `Expected FILE=STUDENT for --assign; found "${typed}"`);
-	const wanted = path.normalize("NFC").replaceAll("\\", "/");
-	// A shell completes the path with the hand-in folder in front.
-	const matchers = [(file: string) => file === wanted, (file: string) => file.endsWith(`/${wanted}`), (file: string) => wanted.endsWith(`/${file}`)];
+function parseAssign(results: ClassResults, argument: string): Decision {
+	const [, path, studentText] = /^(.+)=([^=]*)$/s.exec(argument) ?? [];
+	if (path === undefined || studentText === undefined) throw new QuorateError("usage", `Expected FILE=STUDENT for --assign; found "${argument}"`);
+	const normalisedPath = path.normalize("NFC").replaceAll("\\", "/");
+	// Shell completion prefixes the path with the hand-in folder.
+	const matchers = [
+		(file: string) => file === normalisedPath,
+		(file: string) => file.endsWith(`/${normalisedPath}`),
+		(file: string) => normalisedPath.endsWith(`/${file}`),
+	];
 	const matches = matchers.map((isMatch) => results.files.filter(({ file }) => isMatch(file))).find((files) => files.length > 0) ?? [];
 	const [attempt, ...others] = new Set(matches.map((match) => match.attempt.id));
 	if (attempt === undefined || others.length > 0)
@@ -41,11 +45,11 @@ function parseAssign(results: ClassResults, typed: string): Decision {
 	return { kind: "authors", attempt, students };
 }
 
-function parseSet(results: ClassResults, typed: string): Decision | MarkEdit {
-	const [, studentText, question, value = ""] = /^(.+?)(?::([a-z0-9-]+\/[a-z0-9-]+))?=([^=]*)$/s.exec(typed) ?? [];
+function parseSet(results: ClassResults, argument: string): Decision | MarkEdit {
+	const [, studentText, question, value = ""] = /^(.+?)(?::([a-z0-9-]+\/[a-z0-9-]+))?=([^=]*)$/s.exec(argument) ?? [];
 	const points = value === "" ? null : parsePoints(value);
 	if (studentText === undefined || points === undefined)
-		throw new QuorateError("usage", `Expected STUDENT=POINTS or STUDENT:LESSON/QUESTION=POINTS for --set; found "${typed}"`);
+		throw new QuorateError("usage", `Expected STUDENT=POINTS or STUDENT:LESSON/QUESTION=POINTS for --set; found "${argument}"`);
 	const {
 		student,
 		attempts: [best],
@@ -66,7 +70,7 @@ export function applyDecisions(marking: ClassMarking, { assign, set }: { readonl
 	] as const) {
 		if (values.length === 0) continue;
 		const results = marking.results();
-		const changes = values.map((typed) => parse(results, typed));
+		const changes = values.map((argument) => parse(results, argument));
 		marking.store.write((tables) => changes.flatMap((change) => tables.apply(change)));
 	}
 }

@@ -42,29 +42,29 @@ async function printEvents(session: Session, branch: number, filter: EventSelect
 	const { plan } = session;
 	const nodeWidth = Math.min(24, Math.max(4, ...plan.nodes.map(({ name }) => name.length)));
 	const bounds = { ...(filter.fromUs === undefined ? {} : { fromUs: filter.fromUs }), ...(filter.toUs === undefined ? {} : { toUs: filter.toUs }) };
-	let shown = 0;
+	let printedCount = 0;
 	let chunk = "";
 	for (const event of session.events({ branch, ...bounds })) {
 		if (!matchesFilter(event, filter)) continue;
-		shown++;
+		printedCount++;
 		chunk += `${formatEvent(event, plan, nodeWidth)}\n`;
 		if (chunk.length < chunkChars) continue;
 		terminal.write(chunk);
 		chunk = "";
 		await terminal.drained();
-		if (terminal.readerGone) return shown;
+		if (terminal.readerGone) return printedCount;
 	}
 	terminal.write(chunk);
-	return shown;
+	return printedCount;
 }
 
 export async function replayCommand(path: string, flags: FilterFlags & ReadFlags, terminal: Terminal): Promise<ExitCode> {
 	return withSession(path, flags, terminal, async (session) => {
 		const branch = parseBranch(session, flags.branch);
-		const shown = await printEvents(session, branch, parseFilterFlags(flags, session.plan), terminal);
+		const printedCount = await printEvents(session, branch, parseFilterFlags(flags, session.plan), terminal);
 		const { detail } = session.header;
 		const detailNote = detail === "full" ? "" : `. The run was saved with detail ${detail}, not with every event`;
-		terminal.note(`${formatCount(shown)} of ${pluralise(session.head(branch).eventCount, "event")}${detailNote}`);
+		terminal.note(`${formatCount(printedCount)} of ${pluralise(session.head(branch).eventCount, "event")}${detailNote}`);
 		return exitCodes.ok;
 	});
 }

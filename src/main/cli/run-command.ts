@@ -41,10 +41,10 @@ const executorText: { readonly [name in ExecutorName]: string } = {
 
 export async function runCommand(lab: string | undefined, flags: RunFlags, terminal: Terminal): Promise<ExitCode> {
 	const view = createView(flags, terminal);
-	const { task, title, identity, newSessionPath, warnings } = await prepare(lab, flags);
+	const { task, title, identity, newSessionPath, warnings } = await prepareRun(lab, flags);
 	if (newSessionPath !== null && flags.force !== true) requireNewSessionPath(newSessionPath);
 	view.begin(title);
-	for (const remark of warnings) view.note(`Note: ${remark}`);
+	for (const warning of warnings) view.note(`Note: ${warning}`);
 	const run = new LabRun(
 		{ ...task, statusEveryMs: view.statusEveryMs, reportsLines: view.wantsLines },
 		{
@@ -72,13 +72,13 @@ export async function runCommand(lab: string | undefined, flags: RunFlags, termi
 	}
 }
 
-function exitCodeFor(outcome: RunOutcome, interrupted: boolean, terminal: Terminal): ExitCode {
+function exitCodeFor(outcome: RunOutcome, isInterrupted: boolean, terminal: Terminal): ExitCode {
 	if (outcome.recordingFailure !== null) {
 		const failure = deserialiseError(outcome.recordingFailure);
 		printError(failure, terminal);
 		return exitCodeOf(failure.code);
 	}
-	if (interrupted) return exitCodes.interrupted;
+	if (isInterrupted) return exitCodes.interrupted;
 	return exitCodeOfChecks(outcome.verdicts);
 }
 
@@ -91,7 +91,7 @@ function createView({ json }: RunFlags, terminal: Terminal): RunView {
 	return terminal.isInteractive ? new LiveView(terminal) : new PlainView(terminal);
 }
 
-async function prepare(lab: string | undefined, flags: RunFlags): Promise<PreparedRun> {
+async function prepareRun(lab: string | undefined, flags: RunFlags): Promise<PreparedRun> {
 	if (flags.again !== undefined) {
 		if (lab !== undefined) throw new QuorateError("usage", "--again uses the lab of the session; do not give a lab");
 		return prepareFromSession(flags, flags.again);

@@ -35,9 +35,9 @@ export function parseChoice<const Choice extends string>(name: string, text: str
 }
 
 export function parsePositiveDuration(name: string, text: string): number {
-	const us = parseDurationUs(text);
-	if (us <= 0) throw new QuorateError("usage", `${name} must be a duration above zero, such as 30s; found ${text}`);
-	return us;
+	const durationUs = parseDurationUs(text);
+	if (durationUs <= 0) throw new QuorateError("usage", `${name} must be a duration above zero, such as 30s; found ${text}`);
+	return durationUs;
 }
 
 export function parseWholeNumber(name: string, text: string, { min, max = Number.MAX_SAFE_INTEGER }: { readonly min: number; readonly max?: number }): number {

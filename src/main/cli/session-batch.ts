@@ -35,7 +35,7 @@ export interface SessionsFlags extends ReadFlags {
 /** `batchItem` is null if only one session was given; the handler then prints its full output. */
 export type SessionHandler = (session: Session, batchItem: BatchItem | null) => Promise<ExitCode> | ExitCode;
 
-function filesIn(folder: string): readonly SessionFile[] {
+function findSessionFiles(folder: string): readonly SessionFile[] {
 	const paths = readdirSync(folder, { recursive: true, withFileTypes: true })
 		.filter((entry) => entry.isFile() && entry.name.toLowerCase().endsWith(extension))
 		.map((entry) => join(entry.parentPath, entry.name))
@@ -51,7 +51,7 @@ function withoutExtension(path: string): string {
 const isFolder = (path: string): boolean => statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
 
 /** From least to most severe. A session that fails verification is worse than an unreadable one. */
-const bySeverity: readonly ExitCode[] = [
+const exitCodesBySeverity: readonly ExitCode[] = [
 	exitCodes.ok,
 	exitCodes.notVerified,
 	exitCodes.usage,
@@ -64,7 +64,7 @@ class WorstExitCode {
 	code: ExitCode = exitCodes.ok;
 
 	add(code: ExitCode): void {
-		if (bySeverity.indexOf(code) > bySeverity.indexOf(this.code)) this.code = code;
+		if (exitCodesBySeverity.indexOf(code) > exitCodesBySeverity.indexOf(this.code)) this.code = code;
 	}
 }
 
@@ -74,18 +74,18 @@ class WorstExitCode {
  * @throws QuorateError if a single file was given and cannot be used
  */
 export async function forEachSession(paths: readonly string[], flags: SessionsFlags, terminal: Terminal, use: SessionHandler): Promise<ExitCode> {
-	const [only] = paths;
-	if (only !== undefined && paths.length === 1 && !isFolder(only)) {
-		const { code, runs } = await withSession(only, flags, terminal, async (session) => ({
+	const [firstPath] = paths;
+	if (firstPath !== undefined && paths.length === 1 && !isFolder(firstPath)) {
+		const { code, runCount } = await withSession(firstPath, flags, terminal, async (session) => ({
 			code: session.runCount === 1 ? await use(session, null) : exitCodes.ok,
-			runs: session.runCount,
+			runCount: session.runCount,
 		}));
-		if (runs === 1) return code;
+		if (runCount === 1) return code;
 	}
 	const worst = new WorstExitCode();
 	for (const path of paths) {
 		try {
-			const files = isFolder(path) ? filesIn(path) : [{ path, name: withoutExtension(basename(path)) }];
+			const files = isFolder(path) ? findSessionFiles(path) : [{ path, name: withoutExtension(basename(path)) }];
 			for (const file of files) {
 				await forEachRun(file, { flags, terminal, use, worst });
 				if (terminal.readerGone || worst.code === exitCodes.interrupted) return worst.code;
@@ -134,11 +134,11 @@ async function forEachRun(
 	context: OutputContext & { readonly use: SessionHandler; readonly worst: WorstExitCode },
 ): Promise<void> {
 	const { flags, terminal, use, worst } = context;
-	for (let run = 0, runs = 1; run < runs; run++) {
+	for (let run = 0, runCount = 1; run < runCount; run++) {
 		try {
 			const code = await withRun({ path, run }, { flags, terminal }, (session) => {
-				runs = session.runCount;
-				const isSingleRun = runs === 1;
+				runCount = session.runCount;
+				const isSingleRun = runCount === 1;
 				return use(session, {
 					label: isSingleRun ? path : `${path}, run ${run + 1}`,
 					name: isSingleRun ? name : join(dirname(name), `${basename(name)}-${run + 1}`),

@@ -55,16 +55,16 @@ export interface EventSelection {
 	readonly kinds?: ReadonlySet<EventKind>;
 }
 
-const classes = ["control", "network", "node"] as const;
+const eventClasses = ["control", "network", "node"] as const;
 
-function kindsNamed(term: string): readonly EventKind[] {
-	if (classes.some((className) => className === term)) return eventKinds.filter((kind) => eventSchema[kind].class === term);
+function resolveKinds(term: string): readonly EventKind[] {
+	if (eventClasses.some((className) => className === term)) return eventKinds.filter((kind) => eventSchema[kind].class === term);
 	const kind = eventKinds.find((candidate) => candidate.toLowerCase() === term.toLowerCase());
-	if (kind === undefined) throw new QuorateError("usage", `Unknown kind of event: "${term}"${suggestionHint(term, [...eventKinds, ...classes])}`);
+	if (kind === undefined) throw new QuorateError("usage", `Unknown kind of event: "${term}"${suggestionHint(term, [...eventKinds, ...eventClasses])}`);
 	return [kind];
 }
 
-function nodesNamed(target: string, plan: Plan): readonly number[] {
+function resolveNodes(target: string, plan: Plan): readonly number[] {
 	const nodes = planIndexOf(plan).nodesMatching(target);
 	if (nodes.length === 0) throw new QuorateError("usage", `Node not found: "${target}"${suggestionHint(target, planIndexOf(plan).nodeNames)}`);
 	return nodes;
@@ -82,7 +82,7 @@ export function parseFilterFlags({ from, to, node = [], kind = [] }: FilterFlags
 	return {
 		...(fromUs === undefined ? {} : { fromUs }),
 		...(toUs === undefined ? {} : { toUs }),
-		...(node.length === 0 ? {} : { nodes: new Set(splitCommas(node).flatMap((target) => nodesNamed(target, plan))) }),
-		...(kind.length === 0 ? {} : { kinds: new Set(splitCommas(kind).flatMap(kindsNamed)) }),
+		...(node.length === 0 ? {} : { nodes: new Set(splitCommas(node).flatMap((target) => resolveNodes(target, plan))) }),
+		...(kind.length === 0 ? {} : { kinds: new Set(splitCommas(kind).flatMap(resolveKinds)) }),
 	};
 }

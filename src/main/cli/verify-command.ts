@@ -32,7 +32,7 @@ export async function verifyCommand(paths: readonly string[], flags: VerifyFlags
 		const changed = changedParts(session, registry);
 		if (flags.json === true) terminal.line(JSON.stringify(toJson(session, { result, changed, verdicts })));
 		else if (batchItem === null) {
-			for (const verdict of verdicts) for (const line of branchLines(session, verdict, terminal)) terminal.line(line);
+			for (const verification of verdicts) for (const line of branchLines(session, verification, terminal)) terminal.line(line);
 			for (const line of changedLines(changed)) terminal.line(line);
 		} else terminal.line(`${batchItem.label}: ${summaryLine(session, { result, changed, verdicts }, terminal)}`);
 		return exitCodeByResult[result];
@@ -60,37 +60,37 @@ function changedLines(changed: readonly ChangedPart[]): readonly string[] {
 /** One-line summary for a batch, taken from the worst branch. */
 function summaryLine(session: Session, { result, changed, verdicts }: SessionVerification, terminal: Terminal): string {
 	if (result === "same") {
-		const events = verdicts.reduce((sum, verdict) => sum + (verdict.kind === "same" ? verdict.events : 0), 0);
+		const events = verdicts.reduce((sum, verification) => sum + (verification.kind === "same" ? verification.events : 0), 0);
 		return `${terminal.style("PASS", "green")}: ${pluralise(events, "event")} match in ${pluralise(verdicts.length, "branch", "branches")}`;
 	}
-	const worst = verdicts.find((verdict) => overallResult([verdict]) === result) ?? verdicts.find(({ kind }) => kind !== "same");
-	const [first = ""] = worst === undefined ? [] : branchLines(session, worst, terminal);
-	return [first, ...changedLines(changed).map((line) => line.trim())].join("; ");
+	const worst = verdicts.find((verification) => overallResult([verification]) === result) ?? verdicts.find(({ kind }) => kind !== "same");
+	const [firstLine = ""] = worst === undefined ? [] : branchLines(session, worst, terminal);
+	return [firstLine, ...changedLines(changed).map((line) => line.trim())].join("; ");
 }
 
 /** The first line states the result. */
-function branchLines(session: Session, verdict: BranchVerification, terminal: Terminal): readonly string[] {
-	const branch = session.branches.length > 1 ? `${branchLabel(verdict.branch)}: ` : "";
+function branchLines(session: Session, verification: BranchVerification, terminal: Terminal): readonly string[] {
+	const branch = session.branches.length > 1 ? `${branchLabel(verification.branch)}: ` : "";
 	const failLabel = `${branch}${terminal.style("FAIL", "red")}`;
 	const warningLabel = (text: string): string => `${branch}${terminal.style(text, "yellow")}`;
-	switch (verdict.kind) {
+	switch (verification.kind) {
 		case "same": {
-			const { finished } = session.head(verdict.branch);
+			const { finished } = session.head(verification.branch);
 			const suffix = finished ? "" : " (the run is not finished)";
-			return [`${branch}${terminal.style("PASS", "green")}: ${pluralise(verdict.events, "event")} match${suffix}; digest ${verdict.digest}`];
+			return [`${branch}${terminal.style("PASS", "green")}: ${pluralise(verification.events, "event")} match${suffix}; digest ${verification.digest}`];
 		}
 		case "partly":
 			return [
-				`${warningLabel("PARTLY VERIFIED")}: ${pluralise(verdict.events, "event")} match. Not run again, because their services have changed: ${verdict.leftOut.join(", ")}`,
+				`${warningLabel("PARTLY VERIFIED")}: ${pluralise(verification.events, "event")} match. Not run again, because their services have changed: ${verification.leftOut.join(", ")}`,
 			];
 		case "notRun":
-			return [`${warningLabel("NOT VERIFIED")}: the file is undamaged, but it cannot be run again: ${obstacleMessages[verdict.obstacle]}`];
+			return [`${warningLabel("NOT VERIFIED")}: the file is undamaged, but it cannot be run again: ${obstacleMessages[verification.obstacle]}`];
 		case "empty":
 			return [`${warningLabel("NOT VERIFIED")}: the file has no events`];
 		case "verdicts":
-			return [`${failLabel}: all events match, but these check results differ: ${verdict.ids.join(", ")}`];
+			return [`${failLabel}: all events match, but these check results differ: ${verification.ids.join(", ")}`];
 		case "differs": {
-			const { index, exact, fromIndex, recorded, repeated } = verdict.difference;
+			const { index, exact, fromIndex, recorded, repeated } = verification.difference;
 			const location = exact
 				? `first difference at event ${formatCount(index)}`
 				: `first difference between events ${formatCount(fromIndex)} and ${formatCount(index)} (not every event is in the file: detail ${session.header.detail})`;

@@ -19,7 +19,7 @@ export interface AssignmentCallsDependencies extends MarkingCallsDependencies {
 export function assignmentCalls(dependencies: AssignmentCallsDependencies): CallHandlers<AssignmentCall> {
 	const { assignments, fileReader } = dependencies;
 	return {
-		"assignments.handIn": (request) => handIn(dependencies, request),
+		"assignments.handIn": (request) => createHandIn(dependencies, request),
 		"assignments.questions": async ({ lessons }) => ({
 			lessons: (await fileReader.query("questions", { lessons: assignedLessons(lessons) })) as CallReply<"assignments.questions">["lessons"],
 		}),
@@ -28,7 +28,7 @@ export function assignmentCalls(dependencies: AssignmentCallsDependencies): Call
 	};
 }
 
-async function handIn(
+async function createHandIn(
 	{ assignments, library, files, runs, fileReader, lessonWorker, appVersion }: AssignmentCallsDependencies,
 	{ header, lessons }: CallRequest<"assignments.handIn">,
 ): Promise<CallReply<"assignments.handIn">> {

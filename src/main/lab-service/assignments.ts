@@ -24,8 +24,8 @@ export function assignedLessons(lessons: CallRequest<"assignments.make">["lesson
 	return lessons.map(({ lesson, text, labFiles, questions }) => {
 		const isOpen = text === null;
 		if (isOpen && !lessonIds().includes(lesson)) throw new QuorateError("lab-not-found", `Lesson not found: "${lesson}"`);
-		const own = { text: text ?? "", fileName: `${lesson}.md`, id: lesson, language: "en", labFiles };
-		return { text: isOpen ? readLessonText(join(lessonsFolder(), lesson, "lesson.md")) : own, isOpen, questions };
+		const customLessonText = { text: text ?? "", fileName: `${lesson}.md`, id: lesson, language: "en", labFiles };
+		return { text: isOpen ? readLessonText(join(lessonsFolder(), lesson, "lesson.md")) : customLessonText, isOpen, questions };
 	});
 }
 

@@ -47,12 +47,12 @@ describe("cancelling a call", () => {
 		connection.receive(writeFrame({ kind: "hello", contractVersion }));
 		const call = (id: number): void => connection.receive(writeFrame({ kind: "call", id, call: "runs.list", request: {} }));
 		const cancel = (id: number): void => connection.receive(writeFrame({ kind: "cancel", id }));
-		return { connection, heard: sentFrames, signals, call, cancel };
+		return { connection, sentFrames, signals, call, cancel };
 	}
 	const nextTurn = () => new Promise((resolve) => setImmediate(resolve));
 
-	test("aborts its handler and rejects it, leaving other calls alone", async () => {
-		const { heard: sentFrames, signals, call, cancel } = pendingConnection();
+	test("aborts its handler and rejects the call, without affecting other calls", async () => {
+		const { sentFrames, signals, call, cancel } = pendingConnection();
 		for (const id of [1, 2, 3]) call(id);
 		cancel(2);
 		cancel(99);
@@ -62,7 +62,7 @@ describe("cancelling a call", () => {
 	});
 
 	test("frees its slot at once, even when every slot is in use", async () => {
-		const { heard: sentFrames, call, cancel } = pendingConnection();
+		const { sentFrames, call, cancel } = pendingConnection();
 		for (let id = 1; id <= 64; id++) call(id);
 		call(65);
 		expect(sentFrames.at(-1)).toMatchObject({ kind: "refusal", id: 65, error: { code: "too-busy" } });

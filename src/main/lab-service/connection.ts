@@ -30,9 +30,9 @@ export interface ConnectionDependencies {
 	nowMs(): number;
 }
 
-/** Concurrent calls. */
+/** Maximum number of concurrent calls. */
 const callsMax = 64;
-/** Token bucket rate and, below, its capacity. */
+/** Refill rate of the token bucket; `framesBurst` is its capacity. */
 const framesPerSecond = 500;
 const framesBurst = 1_000;
 /** Consecutive invalid requests after which the connection is closed. */
@@ -46,7 +46,7 @@ const knownCalls: ReadonlySet<string> = new Set(callNames);
 
 export class Connection {
 	/** Subscription count per run; a window may show one run twice. */
-	readonly #watched = new Map<string, number>();
+	readonly #subscriptionCounts = new Map<string, number>();
 	readonly #dependencies: ConnectionDependencies;
 	#isGreeted = false;
 	#isClosed = false;
@@ -54,7 +54,7 @@ export class Connection {
 	readonly #pendingCalls = new Map<AbortController, number>();
 	#tokens = framesBurst;
 	#refilledAtMs: number;
-	#invalidRequests = 0;
+	#invalidRequestCount = 0;
 
 	constructor(dependencies: ConnectionDependencies) {
 		this.#dependencies = dependencies;
@@ -75,22 +75,22 @@ export class Connection {
 
 	/** Ids of the runs that this window subscribes to. */
 	get watched(): readonly string[] {
-		return [...this.#watched.keys()];
+		return [...this.#subscriptionCounts.keys()];
 	}
 
 	watches(run: string): boolean {
-		return this.#watched.has(run);
+		return this.#subscriptionCounts.has(run);
 	}
 
 	watch(run: string): void {
-		this.#watched.set(run, (this.#watched.get(run) ?? 0) + 1);
+		this.#subscriptionCounts.set(run, (this.#subscriptionCounts.get(run) ?? 0) + 1);
 	}
 
 	/** Undoes one `watch`. */
 	unwatch(run: string): void {
-		const count = (this.#watched.get(run) ?? 0) - 1;
-		if (count > 0) this.#watched.set(run, count);
-		else this.#watched.delete(run);
+		const count = (this.#subscriptionCounts.get(run) ?? 0) - 1;
+		if (count > 0) this.#subscriptionCounts.set(run, count);
+		else this.#subscriptionCounts.delete(run);
 	}
 
 	/** Marks the connection as closed and aborts its pending calls. */
@@ -124,9 +124,9 @@ export class Connection {
 
 	push<Name extends PushName>(push: Name, content: Push<Name>): void {
 		if (this.#isClosed || !this.#isGreeted) return;
-		const backlog = this.#dependencies.port.backlogBytes();
-		if (push === "status" && backlog > statusBacklogBytes) return;
-		if (backlog > backlogBytesMax) {
+		const backlogBytes = this.#dependencies.port.backlogBytes();
+		if (push === "status" && backlogBytes > statusBacklogBytes) return;
+		if (backlogBytes > backlogBytesMax) {
 			this.#dependencies.port.close("the window takes nothing any more");
 			return;
 		}
@@ -177,8 +177,8 @@ export class Connection {
 	#reject(id: number, error: unknown): void {
 		const view = this.#dependencies.errorView(error);
 		this.#send({ kind: "refusal", id, error: view });
-		this.#invalidRequests = view.code === "request-invalid" ? this.#invalidRequests + 1 : 0;
-		if (this.#invalidRequests > invalidRequestsMax) this.#dependencies.port.close("nothing of this is the contract");
+		this.#invalidRequestCount = view.code === "request-invalid" ? this.#invalidRequestCount + 1 : 0;
+		if (this.#invalidRequestCount > invalidRequestsMax) this.#dependencies.port.close("nothing of this is the contract");
 	}
 
 	#send(frame: LabFrame): void {

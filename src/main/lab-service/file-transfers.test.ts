@@ -24,17 +24,17 @@ afterEach(async () => {
 describe("an upload", () => {
 	test("is cancelled and leaves no file if its window disconnects while the file is being created", async () => {
 		const controller = new AbortController();
-		const beginning = files.begin(owner, fileInfo, controller.signal);
+		const uploadPromise = files.begin(owner, fileInfo, controller.signal);
 		controller.abort();
 		await files.abandon(owner);
-		await expect(beginning).rejects.toMatchObject({ code: "cancelled" });
+		await expect(uploadPromise).rejects.toMatchObject({ code: "cancelled" });
 		expect([files.resourceCounts.uploads, readdirSync(folder)]).toEqual([0, []]);
 	});
 
 	test("is rejected as too-busy while four others are open or being created", async () => {
 		const outcomes = await Promise.allSettled(Array.from({ length: 6 }, () => files.begin(owner, fileInfo)));
-		expect(outcomes.map((outcome) => (outcome.status === "fulfilled" ? "begun" : outcome.reason.code))).toEqual([
-			...["begun", "begun", "begun", "begun"],
+		expect(outcomes.map((outcome) => (outcome.status === "fulfilled" ? "started" : outcome.reason.code))).toEqual([
+			...["started", "started", "started", "started"],
 			...["too-busy", "too-busy"],
 		]);
 		await files.abandon(owner);

@@ -30,7 +30,7 @@ interface Upload {
 	lastWrite: Promise<unknown>;
 }
 
-/** Downloads retained. */
+/** Maximum number of retained downloads. */
 export const downloadsMax = 64;
 const downloadBytesMax = 2 ** 31;
 const uploadsMax = 4;
@@ -46,17 +46,17 @@ function safeFileName(name: string): string {
 }
 
 export class FileTransfers {
-	readonly #incoming: () => string;
+	readonly #incomingFolder: () => string;
 	readonly #downloads = new Map<string, Download>();
 	readonly #uploads = new Map<string, Upload>();
 	/** Uploads whose file is still being created. */
 	#creatingCount = 0;
 	#folder: string | null = null;
-	#count = 0;
+	#lastId = 0;
 
-	/** @param incoming returns the upload folder, which is on the library's file system so that uploads can be renamed into it */
-	constructor(incoming: () => string) {
-		this.#incoming = incoming;
+	/** @param incomingFolder returns the upload folder, which is on the library's file system so that uploads can be renamed into it */
+	constructor(incomingFolder: () => string) {
+		this.#incomingFolder = incomingFolder;
 	}
 
 	get resourceCounts(): { readonly uploads: number; readonly files: number; readonly bytes: number } {
@@ -68,7 +68,7 @@ export class FileTransfers {
 	/** Returns a fresh temporary path for a download. */
 	newPath(): string {
 		this.#folder ??= mkdtempSync(join(tmpdir(), "quorate-files-"));
-		return join(this.#folder, `${++this.#count}`);
+		return join(this.#folder, `${++this.#lastId}`);
 	}
 
 	/** Registers a download, evicting the oldest over the limits. @param file its path must come from `newPath`; eviction deletes it */
@@ -76,10 +76,10 @@ export class FileTransfers {
 		const download: Download = { ...file, name: safeFileName(file.name), ticket: randomBytes(24).toString("base64url"), bytes: statSync(file.path).size };
 		this.#downloads.set(download.ticket, download);
 		let { bytes } = this.resourceCounts;
-		for (const old of this.#downloads.values()) {
-			if (old === download || (this.#downloads.size <= downloadsMax && bytes <= downloadBytesMax)) break;
-			bytes -= old.bytes;
-			this.#evict(old);
+		for (const oldest of this.#downloads.values()) {
+			if (oldest === download || (this.#downloads.size <= downloadsMax && bytes <= downloadBytesMax)) break;
+			bytes -= oldest.bytes;
+			this.#evict(oldest);
 		}
 		return download;
 	}
@@ -107,15 +107,15 @@ export class FileTransfers {
 	async begin(owner: object, { name, bytes }: { readonly name: string; readonly bytes: number }, signal?: AbortSignal): Promise<string> {
 		if (this.#uploads.size + this.#creatingCount >= uploadsMax)
 			throw new QuorateError("too-busy", "Too many files are being opened", { advice: "Wait until one of them has finished." });
-		const upload = `u${++this.#count}`;
-		const path = join(this.#incoming(), `${process.pid}-${upload}-${randomBytes(6).toString("hex")}`);
+		const upload = `u${++this.#lastId}`;
+		const path = join(this.#incomingFolder(), `${process.pid}-${upload}-${randomBytes(6).toString("hex")}`);
 		this.#creatingCount++;
 		const file = await open(path, "wx", 0o600).finally(() => {
 			this.#creatingCount--;
 		});
 		this.#uploads.set(upload, { owner, name, bytes, path, file, received: 0, lastWrite: Promise.resolve() });
 		if (signal?.aborted === true) {
-			// The owner disconnected while the file was being created, so `abandon` missed this upload.
+			// The owner disconnected while the file was being created, so `abortAllOf` missed this upload.
 			await this.abort(owner, upload);
 			throw new QuorateError("cancelled", "Upload cancelled");
 		}

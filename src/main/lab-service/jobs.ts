@@ -33,7 +33,7 @@ function discard(path: string): void {
 }
 
 const runningMax = 4;
-/** Jobs retained; only finished ones are evicted. */
+/** Maximum number of retained jobs; only finished ones are evicted. */
 export const retainedJobsMax = 64;
 
 export class Jobs {
@@ -41,7 +41,7 @@ export class Jobs {
 	readonly #onChange: (view: JobView) => void;
 	readonly #errorView: (error: unknown) => SerialisedError;
 	readonly #jobs = new Map<string, Job>();
-	#count = 0;
+	#lastId = 0;
 
 	constructor({
 		files,
@@ -98,7 +98,7 @@ export class Jobs {
 	): JobView {
 		if (this.resourceCounts.running >= runningMax)
 			throw new QuorateError("too-busy", "Too many exports and verifications at once", { advice: "Wait until one of them has finished." });
-		const id = `j${++this.#count}`;
+		const id = `j${++this.#lastId}`;
 		const reader = new ReaderClient();
 		const view: JobView = { job: id, kind, state: "running", done: 0, total: 0, error: null, verdict: null, file: null, coupling: null };
 		const update = (changes: Partial<JobView>): void => {

@@ -85,7 +85,7 @@ export class LabService {
 	/** Host pushes that are waiting for the first window to connect. */
 	readonly #queuedPushes: ((connection: Connection) => void)[] = [];
 	readonly #runs: Runs;
-	/** The window that started each scratch run, by run id. */
+	/** The window that started each scratch run (a lesson's temporary run), by run id. */
 	readonly #scratchOwners = new Map<string, Connection>();
 	readonly #jobs: Jobs;
 	readonly #summaries: SummaryCache;
@@ -195,9 +195,9 @@ export class LabService {
 				areAnswersOff: areAnswersOff(),
 				windows: this.#connections.size,
 			}),
-			handle: async (call, request, from, signal) => {
+			handle: async (call, request, caller, signal) => {
 				if (revealsAnswers(call)) requireAnswersOn();
-				return (this.#handlers[call] as (request: unknown, from: Connection, signal: AbortSignal) => unknown)(request, from, signal);
+				return (this.#handlers[call] as (request: unknown, caller: Connection, signal: AbortSignal) => unknown)(request, caller, signal);
 			},
 			onGreeted: (greeted) => {
 				for (const deliver of this.#queuedPushes.splice(0)) deliver(greeted);
@@ -233,6 +233,7 @@ export class LabService {
 		return this.#ownLabs.openPath(path);
 	}
 
+	/** @param sourceId the id of an open user lab (`o1`), or of a run (`r1`) whose lab is reused */
 	#resolveLabSource(sourceId: string | undefined): StoredLab | undefined {
 		if (sourceId === undefined) return undefined;
 		return sourceId.startsWith("o") ? this.#ownLabs.sourceOf(sourceId) : this.#runs.labSource(sourceId);

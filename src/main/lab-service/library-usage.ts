@@ -6,15 +6,15 @@ import { QuorateError } from "../../shared/errors.ts";
 import { sidecarSuffixes } from "../session-store/identity.ts";
 import type { Library } from "./library.ts";
 
-const sessionFile = new RegExp(`\\.quorate(${sidecarSuffixes.join("|")})?$`);
+const sessionFilePattern = new RegExp(`\\.quorate(${sidecarSuffixes.join("|")})?$`);
 
-async function filesIn(folder: string, { recursive = false } = {}): Promise<string[]> {
+async function listFiles(folder: string, { recursive = false } = {}): Promise<string[]> {
 	const entries = await readdir(folder, { withFileTypes: true, recursive }).catch(() => []); // created on first use
 	return entries.filter((entry) => entry.isFile()).map(({ parentPath, name }) => join(parentPath, name));
 }
 
-async function sessionFilesIn(folder: string): Promise<string[]> {
-	return (await filesIn(folder)).filter((path) => sessionFile.test(path));
+async function listSessionFiles(folder: string): Promise<string[]> {
+	return (await listFiles(folder)).filter((path) => sessionFilePattern.test(path));
 }
 
 async function totalBytes(paths: readonly string[]): Promise<number> {
@@ -24,10 +24,10 @@ async function totalBytes(paths: readonly string[]): Promise<number> {
 }
 
 export async function libraryUsage({ folder, trashFolder }: Library): Promise<CallReply<"sessions.usage">> {
-	const trash = await sessionFilesIn(trashFolder);
+	const trash = await listSessionFiles(trashFolder);
 	return {
-		sessionBytes: await totalBytes(await sessionFilesIn(folder)),
-		markingBytes: await totalBytes(await filesIn(join(folder, ".marking"), { recursive: true })),
+		sessionBytes: await totalBytes(await listSessionFiles(folder)),
+		markingBytes: await totalBytes(await listFiles(join(folder, ".marking"), { recursive: true })),
 		trashBytes: await totalBytes(trash),
 		trashedSessions: trash.filter((path) => path.endsWith(".quorate")).length,
 	};
@@ -35,7 +35,7 @@ export async function libraryUsage({ folder, trashFolder }: Library): Promise<Ca
 
 /** Deletes as many files as possible. @throws QuorateError `not-here` if any is left */
 export async function emptyTrash({ trashFolder }: Library): Promise<void> {
-	const results = await Promise.allSettled((await sessionFilesIn(trashFolder)).map((path) => rm(path, { force: true })));
+	const results = await Promise.allSettled((await listSessionFiles(trashFolder)).map((path) => rm(path, { force: true })));
 	const failure = results.find((result) => result.status === "rejected");
 	if (failure === undefined) return;
 	throw new QuorateError("not-here", `Some files in the trash could not be deleted (${(failure.reason as NodeJS.ErrnoException).code})`, {

@@ -19,7 +19,7 @@ const extension = ".quorate";
 const nameAttemptsMax = 1_000;
 const nameLengthMax = 90;
 const nameBytesMax = 230;
-const listedMax = 10_000;
+const listedSessionsMax = 10_000;
 const statBatchSize = 64;
 const incomingAgeMsMax = 86_400_000;
 
@@ -55,8 +55,8 @@ function truncateName(name: string): string {
 }
 
 /** Plain copy of a session file and its WAL. */
-async function copyWithWal(path: string, copy: string): Promise<void> {
-	for (const suffix of ["-wal", ""]) if (existsSync(path + suffix)) await copyFile(path + suffix, copy + suffix);
+async function copyWithWal(path: string, targetPath: string): Promise<void> {
+	for (const suffix of ["-wal", ""]) if (existsSync(path + suffix)) await copyFile(path + suffix, targetPath + suffix);
 }
 
 /**
@@ -151,11 +151,11 @@ export class Library {
 			return entry.isFile() && entry.name.endsWith(extension) && sessionId.safeParse(session).success ? [session] : [];
 		});
 		const entries: LibraryEntry[] = [];
-		for (let from = 0; from < sessions.length; from += statBatchSize) {
-			const batch = await Promise.all(sessions.slice(from, from + statBatchSize).map((session) => this.entry(session)));
+		for (let offset = 0; offset < sessions.length; offset += statBatchSize) {
+			const batch = await Promise.all(sessions.slice(offset, offset + statBatchSize).map((session) => this.entry(session)));
 			for (const entry of batch) if (entry !== null) entries.push(entry);
 		}
-		return entries.sort((a, b) => b.changedMs - a.changedMs || (a.session < b.session ? -1 : 1)).slice(0, listedMax);
+		return entries.sort((a, b) => b.changedMs - a.changedMs || (a.session < b.session ? -1 : 1)).slice(0, listedSessionsMax);
 	}
 
 	/** Null if the file does not exist. */
@@ -230,8 +230,8 @@ export class Library {
 	rename(session: string, newName: string): void {
 		this.requireRenamable(session, newName);
 		try {
-			const from = this.pathOf(session);
-			for (const file of this.filesOf(session)) renameSync(file, this.pathOf(newName) + file.slice(from.length));
+			const sourcePath = this.pathOf(session);
+			for (const file of this.filesOf(session)) renameSync(file, this.pathOf(newName) + file.slice(sourcePath.length));
 			this.moveLayout(session, newName);
 		} catch (error) {
 			throw toUserError(error, "renamed", "It was not changed.");
@@ -239,10 +239,10 @@ export class Library {
 	}
 
 	async duplicate(session: string): Promise<string> {
-		const copy = await this.importFile(this.requirePath(session), `${session} copy`);
+		const copyName = await this.importFile(this.requirePath(session), `${session} copy`);
 		const layout = this.readLayout(session);
-		if (layout !== null) this.writeLayout(copy, layout);
-		return copy;
+		if (layout !== null) this.writeLayout(copyName, layout);
+		return copyName;
 	}
 
 	/** A session's file and the journals of a killed writer. The lock file is left to its holder. */
@@ -256,12 +256,12 @@ export class Library {
 
 	/** Moves a session and its journals to the library's trash folder. */
 	trash(session: string, nowMs: number): void {
-		const from = this.requirePath(session);
+		const sourcePath = this.requirePath(session);
 		const folder = this.trashFolder;
 		try {
 			mkdirSync(folder, { recursive: true });
 			const target = join(folder, `${session} ${nowMs}${extension}`);
-			for (const file of this.filesOf(session)) renameSync(file, target + file.slice(from.length));
+			for (const file of this.filesOf(session)) renameSync(file, target + file.slice(sourcePath.length));
 			this.deleteLayout(session);
 		} catch (error) {
 			throw toUserError(error, "moved to the trash", "It was not changed.");
@@ -287,15 +287,15 @@ export class Library {
 	 */
 	async importFile(path: string, preferredName: string): Promise<string> {
 		const suffixes = ["-wal", ""];
-		let copy = "";
+		let stagedPath = "";
 		try {
-			copy = join(this.incomingFolder(), `${process.pid}-copy-${randomBytes(6).toString("hex")}`);
-			await this.#copy(path, copy);
+			stagedPath = join(this.incomingFolder(), `${process.pid}-copy-${randomBytes(6).toString("hex")}`);
+			await this.#copy(path, stagedPath);
 			const name = this.uniqueName(preferredName.replace(/\.quorate$/i, ""));
-			for (const suffix of suffixes) if (existsSync(copy + suffix)) renameSync(copy + suffix, this.pathOf(name) + suffix);
+			for (const suffix of suffixes) if (existsSync(stagedPath + suffix)) renameSync(stagedPath + suffix, this.pathOf(name) + suffix);
 			return name;
 		} catch (error) {
-			if (copy !== "") for (const suffix of suffixes) rmSync(copy + suffix, { force: true });
+			if (stagedPath !== "") for (const suffix of suffixes) rmSync(stagedPath + suffix, { force: true });
 			throw toUserError(error, "copied", "It was not changed, and no incomplete copy is left.");
 		}
 	}

@@ -22,19 +22,20 @@ interface Move {
 
 export class LiveRenames {
 	readonly #dependencies: LiveRenamesDependencies;
-	readonly #moving = new Map<string, Promise<unknown>>();
+	readonly #pendingMoves = new Map<string, Promise<unknown>>();
 
 	constructor(dependencies: LiveRenamesDependencies) {
 		this.#dependencies = dependencies;
 	}
 
 	isMoving(session: string): boolean {
-		return this.#moving.has(session);
+		return this.#pendingMoves.has(session);
 	}
 
 	/** Waits until the session is not being moved. @param getSession called again after each wait, because the name has changed */
 	async settled(getSession: () => string): Promise<void> {
-		for (let moving = this.#moving.get(getSession()); moving !== undefined; moving = this.#moving.get(getSession())) await moving;
+		for (let pendingMove = this.#pendingMoves.get(getSession()); pendingMove !== undefined; pendingMove = this.#pendingMoves.get(getSession()))
+			await pendingMove;
 	}
 
 	/**
@@ -43,24 +44,24 @@ export class LiveRenames {
 	 */
 	async move({ session, path, target, live, watch }: Move, onMoved: () => void): Promise<void> {
 		watch?.setPath(null);
-		const moved = this.#withoutReaders(path, async () => {
+		const movePromise = this.#withoutReaders(path, async () => {
 			// The run can end while the readers finish their queries, and its thread would never reply.
 			if (live.isOver) throw new QuorateError("run-not-live", "The run has ended");
 			await live.moveFile(target);
 		});
-		this.#moving.set(
+		this.#pendingMoves.set(
 			session,
-			moved.catch(() => {}),
+			movePromise.catch(() => {}),
 		);
 		try {
-			await moved;
+			await movePromise;
 			onMoved();
 			watch?.setPath(target);
 		} catch (error) {
 			watch?.setPath(path);
 			throw error;
 		} finally {
-			this.#moving.delete(session);
+			this.#pendingMoves.delete(session);
 		}
 	}
 

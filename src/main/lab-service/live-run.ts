@@ -145,12 +145,12 @@ export class LiveRun {
 	}
 
 	/** The view model of the current time, for a status push. */
-	currentView({ view, virtualUs, checks, renderState = emptyDrawing }: RunStatus): CurrentView {
+	currentView({ view, virtualUs, checks, renderState = emptyRenderState }: RunStatus): CurrentView {
 		const { flights, omitted, lost, wallsUs } = renderState;
 		const shownFlights = flights.slice(0, flightsMax - lost.length);
 		return {
 			view,
-			flights: [...lost.map((flight) => flightView(flight, flight.lostUs)), ...shownFlights.map((flight) => flightView(flight, null))],
+			flights: [...lost.map((flight) => toFlightView(flight, flight.lostUs)), ...shownFlights.map((flight) => toFlightView(flight, null))],
 			flightsOmitted: omitted + flights.length - shownFlights.length,
 			clocks: wallsUs.map((wallUs) => ({ wallUs, skewUs: wallUs - virtualUs })),
 			checks,
@@ -272,9 +272,9 @@ export class LiveRun {
 	}
 }
 
-const emptyDrawing: RenderState = { wallsUs: [], flights: [], omitted: 0, lost: [] };
+const emptyRenderState: RenderState = { wallsUs: [], flights: [], omitted: 0, lost: [] };
 
-function flightView(
+function toFlightView(
 	{ from, to, sequence, copy, name, isReply, link, direction, enteredUs, arrivesUs }: InFlightSummary,
 	lostUs: number | null,
 ): CurrentView["flights"][number] {

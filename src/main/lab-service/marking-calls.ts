@@ -35,7 +35,7 @@ function offerDownload(files: FileTransfers, content: Uint8Array, stem: string, 
 	return { ticket, name, bytes };
 }
 
-function download(files: FileTransfers, marking: ClassMarking, kind: CallRequest<"marking.download">["kind"]): Download {
+function createDownload(files: FileTransfers, marking: ClassMarking, kind: CallRequest<"marking.download">["kind"]): Download {
 	const { title } = marking.key.assignment;
 	switch (kind) {
 		case "key":
@@ -49,7 +49,7 @@ function download(files: FileTransfers, marking: ClassMarking, kind: CallRequest
 	}
 }
 
-function table(files: FileTransfers, marking: ClassMarking, request: CallRequest<"marking.table">): CallReply<"marking.table"> {
+function exportMarksTable(files: FileTransfers, marking: ClassMarking, request: CallRequest<"marking.table">): CallReply<"marking.table"> {
 	const { title } = marking.key.assignment;
 	const { gradebook, column } = request;
 	const fill = request.fill === null ? null : parseTable(request.fill, "This file");
@@ -64,8 +64,8 @@ function table(files: FileTransfers, marking: ClassMarking, request: CallRequest
 }
 
 export function markingCalls({ assignments, library, files, fileReader, onChange }: MarkingCallsDependencies): CallHandlers<CallName & `marking.${string}`> {
-	/** Sessions that show runs of hand-ins, so that opening a run twice makes one copy. */
-	const opened = new Map<string, string>();
+	/** Library sessions imported from hand-ins, keyed by file hash and run, so that opening a run twice makes one copy. */
+	const sessionsByHandInRun = new Map<string, string>();
 	return {
 		"marking.open": (request) => {
 			const key = readKey(request.key, "This file");
@@ -99,10 +99,10 @@ export function markingCalls({ assignments, library, files, fileReader, onChange
 					.setRoster(readRoster(parseTable(text, "This file").table)),
 			),
 		"marking.correct": ({ assignment, correction }) => emptyReply(assignments.folderOf(assignment).correct(correction)),
-		"marking.table": (request) => table(files, assignments.folderOf(request.assignment).load(), request),
-		"marking.download": ({ assignment, kind }) => ({ file: download(files, assignments.folderOf(assignment).load(), kind) }),
+		"marking.table": (request) => exportMarksTable(files, assignments.folderOf(request.assignment).load(), request),
+		"marking.download": ({ assignment, kind }) => ({ file: createDownload(files, assignments.folderOf(assignment).load(), kind) }),
 		"marking.look": async ({ assignment, hash, run }) => {
-			const cachedSession = opened.get(`${hash} ${run}`);
+			const cachedSession = sessionsByHandInRun.get(`${hash} ${run}`);
 			if (cachedSession !== undefined && (await library.entry(cachedSession)) !== null) return { session: cachedSession };
 			const session = await assignments.folderOf(assignment).withHandIn(hash, async (path, name) => {
 				await fileReader.query("check", { path });
@@ -112,7 +112,7 @@ export function markingCalls({ assignments, library, files, fileReader, onChange
 				await fileReader.query("takeRun", { path, run, target });
 				return library.adopt(target, name);
 			});
-			opened.set(`${hash} ${run}`, session);
+			sessionsByHandInRun.set(`${hash} ${run}`, session);
 			onChange();
 			return { session };
 		},

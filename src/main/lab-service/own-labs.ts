@@ -1,6 +1,6 @@
 /**
- * The user's own labs that are open. Watches local files for changes and retains the last valid version of each, so that a lab can
- * run while it is being edited.
+ * The open user-written labs, keyed by lab id (`own`, such as `o1`). Watches local files for changes and retains the last valid
+ * version of each, so that a lab can run while it is being edited.
  */
 
 import { unwatchFile, watchFile } from "node:fs";
@@ -37,7 +37,7 @@ export class OwnLabs {
 	readonly #labs = new Map<string, OwnLab>();
 	/** Stamp of each watched file, taken just before it was read. */
 	readonly #stamps = new Map<string, string>();
-	#count = 0;
+	#lastId = 0;
 
 	constructor(dependencies: OwnLabsDependencies) {
 		this.#dependencies = dependencies;
@@ -85,7 +85,7 @@ export class OwnLabs {
 	): Promise<OwnLabView> {
 		const { stored, lab, problem } = await this.#dependencies.read(sourcePath, file);
 		const previous = own === null ? undefined : this.#labs.get(own);
-		const id = previous?.view.own ?? `o${++this.#count}`;
+		const id = previous?.view.own ?? `o${++this.#lastId}`;
 		const view = { own: id, file, lab: lab ?? previous?.view.lab ?? null, version: (previous?.view.version ?? 0) + 1, problem };
 		this.#labs.set(id, { view, source: stored ?? previous?.source ?? null, path });
 		for (const oldest of this.#labs.keys()) {

@@ -25,7 +25,7 @@ export interface RunEntry {
 	readonly salvage: boolean;
 	/** Distinguishes the session file from another that had the same path. */
 	readonly fingerprint: string;
-	/** Set for a scratch run. `title` names the sessions that are forked from it. */
+	/** Set for a scratch run (a lesson's temporary run). `title` names the sessions that are branched from it. */
 	readonly scratch?: { readonly title: string };
 	/** Null for a run that was opened from a file; `opened` is set instead. */
 	readonly live: LiveRun | null;

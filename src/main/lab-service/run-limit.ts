@@ -43,14 +43,20 @@ export class RunLimit {
 
 	/**
 	 * Makes room for one more live run.
-	 * @param replaced a session whose live runs the caller will stop anyway
+	 * @param replacedSession a session whose live runs the caller will stop anyway
 	 * @param isStarting the new run is already counted by `starting`
 	 * @throws QuorateError `too-busy` if every live run is executing or watched
 	 */
-	async ensureLiveSlot({ replaced = null, isStarting = false }: { readonly replaced?: string | null; readonly isStarting?: boolean } = {}): Promise<void> {
+	async ensureLiveSlot({
+		replacedSession = null,
+		isStarting = false,
+	}: {
+		readonly replacedSession?: string | null;
+		readonly isStarting?: boolean;
+	} = {}): Promise<void> {
 		this.ensureEntrySlot();
-		while (this.#liveCount(replaced) - (isStarting ? 1 : 0) >= liveRunsMax) {
-			const entry = this.#leastRecentlyUsed((candidate) => isActive(candidate) && candidate.session !== replaced && candidate.live?.mode === "paused");
+		while (this.#liveCount(replacedSession) - (isStarting ? 1 : 0) >= liveRunsMax) {
+			const entry = this.#leastRecentlyUsed((candidate) => isActive(candidate) && candidate.session !== replacedSession && candidate.live?.mode === "paused");
 			if (entry === undefined) throw tooManyError("live runs", "End one of them. The start screen lists them.");
 			await this.#dependencies.end(entry);
 			this.#dependencies.onEvicted(entry);
@@ -67,8 +73,8 @@ export class RunLimit {
 		}
 	}
 
-	#liveCount(replaced: string | null): number {
-		return this.#dependencies.all().filter((entry) => isActive(entry) && entry.session !== replaced).length + this.#dependencies.starting();
+	#liveCount(replacedSession: string | null): number {
+		return this.#dependencies.all().filter((entry) => isActive(entry) && entry.session !== replacedSession).length + this.#dependencies.starting();
 	}
 
 	#leastRecentlyUsed(isEvictable: (entry: RunEntry) => boolean): RunEntry | undefined {

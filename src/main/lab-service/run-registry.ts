@@ -22,16 +22,16 @@ export class RunRegistry {
 	readonly #dependencies: RunRegistryDependencies;
 	readonly #entries = new Map<string, RunEntry>();
 	/** Reserved session names, so that concurrent starts cannot pick the same one. */
-	readonly #starting = new Set<string>();
+	readonly #reservedNames = new Set<string>();
 	/** Frees a slot before a run is started or opened. */
 	readonly limit: RunLimit;
-	#count = 0;
+	#lastId = 0;
 
 	constructor(dependencies: RunRegistryDependencies) {
 		this.#dependencies = dependencies;
 		this.limit = new RunLimit({
 			all: () => this.all.filter(({ scratch }) => scratch === undefined),
-			starting: () => this.#starting.size,
+			starting: () => this.#reservedNames.size,
 			isWatched: dependencies.isWatched,
 			end: async ({ live }) => live?.stop(),
 			forget: ({ run }) => this.forget(run),
@@ -45,7 +45,7 @@ export class RunRegistry {
 
 	/** Number of reserved session names. */
 	get starting(): number {
-		return this.#starting.size;
+		return this.#reservedNames.size;
 	}
 
 	find(run: string): RunEntry | undefined {
@@ -60,7 +60,7 @@ export class RunRegistry {
 	}
 
 	nextRunId(): string {
-		return `r${++this.#count}`;
+		return `r${++this.#lastId}`;
 	}
 
 	add(entry: RunEntry): void {
@@ -91,22 +91,22 @@ export class RunRegistry {
 	}
 
 	isStarting(session: string): boolean {
-		return this.#starting.has(session);
+		return this.#reservedNames.has(session);
 	}
 
 	/** Reserves the session name until `work` settles. */
 	async withReservedName<Result>(session: string, work: () => Promise<Result>): Promise<Result> {
-		this.#starting.add(session);
+		this.#reservedNames.add(session);
 		try {
 			return await work();
 		} finally {
-			this.#starting.delete(session);
+			this.#reservedNames.delete(session);
 		}
 	}
 
 	freeSessionName(preferredName: string): string {
 		const { library } = this.#dependencies;
 		const name = library.uniqueName(preferredName);
-		return this.#starting.has(name) ? library.uniqueName(`${preferredName} ${this.#count + 1}`) : name;
+		return this.#reservedNames.has(name) ? library.uniqueName(`${preferredName} ${this.#lastId + 1}`) : name;
 	}
 }

@@ -12,7 +12,7 @@ test.each([
 	[1, 0.5],
 	[2, 1],
 	[4, 3],
-])("with %d cores, seven unwatched runs share %d", (cores, totalShare) => {
+])("with %d cores, seven unwatched runs get a total CPU share of %d", (cores, totalShare) => {
 	expect(7 * cpuShareOf({ ...sevenUnwatched, cores })).toBeCloseTo(totalShare);
 });
 

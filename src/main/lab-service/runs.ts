@@ -1,6 +1,6 @@
 /**
- * Starts, forks, continues, opens and stops the runs that windows can view, and reports their events to a listener. Runs on the
- * service's thread and never blocks it.
+ * Starts, forks, continues, opens and stops the runs that windows can view, and reports their events to a listener. A scratch run is
+ * a lesson's temporary run, whose file is deleted when it stops. Runs on the service's thread and never blocks it.
  */
 
 import { randomInt } from "node:crypto";
@@ -56,7 +56,7 @@ export interface RunsDependencies {
 /** The fields of an entry that are known before the run starts. */
 type RunSetup = Omit<RunEntry, "run" | "branch" | "salvage" | "live" | "opened">;
 
-/** Across all windows. Each has its own threads. */
+/** Limit across all windows. Each scratch run has its own threads. */
 const scratchRunsMax = 48;
 
 export class Runs {
@@ -64,7 +64,7 @@ export class Runs {
 	readonly #registry: RunRegistry;
 	readonly #nodeStates: PastNodeState;
 	/** Session file watches of live runs, by run id. */
-	readonly #watches = new Map<string, FileWatch>();
+	readonly #fileWatches = new Map<string, FileWatch>();
 	readonly #renames: LiveRenames;
 	/** Scratch runs that are starting; shutdown waits for them. */
 	readonly #scratchStarts = new Set<Promise<RunEntry>>();
@@ -79,7 +79,7 @@ export class Runs {
 			isWatched,
 			onRun: (view) => listener.onRun(view),
 			onRemoved: (run) => {
-				this.#watches.delete(run);
+				this.#fileWatches.delete(run);
 				listener.onClosed(run);
 			},
 			onEvicted: (entry) => listener.onEvicted(entry),
@@ -96,7 +96,7 @@ export class Runs {
 		return {
 			pending: pendingRequests + this.#registry.starting + this.#nodeStates.count,
 			live: this.all.filter(isActive).length,
-			known: Math.max(this.all.length, this.#watches.size),
+			known: Math.max(this.all.length, this.#fileWatches.size),
 			lruSize: this.#registry.limit.lruSize,
 		};
 	}
@@ -169,31 +169,31 @@ export class Runs {
 		const session =
 			options.session ??
 			this.#registry.freeSessionName(`${options.lessonTitle ?? plan.labId}${variant === null ? "" : `-${variant}`} ${localTimestamp(nowMs())}`);
-		return this.#begin(this.#withNewSessionFile(baseTask, { ...setup, session }));
+		return this.#reserveNameAndRecord(this.#withNewSessionFile(baseTask, { ...setup, session }));
 	}
 
 	/** Adds a recording into a new session file to the task. */
-	#withNewSessionFile(unrecorded: RunTask, setup: Omit<RunSetup, "fingerprint">, lessonTitle?: string): RunSetup & { readonly task: RunTask } {
+	#withNewSessionFile(baseTask: RunTask, setup: Omit<RunSetup, "fingerprint">, lessonTitle?: string): RunSetup & { readonly task: RunTask } {
 		const { library, nowMs } = this.#dependencies;
-		const recording = newFileRecording(library.pathOf(setup.session), { ...setup, lessonTitle, executor: unrecorded.executor.name, createdMs: nowMs() });
-		const task = { ...unrecorded, recording };
+		const recording = newFileRecording(library.pathOf(setup.session), { ...setup, lessonTitle, executor: baseTask.executor.name, createdMs: nowMs() });
+		const task = { ...baseTask, recording };
 		return { ...setup, fingerprint: fingerprintOfTask(task, ""), task };
 	}
 
-	async #startScratch(unrecorded: RunTask, setup: Omit<RunSetup, "fingerprint" | "session">): Promise<RunEntry> {
-		const count = this.all.filter(({ scratch }) => scratch !== undefined).length + this.#scratchStarts.size;
-		if (count >= scratchRunsMax) throw tooManyError("runs of lessons", "Close a window that shows a lesson.");
-		const files = this.#dependencies.library.scratch;
-		const { task, ...runSetup } = this.#withNewSessionFile(unrecorded, { ...setup, session: files.reserve() });
-		const started = this.#record(task, runSetup);
-		this.#scratchStarts.add(started);
+	async #startScratch(baseTask: RunTask, setup: Omit<RunSetup, "fingerprint" | "session">): Promise<RunEntry> {
+		const scratchCount = this.all.filter(({ scratch }) => scratch !== undefined).length + this.#scratchStarts.size;
+		if (scratchCount >= scratchRunsMax) throw tooManyError("runs of lessons", "Close a window that shows a lesson.");
+		const scratchFiles = this.#dependencies.library.scratch;
+		const { task, ...runSetup } = this.#withNewSessionFile(baseTask, { ...setup, session: scratchFiles.reserve() });
+		const startPromise = this.#startRecording(task, runSetup);
+		this.#scratchStarts.add(startPromise);
 		try {
-			return await started;
+			return await startPromise;
 		} catch (error) {
-			files.remove(runSetup.session);
+			scratchFiles.remove(runSetup.session);
 			throw error;
 		} finally {
-			this.#scratchStarts.delete(started);
+			this.#scratchStarts.delete(startPromise);
 		}
 	}
 
@@ -215,7 +215,7 @@ export class Runs {
 			initialCommands: commands.map((line) => ({ atUs, line })),
 		};
 		const session = this.#registry.freeSessionName(`${title} ${localTimestamp(nowMs())}`);
-		return this.#begin(this.#withNewSessionFile(task, { session, parent: null, plan, seed, detail, labText, guide }, title));
+		return this.#reserveNameAndRecord(this.#withNewSessionFile(task, { session, parent: null, plan, seed, detail, labText, guide }, title));
 	}
 
 	/** Starts a branch of a run; see `runs.fork` in the contract. */
@@ -223,7 +223,7 @@ export class Runs {
 		const { run, atUs, commands, untilUs, separate, speed, startPaused } = request;
 		const parent = this.get(run);
 		if (parent.scratch !== undefined) return this.#forkScratch(parent, parent.scratch.title, request);
-		await this.#registry.limit.ensureLiveSlot({ replaced: separate ? null : parent.session });
+		await this.#registry.limit.ensureLiveSlot({ replacedSession: separate ? null : parent.session });
 		const { plan, seed, detail, labText, guide, live } = parent;
 		const { library, nowMs, executor } = this.#dependencies;
 		const scenario = commands.map((line) => `${formatDurationUs(atUs)} ${line}`);
@@ -240,7 +240,7 @@ export class Runs {
 				fork: { atUs, expected: null },
 				initialCommands: commands.map((line) => ({ atUs, line })),
 			};
-			return this.#begin(this.#withNewSessionFile(task, { session, parent: run, plan, seed, detail, labText, guide }));
+			return this.#reserveNameAndRecord(this.#withNewSessionFile(task, { session, parent: run, plan, seed, detail, labText, guide }));
 		}
 		const task = await this.#dependencies.fileReader.query("prepareFork", {
 			options: {
@@ -254,7 +254,7 @@ export class Runs {
 				speed,
 			},
 		});
-		return this.#begin({
+		return this.#reserveNameAndRecord({
 			session,
 			parent: run,
 			plan,
@@ -281,15 +281,27 @@ export class Runs {
 		await this.#dependencies.fileReader.query("forget", { path });
 		const task = await this.#dependencies.fileReader.query("prepareContinue", { path, branch, executor: this.#dependencies.executor, speed });
 		const { seed, detail } = header;
-		return this.#begin({ session, parent: null, plan, seed, detail, labText, guide, fingerprint: fingerprintOf(header), task: { ...task, startPaused } });
+		return this.#reserveNameAndRecord({
+			session,
+			parent: null,
+			plan,
+			seed,
+			detail,
+			labText,
+			guide,
+			fingerprint: fingerprintOf(header),
+			task: { ...task, startPaused },
+		});
 	}
 
-	async rerun({ session: saved, branch }: CallRequest<"runs.again">): Promise<RunEntry> {
+	async rerun({ session: savedSession, branch }: CallRequest<"runs.again">): Promise<RunEntry> {
 		const { library, fileReader, executor } = this.#dependencies;
-		const { commands, reachedUs, untilUs, ...setup } = await fileReader.query("prepareRerun", { path: library.requirePath(saved), branch });
+		const { commands, reachedUs, untilUs, ...setup } = await fileReader.query("prepareRerun", { path: library.requirePath(savedSession), branch });
 		await this.#registry.limit.ensureLiveSlot();
 		const task: RunTask = { ...defaultTask({ ...setup, executor, speed: 1 }), commands, untilUs, catchUpUs: reachedUs, startPaused: true };
-		return this.#begin(this.#withNewSessionFile(task, { ...setup, parent: null, session: this.#registry.freeSessionName(`${saved} again`) }));
+		return this.#reserveNameAndRecord(
+			this.#withNewSessionFile(task, { ...setup, parent: null, session: this.#registry.freeSessionName(`${savedSession} again`) }),
+		);
 	}
 
 	/** Opens a recorded branch for viewing. */
@@ -321,8 +333,8 @@ export class Runs {
 	}
 
 	/** Updates the runs of a session that was renamed. */
-	onSessionRenamed(session: string, to: string): void {
-		this.#registry.onSessionRenamed(session, to);
+	onSessionRenamed(session: string, newName: string): void {
+		this.#registry.onSessionRenamed(session, newName);
 	}
 
 	/**
@@ -330,13 +342,13 @@ export class Runs {
 	 * @returns false if no run of this service is recording it
 	 * @throws QuorateError if the move failed; the session then keeps its name
 	 */
-	async renameLive(session: string, to: string): Promise<boolean> {
+	async renameLive(session: string, newName: string): Promise<boolean> {
 		const writer = this.#registry.writerOf(session);
 		if (writer === undefined) return false;
-		if (this.#renames.isMoving(session) || this.#registry.isStarting(session) || this.#registry.isStarting(to)) throw sessionStartingError();
-		const [path, target] = [this.#dependencies.library.pathOf(session), this.#dependencies.library.pathOf(to)];
-		const move = { session, path, target, live: requireLive(writer), watch: this.#watches.get(writer.run) };
-		await this.#registry.withReservedName(to, () => this.#renames.move(move, () => this.onSessionRenamed(session, to)));
+		if (this.#renames.isMoving(session) || this.#registry.isStarting(session) || this.#registry.isStarting(newName)) throw sessionStartingError();
+		const [path, target] = [this.#dependencies.library.pathOf(session), this.#dependencies.library.pathOf(newName)];
+		const move = { session, path, target, live: requireLive(writer), watch: this.#fileWatches.get(writer.run) };
+		await this.#registry.withReservedName(newName, () => this.#renames.move(move, () => this.onSessionRenamed(session, newName)));
 		return true;
 	}
 
@@ -381,11 +393,11 @@ export class Runs {
 	/** Stops every run and closes its recording. */
 	async closeAll(): Promise<void> {
 		await Promise.allSettled(this.#scratchStarts);
-		const ended = this.all.map(async ({ run }) => {
+		const stopPromises = this.all.map(async ({ run }) => {
 			await this.stop(run).catch(this.#dependencies.errors.logUnexpected);
 			this.#registry.forget(run);
 		});
-		await Promise.all(ended);
+		await Promise.all(stopPromises);
 	}
 
 	/** A session file has one writer, so stop the current one before recording another branch. */
@@ -413,11 +425,11 @@ export class Runs {
 		this.#registry.limit.touch(run);
 	}
 
-	#begin({ task, ...setup }: RunSetup & { readonly task: RunTask }): Promise<RunEntry> {
-		return this.#registry.withReservedName(setup.session, () => this.#record(task, setup));
+	#reserveNameAndRecord({ task, ...setup }: RunSetup & { readonly task: RunTask }): Promise<RunEntry> {
+		return this.#registry.withReservedName(setup.session, () => this.#startRecording(task, setup));
 	}
 
-	async #record(task: RunTask, setup: RunSetup): Promise<RunEntry> {
+	async #startRecording(task: RunTask, setup: RunSetup): Promise<RunEntry> {
 		let entry: RunEntry | null = null;
 		let fileWatch: FileWatch | null = null;
 		const { listener, errors, nowMs } = this.#dependencies;
@@ -443,8 +455,8 @@ export class Runs {
 						listener.onPaused(current, paused);
 					}),
 				onWatchdogHalt: (_, line) => withEntry((current) => listener.onWatchdogHalt(current, line)),
-				onEnd: (ended) => {
-					if (ended.failure !== null) ended.failure = errors.toUserError(ended.failure);
+				onEnd: (endedRun) => {
+					if (endedRun.failure !== null) endedRun.failure = errors.toUserError(endedRun.failure);
 					withEntry((current) => listener.onRun(toRunView(current)));
 				},
 			},
@@ -454,7 +466,7 @@ export class Runs {
 		if (task.recording?.kind === "from-fork") await live.readable;
 		fileWatch = new FileWatch(path, () => withEntry((current) => listener.onFileGone(current)), nowMs);
 		entry = { run: this.#registry.nextRunId(), branch, salvage: false, live, opened: null, ...setup };
-		this.#watches.set(entry.run, fileWatch);
+		this.#fileWatches.set(entry.run, fileWatch);
 		this.#registry.add(entry);
 		return entry;
 	}

@@ -1,6 +1,6 @@
 /**
- * Temporary session files of scratch runs. Several processes may share the folder: a scratch run holds its session's
- * write lock until it is deleted, so a file that can be locked is a leftover.
+ * Temporary session files of scratch runs, which lessons start. Several processes may share the folder: a scratch run holds its
+ * session's write lock until it is deleted, so a file that can be locked is a leftover.
  */
 import { randomBytes } from "node:crypto";
 import { mkdirSync, rmSync } from "node:fs";
@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { sidecarSuffixes } from "../session-store/identity.ts";
 import { withLock } from "../session-store/open-for-writing.ts";
 
-const fileName = /^scratch-[0-9a-f]{16}\.quorate$/;
+const scratchFilePattern = /^scratch-[0-9a-f]{16}\.quorate$/;
 
 export class ScratchFiles {
 	readonly folder: string;
@@ -38,7 +38,7 @@ export class ScratchFiles {
 	/** Deletes the leftovers of killed processes. */
 	async sweep(): Promise<void> {
 		const names = await readdir(this.folder).catch(() => []); // created on first use
-		for (const name of names) if (fileName.test(name)) removeUnlessLocked(join(this.folder, name));
+		for (const name of names) if (scratchFilePattern.test(name)) removeUnlessLocked(join(this.folder, name));
 	}
 }
 

@@ -29,17 +29,17 @@ export interface SessionCallsDependencies {
 export function sessionCalls({ library, runs, access, summaries, fileReader, trashFile, onChange }: SessionCallsDependencies): CallHandlers<SessionCall> {
 	/** Notes added to a live run get negative ids until the file assigns real ones. */
 	let provisionalNoteId = 0;
-	const rename = async (session: string, to: string): Promise<void> => {
-		library.requireRenamable(session, to);
-		const isRenamedLive = await runs.renameLive(session, to).catch((error: unknown) => {
+	const rename = async (session: string, newName: string): Promise<void> => {
+		library.requireRenamable(session, newName);
+		const isRenamedLive = await runs.renameLive(session, newName).catch((error: unknown) => {
 			if (error instanceof QuorateError && error.code === "run-not-live") return false;
 			throw error;
 		});
-		if (isRenamedLive) library.moveLayout(session, to);
+		if (isRenamedLive) library.moveLayout(session, newName);
 		else {
 			await access.release(session);
-			await library.whileLocked(session, () => library.rename(session, to));
-			runs.onSessionRenamed(session, to);
+			await library.whileLocked(session, () => library.rename(session, newName));
+			runs.onSessionRenamed(session, newName);
 		}
 		onChange();
 	};
@@ -55,8 +55,8 @@ export function sessionCalls({ library, runs, access, summaries, fileReader, tra
 		"sessions.describe": async ({ session }) => {
 			const path = library.requirePath(session);
 			const entry = (await library.entry(session)) ?? { session, bytes: 0, changedMs: 0 };
-			const described = await fileReader.query("describe", { path });
-			return { session: await summaries.get(entry, path, { isLive: runs.isRecording(session), hasThumbnail: true }), ...described };
+			const description = await fileReader.query("describe", { path });
+			return { session: await summaries.get(entry, path, { isLive: runs.isRecording(session), hasThumbnail: true }), ...description };
 		},
 		"sessions.rename": async ({ session, to }) => {
 			if (library.isCaseAlias(session, to)) {

@@ -20,11 +20,11 @@ export interface SessionFileAccessDependencies {
 export class SessionFileAccess {
 	readonly #dependencies: SessionFileAccessDependencies;
 	/** Resolves when the journals left by killed processes have been merged into their session files. */
-	readonly #recovered: Promise<void>;
+	readonly #recoveryDone: Promise<void>;
 
 	constructor(dependencies: SessionFileAccessDependencies) {
 		this.#dependencies = dependencies;
-		this.#recovered = this.#recoverUnclosed();
+		this.#recoveryDone = this.#recoverUnclosed();
 	}
 
 	async #recoverUnclosed(): Promise<void> {
@@ -38,7 +38,7 @@ export class SessionFileAccess {
 
 	/** Runs `work` while the reader has released the file; its queries wait meanwhile. */
 	async withExclusiveAccess<Result>(path: string, work: () => Promise<Result>): Promise<Result> {
-		await this.#recovered;
+		await this.#recoveryDone;
 		return this.#dependencies.reader.withExclusiveAccess(path, work);
 	}
 
@@ -51,7 +51,7 @@ export class SessionFileAccess {
 		if (isRecording(session))
 			throw new QuorateError("session-locked", "This session is in use", { kept: "Its run continues.", advice: "End the run first. It stays saved." });
 		const path = library.requirePath(session);
-		await this.#recovered;
+		await this.#recoveryDone;
 		await reader.query("forget", { path });
 		if (journal === "merge" && library.isUnclosed(session)) await fileReader.query("settle", { path });
 	}
@@ -59,7 +59,7 @@ export class SessionFileAccess {
 	/** Moves a session to the system trash, as a single restorable file if its journal can be merged, otherwise with its journals. */
 	async moveToSystemTrash(session: string, trashFile: (path: string) => Promise<void>): Promise<void> {
 		const { library, fileReader, errors } = this.#dependencies;
-		await this.#recovered;
+		await this.#recoveryDone;
 		if (library.isUnclosed(session)) await fileReader.query("settle", { path: library.requirePath(session) }).catch(errors.logUnexpected);
 		await library.whileLocked(session, async () => {
 			for (const file of library.filesOf(session)) await trashFile(file);

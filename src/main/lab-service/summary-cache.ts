@@ -11,7 +11,7 @@ type Summary = Pick<SessionView, "content" | "problem">;
 const noThumbnail: NonNullable<SessionView["content"]>["thumbnail"] = { nodes: [], links: [], untilUs: 0, counts: [], marks: [], marksOmitted: 0 };
 const cacheSizeMax = 10_000;
 const permanentErrors: ReadonlySet<ErrorCode> = new Set(["session-damaged", "session-unsupported"]);
-/** Concurrent reads, so that a large library cannot fill the reader's queue. */
+/** Limits concurrent reads, so that a large library cannot fill the reader's queue. */
 const concurrentReadsMax = 16;
 
 export class SummaryCache {

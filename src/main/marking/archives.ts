@@ -6,7 +6,7 @@ import yauzl, { type Entry } from "yauzl";
 
 export interface ArchiveEntry {
 	readonly name: string;
-	/** As declared. Extraction fails as soon as the entry exceeds it. */
+	/** Uncompressed size as declared by the archive. Extraction fails as soon as the entry exceeds it. */
 	readonly bytes: number;
 	extract(target: string): Promise<void>;
 }
@@ -14,7 +14,7 @@ export interface ArchiveEntry {
 const utf8Flag = 0x800;
 
 /** macOS and Canvas write UTF-8 names without setting the flag. */
-function nameOf({ generalPurposeBitFlag, fileNameRaw, extraFields }: Entry): string {
+function decodeEntryName({ generalPurposeBitFlag, fileNameRaw, extraFields }: Entry): string {
 	return yauzl.getFileNameLowLevel(generalPurposeBitFlag | (isUtf8(fileNameRaw) ? utf8Flag : 0), fileNameRaw, extraFields, false);
 }
 
@@ -25,7 +25,7 @@ export async function withArchive<Result>(path: string, entriesMax: number, use:
 		if (zip.entryCount > entriesMax) throw new Error(`it has ${zip.entryCount} entries, and the limit is ${entriesMax}`);
 		const entries: ArchiveEntry[] = [];
 		for await (const entry of zip.eachEntry()) {
-			const name = nameOf(entry);
+			const name = decodeEntryName(entry);
 			const extract = async (target: string): Promise<void> => {
 				if (entry.isEncrypted()) throw new Error("it needs a password");
 				await pipeline(await zip.openReadStreamPromise(entry), createWriteStream(target));

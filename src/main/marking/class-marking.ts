@@ -18,6 +18,7 @@ import { TeacherStore } from "./teacher-store.ts";
 import { emptySheet, nativeCopyWarnings, readTexts, type TextsSheet } from "./texts-file.ts";
 import { importTexts, targetFinder } from "./texts-import.ts";
 
+/** One shard of a class's hand-ins, as in `--part 3/16`. */
 export interface Part {
 	/** 1-based. */
 	readonly part: number;
@@ -37,7 +38,7 @@ export interface MarkOptions {
 }
 
 /** Quorate's own outputs. The details folder can also hold hand-ins, so the scan excludes only these names. */
-const outputName = /^(\.unpacked-.*|feedback|backups|results.*\.jsonl|(files|outputs)\.json|(texts|reconciliation)\.csv)$/;
+const outputNamePattern = /^(\.unpacked-.*|feedback|backups|results.*\.jsonl|(files|outputs)\.json|(texts|reconciliation)\.csv)$/;
 const abandonedAfterMs = 86_400_000;
 
 function failedResult(hash: string, cause: string): MarkedHandIn {
@@ -47,7 +48,7 @@ function failedResult(hash: string, cause: string): MarkedHandIn {
 
 export class ClassMarking {
 	readonly key: AssignmentKey;
-	/** The details folder. Holds only derived data, plus texts.csv. */
+	/** The details folder, which holds all output except the marks table. Everything in it is derived data, except texts.csv. */
 	readonly folder: string;
 	readonly store: TeacherStore;
 	/** Identifies `folder` in the database, which is shared by classes with the same key. */
@@ -81,7 +82,7 @@ export class ClassMarking {
 	mark(input: string, options: MarkOptions): Promise<{ readonly done: number; readonly total: number }> {
 		const { pool, part = null, ownPaths = [], signal, onProgress } = options;
 		return this.withScratch(async (scratch) => {
-			const outputs = readdirSync(this.folder).flatMap((name) => (outputName.test(name) ? join(this.folder, name) : []));
+			const outputs = readdirSync(this.folder).flatMap((name) => (outputNamePattern.test(name) ? join(this.folder, name) : []));
 			const { files, paths } = await scanHandIns(input, { scratch, signal, ownPaths: [...outputs, this.store.path, ...ownPaths] });
 			if (signal?.aborted === true) return { done: 0, total: paths.size };
 			replaceFile(join(this.folder, "files.json"), JSON.stringify(files));
@@ -113,7 +114,7 @@ export class ClassMarking {
 		}
 	}
 
-	/** Undefined before the first scan, and in a folder of format 1. */
+	/** Undefined before the first scan, and in a details folder of the legacy format 1. */
 	scannedFiles(): readonly ReceivedFile[] | undefined {
 		return readCached(join(this.folder, "files.json"), z.array(receivedFile));
 	}
@@ -156,8 +157,8 @@ export class ClassMarking {
 			const findTarget = targetFinder(results, new ResultCache(folder, this.key).format1Results());
 			return { sheet, ...this.store.write((tables) => importTexts(tables, sheet, { path, scope, findTarget })) };
 		};
-		const others = [...(this.store.read((tables) => tables.entries("sheet"))?.keys() ?? [])].filter((scope) => scope !== this.scope);
-		const warnings = others.flatMap((scope) => {
+		const otherScopes = [...(this.store.read((tables) => tables.entries("sheet"))?.keys() ?? [])].filter((scope) => scope !== this.scope);
+		const warnings = otherScopes.flatMap((scope) => {
 			const folder = resolve(dirname(this.store.path), scope);
 			try {
 				return existsSync(folder) ? importFrom(scope, folder).warnings : [];
@@ -166,23 +167,29 @@ export class ClassMarking {
 				return [`${error.message}. Changes in that file do not count yet.`];
 			}
 		});
-		const own = importFrom(this.scope, this.folder);
-		return { ...own, warnings: [...warnings, ...own.warnings, ...nativeCopyWarnings(join(this.folder, "texts.csv"))] };
+		const ownImport = importFrom(this.scope, this.folder);
+		return { ...ownImport, warnings: [...warnings, ...ownImport.warnings, ...nativeCopyWarnings(join(this.folder, "texts.csv"))] };
 	}
 
 	/** Stores each total with the key's digest. @returns the totals that changed when the current key was first used */
 	trackTotals({ students }: ClassResults): readonly TotalChange[] {
-		const key = hashOf(canonicalJson(this.key));
+		const keyDigest = hashOf(canonicalJson(this.key));
 		return this.store.write((tables) => {
 			const totals = tables.entries("total");
 			return students.flatMap((result) => {
 				const { student, points, attempts } = result;
 				if (points === null || attempts.length === 0) return [];
 				// Also store under the attempt id, which is stable when a roster changes the student id.
-				const names = [student.id, ...(result.isOverridden ? [] : attempts.slice(0, 1).map(({ id }) => id))];
-				const last = names.map((name) => totals.get(name)).find((entry) => entry !== undefined);
-				const change = last?.key === key ? last.change : last === undefined || last.points === points ? null : { before: last.points, after: points };
-				for (const name of names) if (totals.get(name)?.key !== key || last?.points !== points) tables.put("total", name, { key, points, change });
+				const entryKeys = [student.id, ...(result.isOverridden ? [] : attempts.slice(0, 1).map(({ id }) => id))];
+				const previous = entryKeys.map((name) => totals.get(name)).find((entry) => entry !== undefined);
+				const change =
+					previous?.key === keyDigest
+						? previous.change
+						: previous === undefined || previous.points === points
+							? null
+							: { before: previous.points, after: points };
+				for (const name of entryKeys)
+					if (totals.get(name)?.key !== keyDigest || previous?.points !== points) tables.put("total", name, { key: keyDigest, points, change });
 				return change === null ? [] : { student: labelOf(result), ...change };
 			});
 		});

@@ -15,13 +15,13 @@ export async function hashOfFile(path: string): Promise<string> {
 
 /** Replaces a file atomically. Synchronous, so that it can run inside a transaction. */
 export function replaceFile(path: string, content: string | Uint8Array, { flush = true } = {}): void {
-	const partial = join(dirname(path), `.${randomUUID()}.partial`);
+	const tempPath = join(dirname(path), `.${randomUUID()}.partial`);
 	mkdirSync(dirname(path), { recursive: true });
 	try {
-		writeFileSync(partial, content, { flush });
-		renameSync(partial, path);
+		writeFileSync(tempPath, content, { flush });
+		renameSync(tempPath, path);
 	} catch (error) {
-		rmSync(partial, { force: true });
+		rmSync(tempPath, { force: true });
 		throw fileSystemErrorOf(error, path) ?? error;
 	}
 }

@@ -20,6 +20,7 @@ export interface GradebookExport {
 	readonly text: string;
 	/** The results that `text` shows. */
 	readonly results: ClassResults;
+	/** Number of students whose points were written. */
 	readonly filled: number;
 	readonly warnings: readonly string[];
 }
@@ -27,35 +28,37 @@ export interface GradebookExport {
 export const spreadsheetText = (table: Table): string => `${byteOrderMark}${tableText({ table, separator: "," })}`;
 
 function gradescopeText({ students }: ClassResults): string {
-	const received = students.filter(({ attempts }) => attempts.length > 0);
-	const graded = received.filter(({ points }) => points !== null);
-	const count = new Set(graded.map(({ attempts: [best] }) => best)).size;
-	const result = graded[0] ?? received[0];
-	if (result === undefined || count > 1)
-		throw new QuorateError("usage", `Gradescope has a file for each student, and there are ${count} hand-ins`, {
+	const submitters = students.filter(({ attempts }) => attempts.length > 0);
+	const graded = submitters.filter(({ points }) => points !== null);
+	const handInCount = new Set(graded.map(({ attempts: [best] }) => best)).size;
+	const result = graded[0] ?? submitters[0];
+	if (result === undefined || handInCount > 1)
+		throw new QuorateError("usage", `Gradescope has a file for each student, and there are ${handInCount} hand-ins`, {
 			advice: "Let Gradescope mark each hand-in by itself: see docs/marking.md.",
 		});
 	return `${JSON.stringify(gradescopeResults(result), null, "\t")}\n`;
 }
 
-function listStudents(text: string, students: readonly StudentResult[]): readonly string[] {
+function studentListWarning(text: string, students: readonly StudentResult[]): readonly string[] {
 	return students.length === 0 ? [] : [`${text}: ${students.map(labelOf).join("; ")}.`];
 }
 
+/** Stores the exported totals, so that a later export may replace them in the gradebook, and collects warnings. */
 function recordExport({ store }: ClassMarking, { students }: ClassResults, { exported, warnings }: GradeTable): Pick<GradebookExport, "filled" | "warnings"> {
 	store.write((tables) => {
-		const earlier = tables.entries("exported");
-		for (const { student, points } of exported) tables.put("exported", student.id, [...new Set([...(earlier.get(student.id) ?? []), points ?? 0])]);
+		const previousExports = tables.entries("exported");
+		for (const { student, points } of exported) tables.put("exported", student.id, [...new Set([...(previousExports.get(student.id) ?? []), points ?? 0])]);
 	});
-	const unfinished = exported.filter(({ isOverridden, attempts: [best] }) => !isOverridden && (best?.total.toMark ?? 0) > 0).length;
-	const pending = unfinished === 0 ? [] : [`Not final: ${unfinished} of ${exported.length} totals lack answers that you have not marked yet.`];
+	const unfinishedCount = exported.filter(({ isOverridden, attempts: [best] }) => !isOverridden && (best?.total.toMark ?? 0) > 0).length;
+	const pendingWarnings =
+		unfinishedCount === 0 ? [] : [`Not final: ${unfinishedCount} of ${exported.length} totals lack answers that you have not marked yet.`];
 	const unreadable = students.filter(({ status }) => status === "unreadable");
 	const flagged = exported.filter(({ notes, isOverridden }) => notes.length > 0 && !isOverridden);
 	const reviewWarnings = [
-		...listStudents("Left out, because no file could be marked", unreadable),
-		...listStudents("Read the flags before you upload", flagged),
+		...studentListWarning("Left out, because no file could be marked", unreadable),
+		...studentListWarning("Read the flags before you upload", flagged),
 	];
-	return { filled: exported.length, warnings: [...warnings, ...reviewWarnings, ...pending] };
+	return { filled: exported.length, warnings: [...warnings, ...reviewWarnings, ...pendingWarnings] };
 }
 
 /** @throws QuorateError `usage` */
@@ -65,17 +68,18 @@ export function exportGradebook(marking: ClassMarking, { gradebook, fill, column
 		const sheet = readPlatformTable(fill.table, gradebook);
 		const roster = readRoster(fill.table);
 		const results = deriveClass({ ...marking.records(), roster });
-		const earlier = marking.store.read((tables) => tables.entries("exported"));
-		const mayReplace = (student: string, points: number): boolean => overwrite || earlier?.get(student)?.includes(points) === true;
-		const filled = fillGradebook(results, sheet, { title, column, mayReplace });
+		const previousExports = marking.store.read((tables) => tables.entries("exported"));
+		const mayReplace = (student: string, points: number): boolean => overwrite || previousExports?.get(student)?.includes(points) === true;
+		const filledTable = fillGradebook(results, sheet, { title, column, mayReplace });
 		if (results.students.some(({ status }) => status === "marked")) marking.setRoster(roster);
-		const guard = (cell: string, index: number): string => (sheet.nameColumns.includes(index) && !cell.startsWith("'") ? guardCell(cell) : guardImported(cell));
-		return { text: tableText({ ...fill, table: filled.table }, guard), results, ...recordExport(marking, results, filled) };
+		const escapeCell = (cell: string, index: number): string =>
+			sheet.nameColumns.includes(index) && !cell.startsWith("'") ? guardCell(cell) : guardImported(cell);
+		return { text: tableText({ ...fill, table: filledTable.table }, escapeCell), results, ...recordExport(marking, results, filledTable) };
 	}
 	const records = marking.records();
 	const results = deriveClass(records);
 	if (gradebook === "table") return { text: spreadsheetText(marksTable(results)), results, filled: results.students.length, warnings: [] };
 	if (gradebook === "gradescope") return { text: gradescopeText(results), results, filled: 1, warnings: [] };
-	const created = gradebook === "moodle-gradebook" ? moodleGradebook(results, title, records.roster) : newPlatformTable(results, gradebook, title);
-	return { text: tableText({ table: created.table, separator: "," }), results, ...recordExport(marking, results, created) };
+	const newTable = gradebook === "moodle-gradebook" ? moodleGradebook(results, title, records.roster) : newPlatformTable(results, gradebook, title);
+	return { text: tableText({ table: newTable.table, separator: "," }), results, ...recordExport(marking, results, newTable) };
 }

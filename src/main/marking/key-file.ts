@@ -38,7 +38,7 @@ export function saveKey(path: string, key: AssignmentKey): string | null {
 	return backup;
 }
 
-/** False also for a damaged file, so that a good key can replace it. */
+/** Whether the file contains `key`. False for a damaged file, so that a valid key can replace it. */
 export function hasKey(path: string, key: AssignmentKey): boolean {
 	try {
 		return isSameKey(readKeyFile(path), key);
@@ -53,16 +53,16 @@ export function restorePreviousKey(path: string): void {
 	if (backup !== undefined) renameSync(backup, path);
 }
 
-/** Validates an answer that refers to the run against the lab that is running at that question. */
+/** Parses an answer that is an expression over the run, using the plan of the last lab started before that question. */
 function checkAnswer(lesson: Lesson, name: string): void {
 	const blocks = lesson.steps.flatMap((step) => step.blocks);
 	const index = blocks.findIndex((block) => isMarked(block) && questionName(lesson.id, block.id) === name);
 	const question = blocks[index];
 	if (question?.kind !== "select" && !(question?.kind === "number" && isExpression(question.answer))) return;
 	const details = { kept: "The key was not changed.", advice: "Write the answer as in a lesson file; a number has no unit." };
-	const run = blocks.slice(0, index).findLast((block) => "lab" in block);
-	if (run === undefined) throw new QuorateError("usage", `The answer of ${name} must be a number, because no run comes before it`, details);
-	const { lab, variant, parameters, commands } = run;
+	const labBlock = blocks.slice(0, index).findLast((block) => "lab" in block);
+	if (labBlock === undefined) throw new QuorateError("usage", `The answer of ${name} must be a number, because no run comes before it`, details);
+	const { lab, variant, parameters, commands } = labBlock;
 	const plan = createPlanCache()({ lab, variant, parameters, commands, labText: lesson.labs?.[lab] });
 	try {
 		if (question.kind === "select") parseSelection(question.condition, plan);
@@ -73,7 +73,10 @@ function checkAnswer(lesson: Lesson, name: string): void {
 	}
 }
 
-/** @returns as `saveKey` @throws QuorateError `usage` */
+/**
+ * @returns the path of the backup; null if the key is unchanged
+ * @throws QuorateError `usage`
+ */
 export function correctKeyFile(path: string, correction: KeyCorrection): string | null {
 	const key = readKey(JSON.stringify(correctKey(readKeyFile(path), correction)), "The corrected key");
 	if (correction.answer !== undefined) for (const lesson of key.parts.flatMap(({ cases }) => cases)) checkAnswer(lesson, correction.question);

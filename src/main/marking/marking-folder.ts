@@ -15,49 +15,49 @@ import { TeacherStore } from "./teacher-store.ts";
 
 export class MarkingFolder {
 	readonly #folder: string;
-	readonly #key: string;
-	readonly #handIns: string;
+	readonly #keyPath: string;
+	readonly #handInsFolder: string;
 	readonly #store: TeacherStore;
 
 	constructor(folder: string) {
 		this.#folder = folder;
-		this.#key = join(folder, "key.json");
-		this.#handIns = join(folder, "hand-ins");
+		this.#keyPath = join(folder, "key.json");
+		this.#handInsFolder = join(folder, "hand-ins");
 		this.#store = new TeacherStore(join(folder, "marking.db"));
 	}
 
 	/** @throws QuorateError `usage` if no key was opened, or another window removed the folder */
 	get store(): TeacherStore {
-		if (!existsSync(this.#key)) throw new QuorateError("usage", "The key of this assignment is not open");
+		if (!existsSync(this.#keyPath)) throw new QuorateError("usage", "The key of this assignment is not open");
 		return this.#store;
 	}
 
 	/** Loads the marking with the current key. @throws QuorateError */
 	load(): ClassMarking {
 		const database = this.store.path;
-		return new ClassMarking(readKeyFile(this.#key), { folder: join(this.#folder, "marks"), database });
+		return new ClassMarking(readKeyFile(this.#keyPath), { folder: join(this.#folder, "marks"), database });
 	}
 
 	/** Wall time at which the key was last opened. */
 	get openedMs(): number {
-		return statSync(this.#key).mtimeMs;
+		return statSync(this.#keyPath).mtimeMs;
 	}
 
 	/** Stores `key`, unless a corrected version of it is already stored. @returns warnings */
 	open(key: AssignmentKey): readonly string[] {
-		mkdirSync(this.#handIns, { recursive: true });
-		const isDifferentKey = existsSync(this.#key) && !hasKey(this.#key, key);
-		if (isDifferentKey && keyBackups(this.#key).some((backup) => hasKey(backup, key)))
+		mkdirSync(this.#handInsFolder, { recursive: true });
+		const isDifferentKey = existsSync(this.#keyPath) && !hasKey(this.#keyPath, key);
+		if (isDifferentKey && keyBackups(this.#keyPath).some((backup) => hasKey(backup, key)))
 			return ["You corrected this key before. Quorate continues with the corrected key."];
 		if (isDifferentKey) this.#trackTotals();
-		this.#store.write(() => saveKey(this.#key, key));
+		this.#store.write(() => saveKey(this.#keyPath, key));
 		return [];
 	}
 
 	/** @param correction null undoes the last one @throws QuorateError `usage` */
 	correct(correction: KeyCorrection | null): void {
 		this.#trackTotals();
-		this.store.write(() => (correction === null ? restorePreviousKey(this.#key) : correctKeyFile(this.#key, correction)));
+		this.store.write(() => (correction === null ? restorePreviousKey(this.#keyPath) : correctKeyFile(this.#keyPath, correction)));
 	}
 
 	/** Call before the key changes, so that points entered since the last marking are not attributed to the correction. */
@@ -72,23 +72,23 @@ export class MarkingFolder {
 	}
 
 	/** Moves `upload` into the folder without overwriting any file. @param name a relative path with `/` separators */
-	async add(upload: string, name: string): Promise<void> {
+	async add(uploadPath: string, name: string): Promise<void> {
 		const parts = name.split("/").map((part) => part.replaceAll(/[<>:"|?*]/g, ""));
-		for (let copy = 1; ; copy++) {
-			const target = join(this.#handIns, copy === 1 ? "" : `upload ${copy}`, ...parts.map((part) => (/^[. ]*$/.test(part) ? "file" : part)));
+		for (let copyNumber = 1; ; copyNumber++) {
+			const target = join(this.#handInsFolder, copyNumber === 1 ? "" : `upload ${copyNumber}`, ...parts.map((part) => (/^[. ]*$/.test(part) ? "file" : part)));
 			const isMoved = this.store.write(() => {
 				if (existsSync(target)) return false;
 				mkdirSync(dirname(target), { recursive: true });
-				renameSync(upload, target);
+				renameSync(uploadPath, target);
 				return true;
 			});
 			if (isMoved) return;
-			if (statSync(target).isFile() && (await hashOfFile(target)) === (await hashOfFile(upload))) return rmSync(upload);
+			if (statSync(target).isFile() && (await hashOfFile(target)) === (await hashOfFile(uploadPath))) return rmSync(uploadPath);
 		}
 	}
 
 	async mark(options: MarkOptions): Promise<void> {
-		await this.load().mark(this.#handIns, options);
+		await this.load().mark(this.#handInsFolder, options);
 	}
 
 	view(): CallReply<"marking.run"> {
@@ -108,7 +108,7 @@ export class MarkingFolder {
 			title,
 			records,
 			questions: keyQuestions(marking.key),
-			isCorrected: keyBackups(this.#key).length > 0,
+			isCorrected: keyBackups(this.#keyPath).length > 0,
 			changes,
 			warnings: isScanned ? warnings : [],
 			isComplete,
@@ -117,9 +117,9 @@ export class MarkingFolder {
 
 	#isScanned({ files }: MarkingRecords): boolean {
 		const scanned = new Set(files.map(({ source }) => source.stored));
-		return readdirSync(this.#handIns, { recursive: true, withFileTypes: true })
+		return readdirSync(this.#handInsFolder, { recursive: true, withFileTypes: true })
 			.filter((entry) => entry.isFile())
-			.map((entry) => relative(this.#handIns, join(entry.parentPath, entry.name)).split(/[\\/]/))
+			.map((entry) => relative(this.#handInsFolder, join(entry.parentPath, entry.name)).split(/[\\/]/))
 			.every((parts) => parts.some((_, depth) => scanned.has(parts.slice(0, depth + 1).join("/"))));
 	}
 
@@ -131,7 +131,7 @@ export class MarkingFolder {
 		if (received === undefined) throw new QuorateError("session-not-found", "Hand-in not found", details);
 		const name = basename(received.file);
 		return marking.withScratch(async (scratch) => {
-			const path = await extractAgain(received.source, { root: this.#handIns, scratch }).catch((cause: Error) => {
+			const path = await extractAgain(received.source, { root: this.#handInsFolder, scratch }).catch((cause: Error) => {
 				throw new QuorateError("session-damaged", `${name} could not be unpacked: ${cause.message}`, { ...details, cause });
 			});
 			return read(path, name).catch((error: unknown) => {

@@ -27,27 +27,31 @@ export function locateDatabase(
 	{ keyPath, folder }: { readonly keyPath: string; readonly folder: string },
 ): { readonly database: string; readonly warnings: readonly string[] } {
 	const name = `marking-${assignment}.db`;
-	const besideKey = resolve(dirname(keyPath), name);
+	const pathBesideKey = resolve(dirname(keyPath), name);
 	const recorded = readManifest(folder)?.database;
-	const last = recorded?.endsWith(name) === true ? resolve(folder, recorded) : null;
-	if (last !== null && existsSync(last)) return { database: last, warnings: [] };
-	if (existsSync(besideKey)) return { database: besideKey, warnings: [] };
-	const warnings = last === null ? [] : [`${last} is missing. Marks in texts.csv count, but totals and authors that you set are only in that file.`];
-	return { database: isWritable(dirname(besideKey)) ? besideKey : resolve(folder, name), warnings };
+	const recordedPath = recorded?.endsWith(name) === true ? resolve(folder, recorded) : null;
+	if (recordedPath !== null && existsSync(recordedPath)) return { database: recordedPath, warnings: [] };
+	if (existsSync(pathBesideKey)) return { database: pathBesideKey, warnings: [] };
+	const warnings =
+		recordedPath === null ? [] : [`${recordedPath} is missing. Marks in texts.csv count, but totals and authors that you set are only in that file.`];
+	return { database: isWritable(dirname(pathBesideKey)) ? pathBesideKey : resolve(folder, name), warnings };
 }
 
-/** Rows that the new table would not show: the teacher's own, and marks of absent hand-ins. */
+/**
+ * Imported rows that a regenerated texts.csv would drop: rows that the teacher added, and marks of hand-ins that are no longer
+ * present.
+ */
 function unusedRows(rows: readonly ImportedRow[], { files }: ClassResults): readonly TextRow[] {
-	const nameOf = ({ attempt, question }: Omit<MarkTarget, "answer">): string => `${attempt} ${question}`;
-	const used = new Set(
+	const targetKey = ({ attempt, question }: Omit<MarkTarget, "answer">): string => `${attempt} ${question}`;
+	const usedTargets = new Set(
 		files.flatMap(({ attempt }) =>
 			attempt.marks.flatMap(({ name, given }) => [
-				nameOf({ attempt: attempt.id, question: name }),
-				...(given === undefined || given.revision === "" ? [] : [nameOf(given.target)]),
+				targetKey({ attempt: attempt.id, question: name }),
+				...(given === undefined || given.revision === "" ? [] : [targetKey(given.target)]),
 			]),
 		),
 	);
-	return rows.flatMap(({ row, target }) => (target !== undefined && used.has(nameOf(target)) ? [] : row));
+	return rows.flatMap(({ row, target }) => (target !== undefined && usedTargets.has(targetKey(target)) ? [] : row));
 }
 
 interface Outputs extends Pick<GradebookExport, "text" | "results"> {
@@ -59,25 +63,25 @@ interface Outputs extends Pick<GradebookExport, "text" | "results"> {
 export function writeOutputs({ folder, key, store, scope }: ClassMarking, { out, text, results, imported }: Outputs): readonly string[] {
 	store.write((tables) => tables.put("sheet", scope, true));
 	const manifest = readManifest(folder);
-	const isReused = isOfOtherAssignment(folder, store.path);
+	const isFolderReused = isOfOtherAssignment(folder, store.path);
 	const hashes = new Map<string, string>();
-	const warnings = isReused ? [`${folder} had the files of another assignment. Its marks are kept beside its key; mark it with another --out.`] : [];
+	const warnings = isFolderReused ? [`${folder} had the files of another assignment. Its marks are kept beside its key; mark it with another --out.`] : [];
 	const textsPath = join(folder, "texts.csv");
-	const nameOf = (path: string): string => relative(folder, path).replaceAll("\\", "/").normalize("NFC");
-	const backUp = (path: string, old: Buffer): void => {
-		const [hash, recorded] = [hashOf(old), manifest?.hashes[nameOf(path)]];
+	const toRelativePath = (path: string): string => relative(folder, path).replaceAll("\\", "/").normalize("NFC");
+	const backUp = (path: string, oldContent: Buffer): void => {
+		const [hash, recorded] = [hashOf(oldContent), manifest?.hashes[toRelativePath(path)]];
 		if (hash === recorded) return;
 		const { name, ext } = parse(path);
 		const backup = join(folder, "backups", `${name}-${hash.slice(0, 8)}${ext}`);
-		replaceFile(backup, old);
-		if (path === out || (recorded !== undefined && (isReused || path !== textsPath)))
+		replaceFile(backup, oldContent);
+		if (path === out || (recorded !== undefined && (isFolderReused || path !== textsPath)))
 			warnings.push(`${path} was replaced, and changes in it do not count. The old file is now ${backup}.`);
 	};
 	const write = (path: string, content: string, flush: boolean): void => {
-		hashes.set(nameOf(path), hashOf(content));
-		const old = existsSync(path) ? readFileSync(path) : null;
-		if (old?.toString() === content) return;
-		if (old !== null) backUp(path, old);
+		hashes.set(toRelativePath(path), hashOf(content));
+		const oldContent = existsSync(path) ? readFileSync(path) : null;
+		if (oldContent?.toString() === content) return;
+		if (oldContent !== null) backUp(path, oldContent);
 		replaceFile(path, content, { flush });
 	};
 	write(textsPath, textsCsv(results, { ...imported.sheet, rows: unusedRows(imported.rows, results) }), true);
@@ -85,20 +89,20 @@ export function writeOutputs({ folder, key, store, scope }: ClassMarking, { out,
 	if (statSync(out, { throwIfNoEntry: false })?.isFile() === false) writeFileSync(out, text);
 	else write(out, text, true);
 	write(join(folder, "reconciliation.csv"), spreadsheetText(reconciliationTable(results)), false);
-	const feedback = join(folder, "feedback");
-	for (const { path, page } of feedbackFiles(results, key.assignment.title)) write(join(feedback, path), page, false);
-	// A page left from an earlier run would be a second result.
-	const current = new Set(hashes.values());
+	const feedbackFolder = join(folder, "feedback");
+	for (const { path, page } of feedbackFiles(results, key.assignment.title)) write(join(feedbackFolder, path), page, false);
+	// Delete stale feedback pages, which would give a student a second result.
+	const currentHashes = new Set(hashes.values());
 	const currentNames = new Set([...hashes.keys()].map((name) => name.toLowerCase()));
-	for (const entry of existsSync(feedback) ? readdirSync(feedback, { recursive: true, withFileTypes: true }) : []) {
+	for (const entry of existsSync(feedbackFolder) ? readdirSync(feedbackFolder, { recursive: true, withFileTypes: true }) : []) {
 		const path = join(entry.parentPath, entry.name);
-		if (!entry.isFile() || !entry.name.endsWith(".html") || hashes.has(nameOf(path)) || !existsSync(path)) continue;
-		const old = readFileSync(path);
-		const isSameFile = currentNames.has(nameOf(path).toLowerCase()) && current.has(hashOf(old));
-		if (isSameFile || !old.includes('<p class="verdict open">')) continue;
-		backUp(path, old);
+		if (!entry.isFile() || !entry.name.endsWith(".html") || hashes.has(toRelativePath(path)) || !existsSync(path)) continue;
+		const oldContent = readFileSync(path);
+		const isSameFile = currentNames.has(toRelativePath(path).toLowerCase()) && currentHashes.has(hashOf(oldContent));
+		if (isSameFile || !oldContent.includes('<p class="verdict open">')) continue;
+		backUp(path, oldContent);
 		rmSync(path, { force: true });
 	}
-	writeManifest(folder, { database: nameOf(store.path), hashes: { ...manifest?.hashes, ...Object.fromEntries(hashes) } });
+	writeManifest(folder, { database: toRelativePath(store.path), hashes: { ...manifest?.hashes, ...Object.fromEntries(hashes) } });
 	return warnings;
 }

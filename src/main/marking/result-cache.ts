@@ -1,6 +1,6 @@
 /**
- * Automatic results by file content, so that marking can resume and be split. Each process appends to a file of its own, which
- * needs no locks between computers. A file's first line is the fingerprint of the key and the simulator.
+ * Caches automatic marking results by content hash, so that marking can be resumed and sharded. Each process appends to its own
+ * file, so computers need no locks. A file's first line is the fingerprint of the key and the simulator.
  */
 import { randomBytes } from "node:crypto";
 import { appendFileSync, existsSync, readdirSync, readFileSync, statSync } from "node:fs";
@@ -12,8 +12,8 @@ import { type MarkedHandIn, markedHandIn } from "../../shared/assignment/marked-
 import { canonicalJson } from "../../shared/canonical-json.ts";
 import { hashOf, parseCached } from "./durable-file.ts";
 
-/** Format 1 has one result for each path. Its files are read, never written. */
-const format1Name = /^results(?:-\d+-of-\d+)?\.jsonl$/;
+/** The legacy format 1 has one result for each path. Its files are read, never written. */
+const format1NamePattern = /^results(?:-\d+-of-\d+)?\.jsonl$/;
 
 export class ResultCache {
 	readonly #folder: string;
@@ -29,33 +29,33 @@ export class ResultCache {
 		this.#ownPath = join(folder, `${this.#prefix}${randomBytes(6).toString("hex")}.jsonl`);
 	}
 
-	/** By hash. A result that a limit or this version may have caused is not final, and is computed again. */
+	/** Results by content hash. A result that may be due to a resource limit or a version mismatch is not final, and is recomputed. */
 	read(): ReadonlyMap<string, { readonly result: MarkedHandIn; readonly isFinal: boolean }> {
-		const old = this.#load((name) => format1Name.test(name), this.#fingerprint).map((result) => ({ result, isFinal: result.flags.length === 0 }));
+		const legacy = this.#load((name) => format1NamePattern.test(name), this.#fingerprint).map((result) => ({ result, isFinal: result.flags.length === 0 }));
 		const current = this.#load((name) => name.startsWith(this.#prefix), this.#fingerprint).map((result) => ({
 			result,
 			isFinal: result.isMarked && !result.flags.some(({ kind }) => kind === "failed" || kind === "version"),
 		}));
-		const rank = ({ result, isFinal }: (typeof old)[number]): number => Number(result.isMarked) + Number(isFinal);
-		return new Map([...old, ...current].sort((a, b) => rank(a) - rank(b)).map((entry) => [entry.result.hash, entry]));
+		const rank = ({ result, isFinal }: (typeof legacy)[number]): number => Number(result.isMarked) + Number(isFinal);
+		return new Map([...legacy, ...current].sort((a, b) => rank(a) - rank(b)).map((entry) => [entry.result.hash, entry]));
 	}
 
 	/** Results for any key; used to map a path in a format 1 texts.csv to its content hash. */
 	format1Results(): readonly MarkedHandIn[] {
-		return this.#load((name) => format1Name.test(name), null);
+		return this.#load((name) => format1NamePattern.test(name), null);
 	}
 
 	add(result: MarkedHandIn): void {
 		appendFileSync(this.#ownPath, `${existsSync(this.#ownPath) ? "" : this.#fingerprint}\n${JSON.stringify(result)}`);
 	}
 
-	#load(isWanted: (name: string) => boolean, fingerprint: string | null): readonly MarkedHandIn[] {
-		const paths = (existsSync(this.#folder) ? readdirSync(this.#folder) : []).filter(isWanted).map((name) => join(this.#folder, name));
+	#load(matchesName: (name: string) => boolean, fingerprint: string | null): readonly MarkedHandIn[] {
+		const paths = (existsSync(this.#folder) ? readdirSync(this.#folder) : []).filter(matchesName).map((name) => join(this.#folder, name));
 		return paths
 			.sort((a, b) => statSync(a).mtimeMs - statSync(b).mtimeMs)
 			.flatMap((path) => {
-				const [first, ...lines] = readFileSync(path, "utf8").split("\n");
-				return fingerprint === null || first === fingerprint ? lines.flatMap((line) => parseCached(line, markedHandIn) ?? []) : [];
+				const [firstLine, ...lines] = readFileSync(path, "utf8").split("\n");
+				return fingerprint === null || firstLine === fingerprint ? lines.flatMap((line) => parseCached(line, markedHandIn) ?? []) : [];
 			});
 	}
 }

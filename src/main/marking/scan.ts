@@ -41,8 +41,11 @@ const isSystemFile = (file: string): boolean => /(^|\/)(__MACOSX\/|\._|\.DS_Stor
 const isOfficeDocument = (entries: readonly ArchiveEntry[]): boolean => entries.some(({ name }) => name === "[Content_Types].xml" || name === "mimetype");
 const notAHandIn = { kind: "skipped", reason: "This file is not a hand-in." } as const;
 
-/** The name only decides when the content is unrecognisable, so that the damage is reported. */
-function kindOf(path: string, name: string): "handIn" | "archive" | "other" {
+/**
+ * Classifies a file by its magic bytes. The extension is only a fallback, so that a damaged hand-in or archive is reported instead
+ * of skipped.
+ */
+function detectFileKind(path: string, name: string): "handIn" | "archive" | "other" {
 	const head = Buffer.alloc(72);
 	const file = openSync(path, "r");
 	try {
@@ -59,10 +62,10 @@ function kindOf(path: string, name: string): "handIn" | "archive" | "other" {
 class Scanner implements Scan {
 	readonly files: ReceivedFile[] = [];
 	readonly paths = new Map<string, string>();
-	readonly #names = new Map<string, number>();
+	readonly #nameCounts = new Map<string, number>();
 	readonly #options: ScanOptions;
 	readonly #classBudget: Budget = { entries: markingLimits.files, bytes: 32 * gibibyte };
-	#extracted = 0;
+	#extractedCount = 0;
 
 	constructor(options: ScanOptions) {
 		this.#options = options;
@@ -85,7 +88,7 @@ class Scanner implements Scan {
 
 	/** @returns whether `path` is needed for marking */
 	async file(path: string, location: Location, budget: Budget | null): Promise<boolean> {
-		const kind = kindOf(path, location.file);
+		const kind = detectFileKind(path, location.file);
 		if (kind === "other") this.#add(location, notAHandIn);
 		if (kind === "archive") await this.archive(path, location, budget);
 		if (kind !== "handIn") return false;
@@ -96,20 +99,20 @@ class Scanner implements Scan {
 		return true;
 	}
 
-	async archive(path: string, location: Location, inherited: Budget | null): Promise<void> {
+	async archive(path: string, location: Location, parentBudget: Budget | null): Promise<void> {
 		const { file, source } = location;
 		if (source.entries.length >= depthMax) throw new Error(`archives are nested more than ${depthMax} deep`);
-		await withArchive(path, Math.min(inherited?.entries ?? Infinity, this.#classBudget.entries), async (entries) => {
+		await withArchive(path, Math.min(parentBudget?.entries ?? Infinity, this.#classBudget.entries), async (entries) => {
 			if (entries.length === 0 || isOfficeDocument(entries)) return this.#add(location, notAHandIn);
 			// A class archive can be named like a Canvas upload by chance.
-			const isClass = location.uploader?.platform !== "moodle" && new Set(entries.flatMap(({ name }) => uploaderOf(name)?.id ?? [])).size > 1;
-			const uploader = isClass && inherited === null ? null : location.uploader;
-			const budget = inherited ?? (uploader === null ? null : { entries: 1_000, bytes: gibibyte });
+			const isClassArchive = location.uploader?.platform !== "moodle" && new Set(entries.flatMap(({ name }) => uploaderOf(name)?.id ?? [])).size > 1;
+			const uploader = isClassArchive && parentBudget === null ? null : location.uploader;
+			const budget = parentBudget ?? (uploader === null ? null : { entries: 1_000, bytes: gibibyte });
 			this.#chargeBudget(entries, budget);
 			for (const [index, entry] of entries.entries()) {
 				const name = file === "" ? entry.name : `${file}/${entry.name}`;
-				const inner = { file: name, source: { ...source, entries: [...source.entries, index] }, uploader: uploader ?? uploaderOf(entry.name) };
-				await this.#tryRead(inner, () => this.#scanEntry(entry, inner, budget));
+				const entryLocation = { file: name, source: { ...source, entries: [...source.entries, index] }, uploader: uploader ?? uploaderOf(entry.name) };
+				await this.#tryRead(entryLocation, () => this.#scanEntry(entry, entryLocation, budget));
 			}
 		});
 	}
@@ -126,7 +129,7 @@ class Scanner implements Scan {
 
 	async #scanEntry(entry: ArchiveEntry, location: Location, budget: Budget | null): Promise<void> {
 		if (entry.bytes > gibibyte) throw new Error(`it has ${entry.bytes} bytes, and the limit is ${gibibyte}`);
-		const path = join(this.#options.scratch, `${this.#extracted++}.quorate`);
+		const path = join(this.#options.scratch, `${this.#extractedCount++}.quorate`);
 		let isNeeded = false;
 		try {
 			await entry.extract(path);
@@ -149,8 +152,8 @@ class Scanner implements Scan {
 
 	#add(location: Location, content: ReceivedFile["content"]): void {
 		const name = (location.file || location.source.stored).normalize("NFC").slice(16 - markingLimits.pathChars);
-		const count = (this.#names.get(name) ?? 0) + 1;
-		this.#names.set(name, count);
+		const count = (this.#nameCounts.get(name) ?? 0) + 1;
+		this.#nameCounts.set(name, count);
 		this.files.push({ ...location, file: count === 1 ? name : `${name} (${count})`, content });
 	}
 }
@@ -168,7 +171,7 @@ export async function scanHandIns(input: string, options: ScanOptions): Promise<
 	const source = { stored: file, entries: [] };
 	try {
 		if (stat.isDirectory()) await scanner.folder(path, "");
-		else if (kindOf(path, file) === "archive") await scanner.archive(path, { file: "", source, uploader: uploaderOf(file) }, null);
+		else if (detectFileKind(path, file) === "archive") await scanner.archive(path, { file: "", source, uploader: uploaderOf(file) }, null);
 		else await scanner.file(path, { file, source, uploader: uploaderOf(`${basename(dirname(path))}/${file}`) }, null);
 	} catch (error) {
 		if (isFatal(error)) throw error;
@@ -187,7 +190,7 @@ export async function extractAgain(
 	let path = join(root, stored);
 	for (const [depth, index] of entries.entries()) {
 		const target = join(scratch, `${depth}.quorate`);
-		await withArchive(path, markingLimits.files, async (listed) => listed[index]?.extract(target));
+		await withArchive(path, markingLimits.files, async (archiveEntries) => archiveEntries[index]?.extract(target));
 		path = target;
 	}
 	return path;

@@ -1,4 +1,4 @@
-/** Reads and writes CSV as spreadsheets and learning platforms use it. No written cell is a formula. */
+/** Reads and writes CSV as spreadsheets and learning platforms use it. The `guard` functions escape cells against formula injection. */
 import { parse } from "csv-parse/sync";
 import { QuorateError } from "../../shared/errors.ts";
 import type { Table } from "../../shared/marking/platform-tables.ts";
@@ -15,7 +15,7 @@ export interface CsvTable {
 }
 
 /** The most frequent separator in the first line that has several, outside of quotes. */
-function separatorOf(text: string): string {
+function detectSeparator(text: string): string {
 	const lines = text
 		.slice(0, 65_536)
 		.replaceAll(/"[^"]*"/g, "")
@@ -27,7 +27,7 @@ function separatorOf(text: string): string {
 /** @throws QuorateError `usage` */
 export function parseTable(text: string, fileName: string): CsvTable {
 	const [hint = "", declared] = /^\ufeff?sep=([,;\t])\r?\n/.exec(text) ?? [];
-	const separator = declared ?? separatorOf(text);
+	const separator = declared ?? detectSeparator(text);
 	// Leading spaces belong to a cell, unless the heading row has one after every separator.
 	const [, ...headings] = (text.slice(hint.length).split(/[\r\n]/, 1)[0] ?? "").split(separator);
 	const ltrim = separator !== "\t" && headings.length > 1 && headings.every((heading) => heading.startsWith(" "));
@@ -42,29 +42,29 @@ export function parseTable(text: string, fileName: string): CsvTable {
 /** @throws QuorateError `usage`, `lab-invalid`, `lab-not-found` */
 export const readTable = (path: string): CsvTable => parseTable(readTextFile(path, { fileName: path, bytesMax }), path);
 
-const isInert = (cell: string): boolean => /^(-|-?\d+([.,]\d+)?)$/.test(cell);
+const isNumberOrDash = (cell: string): boolean => /^(-|-?\d+([.,]\d+)?)$/.test(cell);
 
-export const guardCell = (cell: string): string => (isInert(cell) ? cell : escapeFormulas(cell, (text) => !formulaStart.test(text)));
+export const guardCell = (cell: string): string => (isNumberOrDash(cell) ? cell : escapeFormulas(cell, (text) => !formulaStart.test(text)));
 
 const booleanWord = /^\s*(true|false|wahr|falsch|vrai|faux|verdadero|verdadeiro|vero|falso|waar|onwaar|sant|falskt|prawda|fałsz)\s*$/i;
 
 /** Digits with at most one word can be a number, an amount, a date or a time in some locale: `(5)`, `50 €`, `12 Mai`, `3 pm`. */
 const looksLikeValue = (text: string): boolean => booleanWord.test(text) || (/\d/.test(text) && (text.match(/\p{L}+/gu)?.length ?? 0) <= 1);
 
-/** Also keeps a spreadsheet from converting the text to a value, which it would save in another spelling. */
+/** Escapes formulas, and also text that a spreadsheet would convert to a value and save in another spelling. */
 export const guardText = (cell: string): string => escapeFormulas(cell, (text) => !formulaStart.test(text) && !looksLikeValue(text));
 
 /** For the teacher's own columns: plain numbers stay numbers, so that they can be sorted and summed. */
 export const guardOwnCell = (cell: string): string => (/^(-|-?(0|[1-9]\d{0,14})([.,]\d?[1-9])?)$/.test(cell) ? cell : guardText(cell));
 
-/** The inverse of these guards. Any other apostrophe is the teacher's own. */
+/** Removes the apostrophes that the guards above added. Any other apostrophe was typed by the teacher and stays. */
 export function unguard(cell: string): string {
-	const inner = cell.replaceAll(/([;\t\r\n]"*)'(?='*[=+\-@＝＋－＠])/gu, "$1");
-	return inner.startsWith("'") && guardText(inner.slice(1)).startsWith("'") ? inner.slice(1) : inner;
+	const unescaped = cell.replaceAll(/([;\t\r\n]"*)'(?='*[=+\-@＝＋－＠])/gu, "$1");
+	return unescaped.startsWith("'") && guardText(unescaped.slice(1)).startsWith("'") ? unescaped.slice(1) : unescaped;
 }
 
-/** For cells that a platform imports and shows: a space is invisible there, unlike an apostrophe. */
-export const guardImported = (cell: string): string => (isInert(cell) ? cell : cell.replaceAll(/^(?=[=+\-@＝＋－＠\t\r])|(?<=[;\t\r\n])(?="*=)/gu, " "));
+/** For cells that a platform imports and displays: escapes with a space, which is invisible there, unlike an apostrophe. */
+export const guardImported = (cell: string): string => (isNumberOrDash(cell) ? cell : cell.replaceAll(/^(?=[=+\-@＝＋－＠\t\r])|(?<=[;\t\r\n])(?="*=)/gu, " "));
 
 /** RFC 4180. @param guard makes a cell safe for spreadsheets */
 export function tableText({ table, separator }: CsvTable, guard: (cell: string, column: number) => string = guardCell): string {

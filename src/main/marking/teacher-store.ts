@@ -22,24 +22,25 @@ const format: DatabaseFormat = {
 
 const points = z.number().nullable();
 
+/** Value schemas of the key-value table `entries`, by topic. */
 const topics = {
 	/** By details folder, because classes can share a key. */
 	roster,
-	/** By details folder: it has a texts.csv that the teacher may edit. */
+	/** By details folder: marks that the folder has a texts.csv that the teacher may edit. */
 	sheet: z.literal(true),
 	/** By row of a texts.csv: the cells at the last import. */
 	imported: markValue,
 	/** By student: totals that Quorate wrote into gradebooks, and may therefore replace there. */
 	exported: z.array(z.number()),
-	/** By student: the last total, the digest of its key, and what that key changed. */
+	/** By student: the last total, the digest of the answer key that produced it, and the change that this key caused. */
 	total: z.strictObject({ key: z.string(), points, change: z.strictObject({ before: points, after: points }).nullable() }),
 } as const;
 type Topic = keyof typeof topics;
 type Entry<Name extends Topic> = Infer<(typeof topics)[Name]>;
 
-const parse = <Schema extends z.ZodType>(schema: Schema, { json }: Row): Infer<Schema> => schema.parse(JSON.parse(String(json))) as Infer<Schema>;
+const parseRow = <Schema extends z.ZodType>(schema: Schema, { json }: Row): Infer<Schema> => schema.parse(JSON.parse(String(json))) as Infer<Schema>;
 
-/** Valid during one transaction. */
+/** Typed access to the tables. Valid during one transaction. */
 export class TeacherTables {
 	readonly #database: Database;
 
@@ -50,19 +51,19 @@ export class TeacherTables {
 	/** The latest revision for each answer, oldest first. */
 	marks(): readonly TeacherMark[] {
 		const rows = this.#database.prepare("SELECT json FROM marks WHERE id IN (SELECT max(id) FROM marks GROUP BY attempt, question) ORDER BY id").all();
-		return rows.map((row) => parse(teacherMark, row));
+		return rows.map((row) => parseRow(teacherMark, row));
 	}
 
 	revision(revision: string): TeacherMark | undefined {
 		const row = this.#database.prepare("SELECT json FROM marks WHERE revision = ?").get(revision);
-		return row && parse(teacherMark, row);
+		return row && parseRow(teacherMark, row);
 	}
 
 	/** @returns a description of each conflict with another writer */
 	edit(edit: MarkEdit): readonly string[] {
 		const { attempt, question } = edit.target;
 		const row = this.#database.prepare("SELECT json FROM marks WHERE attempt = ? AND question = ? ORDER BY id DESC LIMIT 1").get(attempt, question);
-		const current = row === undefined ? edit.before : parse(teacherMark, row).value;
+		const current = row === undefined ? edit.before : parseRow(teacherMark, row).value;
 		const { value, conflicts } = mergeEdit(current, edit);
 		if (JSON.stringify(value) === JSON.stringify(current)) return conflicts;
 		const mark: TeacherMark = { target: edit.target, value, revision: randomBytes(8).toString("hex") };
@@ -76,10 +77,10 @@ export class TeacherTables {
 		return this.#database
 			.prepare("SELECT json FROM decisions ORDER BY id")
 			.all()
-			.map((row) => parse(decision, row));
+			.map((row) => parseRow(decision, row));
 	}
 
-	/** @returns as `edit` */
+	/** Stores a decision or a mark edit. @returns a description of each conflict with another writer */
 	apply(change: Decision | MarkEdit): readonly string[] {
 		if ("target" in change) return this.edit(change);
 		this.#database.prepare("INSERT INTO decisions (json) VALUES (?)").run(JSON.stringify(decision.parse(change)));
@@ -89,7 +90,7 @@ export class TeacherTables {
 	/** Oldest first. */
 	entries<Name extends Topic>(topic: Name): ReadonlyMap<string, Entry<Name>> {
 		const rows = this.#database.prepare("SELECT name, json FROM entries WHERE topic = ? ORDER BY id").all(topic);
-		return new Map(rows.map((row) => [String(row.name), parse(topics[topic], row) as Entry<Name>]));
+		return new Map(rows.map((row) => [String(row.name), parseRow(topics[topic], row) as Entry<Name>]));
 	}
 
 	put<Name extends Topic>(topic: Name, name: string, entry: Entry<Name>): void {
@@ -113,7 +114,7 @@ export class TeacherStore {
 		return this.#database.read((database) => query(new TeacherTables(database)));
 	}
 
-	/** Excludes other writers, and is on disk when it returns. */
+	/** Runs `change` in an exclusive transaction, which is durable when this returns. */
 	write<Result>(change: (tables: TeacherTables) => Result): Result {
 		return this.#database.write((database) => change(new TeacherTables(database)));
 	}

@@ -32,16 +32,16 @@ export interface TextsSheet {
 
 export const emptySheet: TextsSheet = { rows: [], extraColumns: [], separator: ",", decimalSign: "." };
 
-function referenceOf({ mark, text }: TextRow["cells"]): TextRow["reference"] {
+function parseReference({ mark, text }: TextRow["cells"]): TextRow["reference"] {
 	const [, attempt, question, revision = ""] = /^([a-z]{1,10}-\w{1,60}\.\w{16}):([\w/-]{1,127}):(\w{16})?$/.exec(mark.trim()) ?? [];
 	return attempt === undefined || question === undefined ? null : { target: { attempt, question, answer: text.trim().slice(0, 200) }, revision };
 }
 
 /** Maps the headings of the teacher's own columns to their indexes. Blank or duplicate headings get a generated name. */
-function extraColumnsOf(header: Row, rows: readonly Row[], known: readonly number[]): ReadonlyMap<string, number> {
+function findExtraColumns(header: Row, rows: readonly Row[], knownIndexes: readonly number[]): ReadonlyMap<string, number> {
 	const extra = new Map<string, number>();
 	const used = new Set([header, ...rows].flatMap((row) => row.flatMap((cell, index) => (cell.trim() === "" ? [] : index))));
-	for (const index of [...used].filter((column) => !known.includes(column)).sort((a, b) => a - b)) {
+	for (const index of [...used].filter((column) => !knownIndexes.includes(column)).sort((a, b) => a - b)) {
 		const heading = unguard(header[index] ?? "");
 		const isTaken = heading.trim() === "" || extra.has(heading) || columns.some((column) => column === headingKey(heading));
 		extra.set(isTaken ? `${heading.trim() || "column"} ${index + 1}` : heading, index);
@@ -56,22 +56,23 @@ export function readTexts(path: string): TextsSheet {
 	if (table.length === 0) return emptySheet;
 	const usageError = (problem: string, advice: string): QuorateError =>
 		new QuorateError("usage", `${path}${problem}`, { kept: "The file was not changed.", advice });
-	const start = table.findIndex((row) => ["points", "comment", "id", "file"].every((column) => row.map(headingKey).includes(column)));
-	if (start < 0) throw usageError(" needs the columns points, comment, id and file", "Restore them. Or move the file away, and mark again to get a new one.");
-	const headings = (table[start] ?? []).map(headingKey);
-	const repeated = ["points", "comment"].find((column) => headings.indexOf(column) !== headings.lastIndexOf(column));
-	if (repeated !== undefined) throw usageError(` has two columns "${repeated}"`, "Give your own column another heading.");
+	const headerIndex = table.findIndex((row) => ["points", "comment", "id", "file"].every((column) => row.map(headingKey).includes(column)));
+	if (headerIndex < 0)
+		throw usageError(" needs the columns points, comment, id and file", "Restore them. Or move the file away, and mark again to get a new one.");
+	const headings = (table[headerIndex] ?? []).map(headingKey);
+	const duplicateHeading = ["points", "comment"].find((column) => headings.indexOf(column) !== headings.lastIndexOf(column));
+	if (duplicateHeading !== undefined) throw usageError(` has two columns "${duplicateHeading}"`, "Give your own column another heading.");
 	// The teacher may have a column called "mark" too.
 	const markColumn = headings.findIndex(
-		(heading, index) => heading === "mark" && (table.length === start + 1 || table.some((row) => /\.\w{16}:/.test(row[index] ?? ""))),
+		(heading, index) => heading === "mark" && (table.length === headerIndex + 1 || table.some((row) => /\.\w{16}:/.test(row[index] ?? ""))),
 	);
 	const indexes = columns.map((column) => (column === "mark" ? markColumn : headings.indexOf(column)));
-	const extraColumns = extraColumnsOf(table[start] ?? [], table, indexes);
+	const extraColumns = findExtraColumns(table[headerIndex] ?? [], table, indexes);
 	const rows = table.flatMap((row, index): readonly TextRow[] => {
 		if (isBlank(row) || headings.every((heading, column) => heading === headingKey(row[column] ?? ""))) return [];
 		const cellAt = (column = -1): string => unguard((row[column] ?? "").replaceAll(/\r\n?/g, "\n"));
 		const cells = Object.fromEntries(columns.map((column, position) => [column, cellAt(indexes[position])])) as TextRow["cells"];
-		const reference = referenceOf(cells);
+		const reference = parseReference(cells);
 		const points = cells.points.trim() === "" || (reference === null && cells.id.trim() === "") ? null : parsePoints(cells.points);
 		if (points === undefined)
 			throw usageError(
@@ -79,13 +80,18 @@ export function readTexts(path: string): TextsSheet {
 				"Correct the cell, then give the same command again.",
 			);
 		// An unquoted decimal comma shifts the rest of its row.
-		if (reference === null && row.some((cell) => referenceOf({ ...cells, mark: cell }) !== null))
+		if (reference === null && row.some((cell) => parseReference({ ...cells, mark: cell }) !== null))
 			throw usageError(`, row ${index + 1}: the cells are not under their headings`, `Put cells that contain "${separator}" in quotation marks.`);
-		const extra = [...extraColumns].map(([column, at]) => ({ column, cell: cellAt(at) })).filter(({ cell }) => cell !== "");
+		const extra = [...extraColumns].map(([column, columnIndex]) => ({ column, cell: cellAt(columnIndex) })).filter(({ cell }) => cell !== "");
 		return [{ number: index + 1, cells, value: { points, comment: cells.comment, extra }, reference }];
 	});
-	const uses = (sign: string): boolean => rows.some(({ cells }) => cells.points.includes(sign));
-	return { rows, extraColumns: [...extraColumns.keys()], separator, decimalSign: uses(",") || (separator === ";" && !uses(".")) ? "," : "." };
+	const usesDecimalSign = (sign: string): boolean => rows.some(({ cells }) => cells.points.includes(sign));
+	return {
+		rows,
+		extraColumns: [...extraColumns.keys()],
+		separator,
+		decimalSign: usesDecimalSign(",") || (separator === ";" && !usesDecimalSign(".")) ? "," : ".",
+	};
 }
 
 /** Spreadsheets suggest their own format when saving, which leaves the CSV file without the teacher's input. */
@@ -95,17 +101,17 @@ export function nativeCopyWarnings(path: string): readonly string[] {
 	return newer.map((copy) => `${copy} is not read. If it has your points, save it as ${path} in CSV format.`);
 }
 
-function rowOf(attempt: Attempt, mark: Mark, decimalSign: string): Pick<TextRow, "cells" | "value"> {
+function buildRow(attempt: Attempt, mark: Mark, decimalSign: string): Pick<TextRow, "cells" | "value"> {
 	const value = mark.given?.value ?? emptyMark;
-	const decimal = (points: number | null): string => String(points ?? "").replace(".", decimalSign);
+	const formatPoints = (points: number | null): string => String(points ?? "").replace(".", decimalSign);
 	const cells = {
 		name: attempt.group.map(({ student }) => student.name).join("; "),
 		question: mark.asked,
 		answer: mark.answer,
 		"model answer": mark.expected,
 		"a good answer": mark.criteria.map((criterion) => `• ${criterion}`).join("\n"),
-		of: decimal(mark.pointsMax),
-		points: decimal(value.points),
+		of: formatPoints(mark.pointsMax),
+		points: formatPoints(value.points),
 		comment: value.comment,
 		lesson: mark.lesson,
 		id: mark.question,
@@ -117,16 +123,18 @@ function rowOf(attempt: Attempt, mark: Mark, decimalSign: string): Pick<TextRow,
 }
 
 /**
- * Sorted by question, so that all students are judged alike.
+ * Renders texts.csv, sorted by question so that the teacher marks all answers to a question together.
  * @param sheet the teacher's file: its format and columns stay, and its `rows` are appended unchanged
  */
 export function textsCsv({ students, contenders }: ClassResults, { rows: retainedRows, extraColumns, separator, decimalSign }: TextsSheet): string {
-	const waiting = new Set(contenders);
+	const contenderSet = new Set(contenders);
 	const answers = [...new Set(students.flatMap(({ attempts }) => attempts))]
 		.flatMap((attempt) => attempt.marks.map((mark) => ({ attempt, mark })))
-		.filter(({ attempt, mark }) => mark.given?.target.attempt === attempt.id || (waiting.has(attempt) && (mark.points === null || mark.given !== undefined)))
+		.filter(
+			({ attempt, mark }) => mark.given?.target.attempt === attempt.id || (contenderSet.has(attempt) && (mark.points === null || mark.given !== undefined)),
+		)
 		.sort((a, b) => compareText(a.mark.name, b.mark.name));
-	const rows = [...answers.map(({ attempt, mark }) => rowOf(attempt, mark, decimalSign)), ...retainedRows];
+	const rows = [...answers.map(({ attempt, mark }) => buildRow(attempt, mark, decimalSign)), ...retainedRows];
 	const extra = [...new Set([...extraColumns, ...rows.flatMap(({ value }) => value.extra.map(({ column }) => column))])];
 	const table = rows.map(({ cells, value }) => [...columns.map((column) => cells[column]), ...extra.map((column) => extraCell(value, column))]);
 	const guard = (cell: string, index: number): string => {

@@ -51,7 +51,7 @@ export function hasDisplay({ platform, env }: Pick<Environment, "platform" | "en
 }
 
 /** @returns the path of a browser that supports `--app` windows, or null */
-export function findChromium({ platform, env, isProgram: exists }: Environment = currentEnvironment): string | null {
+export function findChromium({ platform, env, isProgram: isExecutable }: Environment = currentEnvironment): string | null {
 	const candidates =
 		platform === "darwin"
 			? macPaths
@@ -61,11 +61,11 @@ export function findChromium({ platform, env, isProgram: exists }: Environment =
 						return folder === undefined ? [] : windowsPaths.map((relativePath) => `${folder}\\${relativePath}`);
 					})
 				: (env.PATH ?? "").split(delimiter).flatMap((folder) => (folder === "" ? [] : linuxNames.map((name) => join(folder, name))));
-	return candidates.find(exists) ?? null;
+	return candidates.find(isExecutable) ?? null;
 }
 
 /** The platform's command for opening a URL in the default browser. */
-export function desktopOpener(platform: NodeJS.Platform, url: string): readonly [program: string, words: readonly string[]] {
+export function desktopOpener(platform: NodeJS.Platform, url: string): readonly [program: string, args: readonly string[]] {
 	switch (platform) {
 		case "darwin":
 			return ["open", [url]];
@@ -121,7 +121,7 @@ function openAppWindow(program: string, url: string, { onClosed, onFailed }: Win
 	// Kill the browser however this process exits.
 	const onExit = (): void => void killGroup(child, "SIGKILL");
 	process.once("exit", onExit);
-	const ended = new Promise<void>((resolve) => child.once("exit", () => resolve()));
+	const exited = new Promise<void>((resolve) => child.once("exit", () => resolve()));
 	child.once("exit", (code) => {
 		process.off("exit", onExit);
 		killGroup(child, "SIGKILL");
@@ -135,7 +135,7 @@ function openAppWindow(program: string, url: string, { onClosed, onFailed }: Win
 			isClosing = true;
 			if (!killGroup(child, "SIGTERM")) return;
 			const timer = setTimeout(() => killGroup(child, "SIGKILL"), gracePeriodMs);
-			await ended;
+			await exited;
 			clearTimeout(timer);
 		},
 	};

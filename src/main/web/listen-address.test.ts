@@ -13,20 +13,20 @@ describe("the listen address", () => {
 		["0:0:0:0:0:0:0:1", "0:0:0:0:0:0:0:1", "[::1]", true],
 		["192.168.1.5", "192.168.1.5", "192.168.1.5", false],
 		["2001:DB8::5", "2001:DB8::5", "[2001:db8::5]", false],
-	])("%s is accepted, normalised as in a URL, and classified as loopback or not", async (given, address, name, isLocal) => {
-		expect(await resolveListenAddress(given, externalAddresses)).toEqual({ address, name, isLocal });
+	])("%s is accepted, normalised as in a URL, and classified as loopback or not", async (input, address, name, isLocal) => {
+		expect(await resolveListenAddress(input, externalAddresses)).toEqual({ address, name, isLocal });
 	});
 
-	test.each(["0.0.0.0", "::", "0:0:0:0:0:0:0:0", "::ffff:0.0.0.0"])("the wildcard %s is rejected, with concrete addresses as advice", async (given) => {
-		await expect(resolveListenAddress(given, externalAddresses)).rejects.toMatchObject({
+	test.each(["0.0.0.0", "::", "0:0:0:0:0:0:0:0", "::ffff:0.0.0.0"])("the wildcard %s is rejected, with concrete addresses as advice", async (input) => {
+		await expect(resolveListenAddress(input, externalAddresses)).rejects.toMatchObject({
 			code: "usage",
 			message: expect.stringContaining("all networks of this computer"),
 			advice: expect.stringContaining("--address 192.168.1.5 or --address 10.0.0.3"),
 		});
 	});
 
-	test.each(["", " ", "fe80::1%none"])("%j is rejected as invalid", async (given) => {
-		await expect(resolveListenAddress(given, externalAddresses)).rejects.toMatchObject({
+	test.each(["", " ", "fe80::1%none"])("%j is rejected as invalid", async (input) => {
+		await expect(resolveListenAddress(input, externalAddresses)).rejects.toMatchObject({
 			code: "usage",
 			message: expect.stringContaining("is not an address"),
 		});

@@ -30,26 +30,26 @@ const defaultHttpPort = 80;
 /** This computer's non-loopback IPv4 addresses. */
 function externalAddresses(): readonly string[] {
 	return Object.values(networkInterfaces())
-		.flatMap((all) => all ?? [])
+		.flatMap((addresses) => addresses ?? [])
 		.filter(({ internal, family }) => !internal && family === "IPv4")
 		.map(({ address }) => address);
 }
 
-/** @throws QuorateError `usage` if `given` is invalid or a wildcard */
-export async function resolveListenAddress(given: string, listAlternatives: () => readonly string[] = externalAddresses): Promise<ListenAddress> {
-	const resolved = given.trim() === "" ? null : await lookup(given).catch(() => null);
-	const name = resolved === null ? undefined : URL.parse(`http://${isIPv6(given) ? `[${given}]` : given}/`)?.hostname;
+/** @throws QuorateError `usage` if `input` is invalid or a wildcard */
+export async function resolveListenAddress(input: string, listAlternatives: () => readonly string[] = externalAddresses): Promise<ListenAddress> {
+	const resolved = input.trim() === "" ? null : await lookup(input).catch(() => null);
+	const name = resolved === null ? undefined : URL.parse(`http://${isIPv6(input) ? `[${input}]` : input}/`)?.hostname;
 	if (resolved === null || name === undefined || name === "") {
-		throw new QuorateError("usage", `${given.trim() === "" ? "An empty text" : given} is not an address of this computer`, {
+		throw new QuorateError("usage", `${input.trim() === "" ? "An empty text" : input} is not an address of this computer`, {
 			advice: "Example: --address 192.168.1.5",
 		});
 	}
 	const { address } = resolved;
 	const family = resolved.family === 6 ? "ipv6" : "ipv4";
 	if (wildcard.check(address, family)) {
-		const [first = "192.168.1.5", ...more] = listAlternatives();
-		throw new QuorateError("usage", `${given} stands for all networks of this computer; a browser cannot open it`, {
-			advice: `Use the address that other computers use for this one: --address ${[first, ...more].join(" or --address ")}`,
+		const [first = "192.168.1.5", ...rest] = listAlternatives();
+		throw new QuorateError("usage", `${input} stands for all networks of this computer; a browser cannot open it`, {
+			advice: `Use the address that other computers use for this one: --address ${[first, ...rest].join(" or --address ")}`,
 		});
 	}
 	return { address, name, isLocal: loopback.check(address, family) };

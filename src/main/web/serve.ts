@@ -30,7 +30,7 @@ const remoteAccessWarning = [
 	"Everyone who opens it can start and change runs, and read and delete your sessions. The connection is not encrypted: use a network that you trust.",
 ].join("\n");
 
-/** Closing the recordings takes less, unless something hangs. */
+/** Longer than closing the recordings takes, unless something hangs. */
 const shutdownTimeoutMs = 10_000;
 const exitInternal = 70;
 
@@ -39,12 +39,12 @@ const exitInternal = 70;
  * `shutdownTimeoutMs` has passed; then they exit at once.
  */
 function shutDownOnSignal(shutDown: () => void): void {
-	let firstMs = Number.POSITIVE_INFINITY;
+	let firstSignalMs = Number.POSITIVE_INFINITY;
 	for (const signal of signals) {
 		process.on(signal, () => {
 			const nowMs = performance.now();
-			if (nowMs - firstMs > shutdownTimeoutMs) process.exit(exitInterrupted);
-			firstMs = Math.min(firstMs, nowMs);
+			if (nowMs - firstSignalMs > shutdownTimeoutMs) process.exit(exitInterrupted);
+			firstSignalMs = Math.min(firstSignalMs, nowMs);
 			shutDown();
 		});
 	}
@@ -81,7 +81,7 @@ async function openFile(service: LabService, path: string): Promise<void> {
 export async function serve({ open, exitsWithWindow, files = [], print, note, ...options }: ServeOptions): Promise<void> {
 	const { promise: shutdownRequested, resolve: shutDown } = Promise.withResolvers<void>();
 	shutDownOnSignal(shutDown);
-	const failure = shutDownOnUncaughtError(new ErrorLog(options.libraryFolder ?? defaultLibraryFolder()), shutDown);
+	const getFailure = shutDownOnUncaughtError(new ErrorLog(options.libraryFolder ?? defaultLibraryFolder()), shutDown);
 	const lab = await openWebLab({
 		...options,
 		onLogin: () => (lab.host.isLocal ? undefined : note(`This address was used. Address for the next browser: ${lab.host.url}`)),
@@ -98,5 +98,5 @@ export async function serve({ open, exitsWithWindow, files = [], print, note, ..
 	await shutdownRequested;
 	note("Quorate is closing. All runs are saved.");
 	await Promise.all([browser?.close(), lab.close()]);
-	if (failure() !== undefined) throw failure();
+	if (getFailure() !== undefined) throw getFailure();
 }

@@ -8,7 +8,7 @@ import type { SerialisedError } from "../../shared/errors.ts";
 import type { ErrorLog } from "../run/error-log.ts";
 
 const exitInternal = 70;
-/** Closing the recordings takes less, unless something hangs. */
+/** Longer than closing the recordings takes, unless something hangs. */
 const shutdownTimeoutMs = 10_000;
 
 export class FatalErrorHandler {

@@ -49,8 +49,8 @@ export function menuTemplate(actions: MenuActions): MenuItemConstructorOptions[]
 	const item = (actionId: MenuActionId): MenuItemConstructorOptions => {
 		const { menu } = menuEntries.find(({ id }) => id === actionId) as (typeof menuEntries)[number];
 		const { title, accelerator, macAccelerator = accelerator }: MenuEntry = menu;
-		const key = isMac ? macAccelerator : accelerator;
-		return { label: title, click: () => runAction(actionId), ...(key === undefined ? {} : { accelerator: key }) };
+		const shortcut = isMac ? macAccelerator : accelerator;
+		return { label: title, click: () => runAction(actionId), ...(shortcut === undefined ? {} : { accelerator: shortcut }) };
 	};
 	return [
 		...(isMac ? [{ role: "appMenu" as const }] : []),

@@ -11,7 +11,7 @@ export class RecentFiles {
 
 	constructor(path: string) {
 		this.#path = path;
-		this.#files = read(path);
+		this.#files = readRecentFiles(path);
 	}
 
 	get files(): readonly string[] {
@@ -43,7 +43,7 @@ export class RecentFiles {
 }
 
 /** Returns the absolute paths in the file and ignores anything else. */
-function read(path: string): readonly string[] {
+function readRecentFiles(path: string): readonly string[] {
 	try {
 		const text = readFileSync(path, "utf8");
 		const parsed: unknown = text.length > bytesMax ? [] : JSON.parse(text);
