@@ -18,9 +18,9 @@ interface Installation {
 
 function markerFolders({ folder, platform, env }: Installation): readonly string[] {
 	// The program is a subfolder of the portable folder, and an archive in the desktop application.
-	const own = ["program", "app.asar"].includes(basename(folder)) ? [folder, dirname(folder)] : [folder];
-	if (platform === "win32") return [...own, join(env.ProgramData ?? "C:\\ProgramData", "Quorate")];
-	return [...own, platform === "darwin" ? "/Library/Application Support/Quorate" : "/etc/quorate"];
+	const installFolders = ["program", "app.asar"].includes(basename(folder)) ? [folder, dirname(folder)] : [folder];
+	if (platform === "win32") return [...installFolders, join(env.ProgramData ?? "C:\\ProgramData", "Quorate")];
+	return [...installFolders, platform === "darwin" ? "/Library/Application Support/Quorate" : "/etc/quorate"];
 }
 
 export function areAnswersOff(installation: Installation = { folder: programFolder(), platform: process.platform, env: process.env }): boolean {

@@ -37,14 +37,14 @@ export class ErrorLog {
 
 	/** Converts an error to its user-facing form, logging it if it is internal. */
 	viewOf(error: unknown): SerialisedError {
-		const view = serialiseError(fileSystemErrorOf(error) ?? error);
-		if (view.code !== "internal") return view;
+		const serialised = serialiseError(fileSystemErrorOf(error) ?? error);
+		if (serialised.code !== "internal") return serialised;
 		const key = typeof error === "object" && error !== null ? error : undefined;
 		const cached = key === undefined ? undefined : loggedErrors.get(key);
 		if (cached !== undefined) return cached;
 		const path = this.#write(formatError(error));
 		const logAdvice = path === null ? "The error log could not be written." : `Please report this error. Details: ${path}`;
-		const logged: SerialisedError = { ...view, advice: view.advice === "" ? logAdvice : `${view.advice} ${logAdvice}` };
+		const logged: SerialisedError = { ...serialised, advice: serialised.advice === "" ? logAdvice : `${serialised.advice} ${logAdvice}` };
 		if (key !== undefined) loggedErrors.set(key, logged);
 		return logged;
 	}
@@ -52,7 +52,7 @@ export class ErrorLog {
 	/** For fire-and-forget work: logs internal errors and ignores expected ones. */
 	readonly logUnexpected = (error: unknown): void => void this.viewOf(error);
 
-	/** Like `viewOf`, but returns an error that can be thrown without being logged again. */
+	/** Like `toView`, but returns an error that can be thrown without being logged again. */
 	toUserError(error: unknown): QuorateError {
 		const { code, message, kept, advice } = this.viewOf(error);
 		const userError = new QuorateError(code, message, { kept, advice });

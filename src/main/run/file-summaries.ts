@@ -23,17 +23,17 @@ export class FileSummaries {
 
 	/** Loads the precomputed cache; empty when running from the sources. */
 	static fromBuild(): FileSummaries {
-		const here = import.meta.dirname;
-		const path = [join(here, summariesFile), join(here, "..", summariesFile)].find((candidate) => existsSync(candidate));
+		const moduleFolder = import.meta.dirname;
+		const path = [join(moduleFolder, summariesFile), join(moduleFolder, "..", summariesFile)].find((candidate) => existsSync(candidate));
 		return new FileSummaries(path === undefined ? {} : JSON.parse(readFileSync(path, "utf8")));
 	}
 
-	/** @param read called on a cache miss; errors are not cached */
-	getOrCompute<Summary>({ kind, id, text }: SummarizedFile, read: () => Summary): Summary {
+	/** @param compute called on a cache miss; errors are not cached */
+	getOrCompute<Summary>({ kind, id, text }: SummarizedFile, compute: () => Summary): Summary {
 		const digest = Buffer.from(sha256(Buffer.from(JSON.stringify([kind, id, text])))).toString("hex");
 		const cached = this.#summaries.get(digest);
 		if (cached !== undefined) return cached as Summary;
-		const summary = read();
+		const summary = compute();
 		this.#summaries.set(digest, summary);
 		return summary;
 	}

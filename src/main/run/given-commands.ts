@@ -1,10 +1,10 @@
-/** The commands of a recorded branch that do not come from its lab's scenario. */
+/** The external commands of a recorded branch: those from the user or the watchdog, not from the lab's scenario. */
 import type { RecordedCommand } from "../../core/kernel.ts";
 import type { Session } from "../session-store/reader.ts";
 
-/** The user and watchdog commands needed to reproduce a branch. */
+/** Together with the plan and the seed, these commands reproduce the branch. */
 export function givenCommands(session: Session, branch: number): RecordedCommand[] {
-	const given: RecordedCommand[] = [];
-	for (const { atUs, line, origin } of session.commands(branch)) if (origin !== "lab") given.push({ atUs, line, origin });
-	return given;
+	const commands: RecordedCommand[] = [];
+	for (const { atUs, line, origin } of session.commands(branch)) if (origin !== "lab") commands.push({ atUs, line, origin });
+	return commands;
 }

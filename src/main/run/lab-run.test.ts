@@ -39,7 +39,7 @@ class RunObserver {
 	}
 }
 
-const inline = { name: "inline", watchdogMs: 500, heapMb: 256 } as const;
+const inlineExecutor = { name: "inline", watchdogMs: 500, heapMb: 256 } as const;
 
 function referenceDigest({ plan }: PreparedLab, commands: RunOutcome["commands"], untilUs = plan.untilUs): string {
 	const kernel = new Kernel({ plan, seed: 1, executor: new InlineExecutor(registry), commands });
@@ -52,7 +52,7 @@ describe("a run on its own thread", () => {
 	beforeAll(() => {
 		ping = prepareLab({ lab: "ping" }, registry);
 	});
-	const task = (overrides: Partial<RunTask> = {}): RunTask => ({ ...defaultTask({ plan: ping.plan, seed: 1, executor: inline }), ...overrides });
+	const task = (overrides: Partial<RunTask> = {}): RunTask => ({ ...defaultTask({ plan: ping.plan, seed: 1, executor: inlineExecutor }), ...overrides });
 
 	test("can be paused, inspected, given a command and resumed, and the result is reproducible", async () => {
 		const observer = new RunObserver(task({ startPaused: true }));
@@ -62,9 +62,9 @@ describe("a run on its own thread", () => {
 		const inspected = observer.next("inspected");
 		observer.run.inspect(0);
 		expect((await inspected).services).toMatchObject({ ping: { "server-1": { sent: 3, answered: 3 } } });
-		const taken = observer.next("commandAccepted");
+		const accepted = observer.next("commandAccepted");
 		const id = observer.run.command("crash server-1");
-		expect(await taken).toMatchObject({ id, command: { atUs: 2_500_000, line: "crash server-1", origin: "user" } });
+		expect(await accepted).toMatchObject({ id, command: { atUs: 2_500_000, line: "crash server-1", origin: "user" } });
 		observer.run.send({ kind: "resume" });
 		const outcome = await observer.run.outcome;
 		expect(outcome.view.nodes[1]?.status).toBe("down");
@@ -80,9 +80,9 @@ describe("a run on its own thread", () => {
 	});
 
 	test("a fork replays its parent's commands and then diverges", async () => {
-		const first = new RunObserver(task({ commands: [{ atUs: 1_000_000, line: "pause server-1", origin: "user" }] }));
-		const outcome = await first.run.outcome;
-		const fork = new RunObserver(first.run.forkTask(4_000_000, [{ atUs: 5_000_000, line: "resume server-1" }]));
+		const parent = new RunObserver(task({ commands: [{ atUs: 1_000_000, line: "pause server-1", origin: "user" }] }));
+		const outcome = await parent.run.outcome;
+		const fork = new RunObserver(parent.run.forkTask(4_000_000, [{ atUs: 5_000_000, line: "resume server-1" }]));
 		const forked = await fork.run.outcome;
 		expect(forked.commands.map(({ line }) => line)).toEqual(["pause server-1", "resume server-1"]);
 		expect(forked.digest).toBe(referenceDigest(ping, forked.commands));
@@ -104,7 +104,7 @@ describe("a node that hangs under the inline executor", () => {
 		const path = folder.file("hung.quorate");
 		const session = newSession({ plan: lab.plan, seed: 1, labText: lab.lab.text, detail: "full", executor: "inline", createdMs: 0 });
 		const observer = new RunObserver(
-			{ ...defaultTask({ plan: lab.plan, seed: 1, executor: inline }), recording: { kind: "at-once", target: { kind: "create", path, session } } },
+			{ ...defaultTask({ plan: lab.plan, seed: 1, executor: inlineExecutor }), recording: { kind: "at-once", target: { kind: "create", path, session } } },
 			(run) => run.command("slow good 2x"),
 		);
 		const outcome = await observer.run.outcome;
@@ -123,7 +123,7 @@ describe("a node that hangs under the inline executor", () => {
 
 	test("the restarted run keeps the latest speed and play state, not the initial ones", async () => {
 		const { plan } = prepareLab({ lab: "misbehaving", variant: "loops" }, registry);
-		const { run } = new RunObserver({ ...defaultTask({ plan, seed: 1, executor: inline }), startPaused: true, speed: 0.01 });
+		const { run } = new RunObserver({ ...defaultTask({ plan, seed: 1, executor: inlineExecutor }), startPaused: true, speed: 0.01 });
 		run.send({ kind: "speed", speed: "max" });
 		run.send({ kind: "resume" });
 		expect(await run.outcome).toMatchObject({ finished: true, virtualUs: plan.untilUs });

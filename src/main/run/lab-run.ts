@@ -39,18 +39,18 @@ export class LabRun {
 	readonly #listener: RunListener;
 	readonly #commands: RecordedCommand[];
 	/** Unanswered requests, resent after a watchdog restart. */
-	readonly #pending = new Map<number, ToCluster>();
+	readonly #pendingRequests = new Map<number, ToCluster>();
 	#settle: { resolve(outcome: RunOutcome): void; reject(error: Error): void } = { resolve: () => {}, reject: () => {} };
 	#client: ClusterClient;
 	#stopWatchdog: (() => void) | null = null;
 	#reachedUs = 0;
-	/** Latest playback request of each kind, resent after a watchdog restart. */
-	readonly #control = new Map<string, ToCluster>();
+	/** Latest control request of each kind (speed, CPU share, breakpoint, play/pause), resent after a watchdog restart. */
+	readonly #controlRequests = new Map<string, ToCluster>();
 	#nextLineIndex: number;
-	#recordedTo: { readonly path: string; readonly branch: number } | null = null;
-	#restarts = 0;
+	#recordingTarget: { readonly path: string; readonly branch: number } | null = null;
+	#restartCount = 0;
 	#isStopRequested = false;
-	#areForkCommandsTaken = false;
+	#areInitialCommandsAccepted = false;
 	#hasSettled = false;
 	#lastRequestId = 0;
 
@@ -75,16 +75,16 @@ export class LabRun {
 
 	#rememberControl(request: ToCluster): void {
 		const { kind } = request;
-		if (kind === "speed" || kind === "share" || kind === "pauseWhen") this.#control.set(kind, request);
-		if (kind === "pause" || kind === "resume" || kind === "runUntil") this.#control.set("move", request);
-		if (kind === "step") this.#control.set("move", { ...request, kind: "pause" });
+		if (kind === "speed" || kind === "share" || kind === "pauseWhen") this.#controlRequests.set(kind, request);
+		if (kind === "pause" || kind === "resume" || kind === "runUntil") this.#controlRequests.set("move", request);
+		if (kind === "step") this.#controlRequests.set("move", { ...request, kind: "pause" });
 	}
 
 	/** Sends a user command. `onMessage` reports its acceptance and its result. @returns the request id */
 	command(line: string, atUs = 0): number {
 		const id = ++this.#lastRequestId;
 		const request: ToCluster = { kind: "command", id, line, atUs };
-		this.#pending.set(id, request);
+		this.#pendingRequests.set(id, request);
 		this.#client.send(request);
 		return id;
 	}
@@ -98,12 +98,12 @@ export class LabRun {
 
 	/**
 	 * Requests the latest published facts.
-	 * @param names indices into the plan's names
+	 * @param nameIndices indices into the plan's names
 	 * @returns the request id
 	 */
-	requestFacts(names: readonly number[]): number {
+	requestFacts(nameIndices: readonly number[]): number {
 		const id = ++this.#lastRequestId;
-		this.#client.send({ kind: "facts", id, names });
+		this.#client.send({ kind: "facts", id, names: nameIndices });
 		return id;
 	}
 
@@ -118,7 +118,7 @@ export class LabRun {
 	requestFlush(): number {
 		const id = ++this.#lastRequestId;
 		const request: ToCluster = { kind: "flush", id };
-		this.#pending.set(id, request);
+		this.#pendingRequests.set(id, request);
 		this.#client.send(request);
 		return id;
 	}
@@ -145,7 +145,7 @@ export class LabRun {
 		);
 		const { executor } = task;
 		if (sharesThreads(executor))
-			this.#stopWatchdog = watchInlineHandlers(client, watchLimits(executor), (location, verdict) => void this.#restartWithHalt(location, verdict));
+			this.#stopWatchdog = watchInlineHandlers(client, watchLimits(executor), (handler, failure) => void this.#restartWithHalt(handler, failure));
 		return client;
 	}
 
@@ -161,22 +161,22 @@ export class LabRun {
 				this.#listener.onLines?.(message.lines, message.omitted);
 				return;
 			case "commandAccepted":
-				this.#pending.delete(message.id);
+				this.#pendingRequests.delete(message.id);
 				this.#commands.push(message.command);
 				return;
 			case "commandRefused":
 			case "flushed":
-				this.#pending.delete(message.id);
+				this.#pendingRequests.delete(message.id);
 				return;
 			case "initialCommandsAccepted":
-				this.#areForkCommandsTaken = true;
+				this.#areInitialCommandsAccepted = true;
 				this.#commands.push(...message.commands);
 				return;
 			case "recording":
-				this.#recordedTo = message;
+				this.#recordingTarget = message;
 				return;
 			case "fileMoved":
-				if (message.error === null && this.#recordedTo !== null) this.#recordedTo = { ...this.#recordedTo, path: message.path };
+				if (message.error === null && this.#recordingTarget !== null) this.#recordingTarget = { ...this.#recordingTarget, path: message.path };
 				return;
 			case "ended":
 				this.#cancelWatchdog();
@@ -209,9 +209,9 @@ export class LabRun {
 
 	#handleThreadDeath(death: ClusterDeath): void {
 		this.#cancelWatchdog();
-		const location = this.#client.progress.read();
-		if (death.reason === "outOfMemory" && location !== null) {
-			void this.#restartWithHalt(location, "outOfMemory");
+		const handler = this.#client.progress.read();
+		if (death.reason === "outOfMemory" && handler !== null) {
+			void this.#restartWithHalt(handler, "outOfMemory");
 			return;
 		}
 		this.#settle.reject(
@@ -222,11 +222,11 @@ export class LabRun {
 	}
 
 	/** Terminates the thread and replays the run on a new one, with the node halted at the offending handler. */
-	async #restartWithHalt(location: RunningHandler, reason: HandlerFailure): Promise<void> {
+	async #restartWithHalt(handler: RunningHandler, reason: HandlerFailure): Promise<void> {
 		this.#cancelWatchdog();
 		await this.#client.terminate();
 		if (this.#hasSettled) return; // the run finished meanwhile
-		if (++this.#restarts > restartsMax) {
+		if (++this.#restartCount > restartsMax) {
 			this.#settle.reject(
 				new QuorateError("internal", `${restartsMax} nodes were stopped one after another (${reason})`, {
 					advice: "Run with --executor threads, so that every node has its own thread and memory.",
@@ -234,27 +234,27 @@ export class LabRun {
 			);
 			return;
 		}
-		const { node, incarnation, step, atUs } = location;
+		const { node, incarnation, step, atUs } = handler;
 		const line = formatCommand({ kind: "halt", node, incarnation, step, reason }, this.#task.plan);
 		this.#commands.push({ atUs, line, origin: "watchdog" });
 		this.#listener.onWatchdogHalt?.(line);
 		this.#client = this.#start({
 			...this.#task,
 			commands: this.#commands,
-			initialCommands: this.#areForkCommandsTaken ? [] : this.#task.initialCommands,
-			fork: this.#recordedTo === null ? this.#task.fork : null,
+			initialCommands: this.#areInitialCommandsAccepted ? [] : this.#task.initialCommands,
+			fork: this.#recordingTarget === null ? this.#task.fork : null,
 			catchUpUs: Math.max(this.#task.catchUpUs, this.#reachedUs, atUs),
 			linesFromIndex: this.#nextLineIndex,
 			recording: this.#continuedRecording(),
 		});
-		for (const request of [...this.#control.values(), ...this.#pending.values()]) this.#client.send(request);
+		for (const request of [...this.#controlRequests.values(), ...this.#pendingRequests.values()]) this.#client.send(request);
 		if (this.#isStopRequested) this.#client.send({ kind: "stop" });
 	}
 
 	/** The file already has the start of the run, which the new thread verifies and then appends to. */
 	#continuedRecording(): RunTask["recording"] {
-		if (this.#recordedTo === null) return this.#task.recording;
-		return { kind: "at-once", target: { kind: "continue", ...this.#recordedTo } };
+		if (this.#recordingTarget === null) return this.#task.recording;
+		return { kind: "at-once", target: { kind: "continue", ...this.#recordingTarget } };
 	}
 }
 

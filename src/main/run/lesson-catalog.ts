@@ -21,8 +21,8 @@ import { readTextFile } from "./text-file.ts";
 
 const filePattern = /^lesson(?:\.([a-z]{2,3}(?:-[A-Za-z0-9]{2,8})*))?\.md$/;
 const idPattern = /^[a-z][a-z0-9-]{0,62}$/;
-const english = "en";
-const [invalidMax, problemCharsMax] = [100, 4_000];
+const defaultLanguage = "en";
+const [invalidLessonsMax, problemCharsMax] = [100, 4_000];
 
 export function lessonsFolder(): string {
 	return join(dirname(labsFolder()), "lessons");
@@ -47,7 +47,7 @@ interface LessonLocation {
 function locateLesson(id: string, requestedLanguage: string, folder: string): LessonLocation {
 	const languages = readdirSync(join(folder, id)).flatMap((name) => filePattern.exec(name)?.[1] ?? []);
 	const language = [requestedLanguage, requestedLanguage.split("-")[0]].find((candidate) => candidate !== undefined && languages.includes(candidate));
-	return { id, path: join(folder, id, language === undefined ? "lesson.md" : `lesson.${language}.md`), language: language ?? english };
+	return { id, path: join(folder, id, language === undefined ? "lesson.md" : `lesson.${language}.md`), language: language ?? defaultLanguage };
 }
 
 /** @throws QuorateError as the lab compiler does */
@@ -68,11 +68,11 @@ export function createPlanCache(): PlanOf {
 }
 
 /** Reads the lab files that a lesson names from its own folder. Links are not followed: the text goes into assignments. */
-function labFilesBeside(path: string, lessonText: string): LabFiles {
+function readSiblingLabFiles(path: string, lessonText: string): LabFiles {
 	const folder = dirname(path);
 	const names = new Set([...normaliseText(lessonText).text.matchAll(/\blab\W{1,12}([a-z][a-z0-9-]{0,57}\.ya?ml)\b/g)].map(([, name = ""]) => name));
-	const present = [...names].filter((name) => lstatSync(join(folder, name), { throwIfNoEntry: false })?.isFile() === true);
-	return Object.fromEntries(present.map((name) => [name, readTextFile(join(folder, name), { fileName: name, bytesMax: 4 * lessonLimits.fileChars })]));
+	const existingNames = [...names].filter((name) => lstatSync(join(folder, name), { throwIfNoEntry: false })?.isFile() === true);
+	return Object.fromEntries(existingNames.map((name) => [name, readTextFile(join(folder, name), { fileName: name, bytesMax: 4 * lessonLimits.fileChars })]));
 }
 
 interface ReadOptions {
@@ -83,18 +83,18 @@ interface ReadOptions {
 function loadText({ id, path, language }: LessonLocation): LessonText {
 	const fileName = join("resources", "lessons", id, basename(path));
 	const text = readTextFile(path, { fileName, bytesMax: 4 * lessonLimits.fileChars });
-	return { text, fileName, id, language, labFiles: labFilesBeside(path, text) };
+	return { text, fileName, id, language, labFiles: readSiblingLabFiles(path, text) };
 }
 
 /** @throws QuorateError `lab-invalid` listing all errors */
 const loadLesson = (file: LessonLocation, { planOf, earlierOf }: ReadOptions): ParsedLesson => parseLesson({ ...loadText(file), planOf, earlierOf });
 
-function earlierQuestions(language: string, folder: string): EarlierOf {
+function createEarlierQuestionLookup(language: string, folder: string): EarlierOf {
 	return (lesson, question) => {
 		const ids = lessonIds(folder);
 		if (!ids.includes(lesson)) return `no lesson is called ${lesson}${suggestionHint(lesson, ids)}`;
 		const { title, steps } = loadLesson(locateLesson(lesson, language, folder), {}).lesson;
-		const questions = steps.flatMap(({ blocks }) => blocks.flatMap((block) => (isQuestion(block) ? [block] : [])));
+		const questions = steps.flatMap(({ blocks }) => blocks.flatMap((block) => (isAnswerableWithoutRun(block) ? [block] : [])));
 		const match = questions.find(({ id }) => id === question);
 		const questionIds = questions.map(({ id }) => id);
 		return match === undefined
@@ -103,19 +103,19 @@ function earlierQuestions(language: string, folder: string): EarlierOf {
 	};
 }
 
-function isQuestion(block: Lesson["steps"][number]["blocks"][number]): block is EarlierQuestion {
+function isAnswerableWithoutRun(block: Lesson["steps"][number]["blocks"][number]): block is EarlierQuestion {
 	return block.kind === "choice" || block.kind === "order" || block.kind === "write" || (block.kind === "number" && /^[\d.+-]+$/.test(block.answer));
 }
 
 /** All languages in which at least one lesson exists. */
 export function lessonLanguages(folder = lessonsFolder()): readonly string[] {
 	const names = lessonIds(folder).flatMap((id) => readdirSync(join(folder, id)));
-	return [...new Set([english, ...names.flatMap((name) => filePattern.exec(name)?.[1] ?? [])])].sort();
+	return [...new Set([defaultLanguage, ...names.flatMap((name) => filePattern.exec(name)?.[1] ?? [])])].sort();
 }
 
 type LessonSummary = CallReply<"lessons.list">["lessons"][number];
 
-function summaryOf(text: LessonText): LessonSummary {
+function parseSummary(text: LessonText): LessonSummary {
 	const { lesson, lab } = parseLesson(text);
 	const { title, minutes, chapter, number, summary, steps, language } = lesson;
 	return { id: text.id, language, title, minutes, chapter, number, summary, steps: steps.length, lab };
@@ -136,7 +136,7 @@ export function listLessons(language: string, { folder = lessonsFolder(), summar
 		const file = locateLesson(id, language, folder);
 		try {
 			const text = loadText(file);
-			lessons.push(summaries.getOrCompute({ kind: "lesson", id: `${id} ${file.language}`, text: text.text }, () => summaryOf(text)));
+			lessons.push(summaries.getOrCompute({ kind: "lesson", id: `${id} ${file.language}`, text: text.text }, () => parseSummary(text)));
 		} catch (error) {
 			if (!(error instanceof QuorateError) || error.code === "internal") throw error;
 			invalid.push({ file: join("resources", "lessons", id, basename(file.path)), problem: error.message.slice(0, problemCharsMax) });
@@ -144,18 +144,18 @@ export function listLessons(language: string, { folder = lessonsFolder(), summar
 	}
 	const sortKey = (number: number | null): number => number ?? Number.POSITIVE_INFINITY;
 	lessons.sort((a, b) => (sortKey(a.number) === sortKey(b.number) ? (a.id < b.id ? -1 : 1) : sortKey(a.number) - sortKey(b.number)));
-	return { lessons, invalid: invalid.slice(0, invalidMax) };
+	return { lessons, invalid: invalid.slice(0, invalidLessonsMax) };
 }
 
 /**
  * Reads a lesson and validates it against its labs.
  * @throws QuorateError `lab-not-found`, `lab-invalid`
  */
-export function readLesson(id: string, language = english, folder = lessonsFolder()): ParsedLesson {
+export function readLesson(id: string, language = defaultLanguage, folder = lessonsFolder()): ParsedLesson {
 	const ids = lessonIds(folder);
 	if (!ids.includes(id))
 		throw new QuorateError("lab-not-found", `Lesson not found: "${id}"${suggestionHint(id, ids)}`, { advice: "To list lessons: quorate lessons" });
-	return loadLesson(locateLesson(id, language, folder), { planOf: createPlanCache(), earlierOf: earlierQuestions(language, folder) });
+	return loadLesson(locateLesson(id, language, folder), { planOf: createPlanCache(), earlierOf: createEarlierQuestionLookup(language, folder) });
 }
 
 /** Unparsed lesson source, which can be sent to another thread. */
@@ -169,14 +169,14 @@ export function readLessonText(path: string): LessonText {
 		text,
 		fileName: path,
 		id: idPattern.test(name) ? name : "lesson",
-		language: filePattern.exec(basename(path))?.[1] ?? english,
-		labFiles: labFilesBeside(path, text),
+		language: filePattern.exec(basename(path))?.[1] ?? defaultLanguage,
+		labFiles: readSiblingLabFiles(path, text),
 	};
 }
 
 /** @throws QuorateError `lab-invalid` */
 export function parseWithLabs(lesson: LessonText, planOf = createPlanCache()): ParsedLesson {
-	return parseLesson({ ...lesson, planOf, earlierOf: earlierQuestions(lesson.language, lessonsFolder()) });
+	return parseLesson({ ...lesson, planOf, earlierOf: createEarlierQuestionLookup(lesson.language, lessonsFolder()) });
 }
 
 /** Reads a lesson from any path. @throws QuorateError `lab-not-found`, `lab-invalid` */

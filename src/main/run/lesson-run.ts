@@ -1,4 +1,7 @@
-/** A headless run that is advanced from point to point, and evaluates expressions. All nodes run on this thread. */
+/**
+ * A headless simulation that evaluates a lesson's expressions. Its position is a `RunPoint`: the lab setup, seed, commands and time,
+ * which together determine the state. It only moves forward. All nodes run on the calling thread.
+ */
 import { ValueFold } from "../../core/checks/value-fold.ts";
 import { InlineExecutor } from "../../core/inline-executor.ts";
 import { Kernel } from "../../core/kernel.ts";
@@ -12,34 +15,39 @@ import { usMax } from "../../shared/units.ts";
 import { sha256 } from "../session-store/seal.ts";
 import { eventWatch } from "../simulation/breakpoints.ts";
 
-/** Goals are tested at this interval of simulation time, but at most `pollsPerLab` times in a lab's duration. */
-const pollUsMin = 100_000;
-const pollsPerLab = 10_000;
+/**
+ * `advanceToGoal` polls its conditions at this interval of simulation time, or less often if the lab would need over
+ * `pollsPerLabMax` polls.
+ */
+const pollIntervalUsMin = 100_000;
+const pollsPerLabMax = 10_000;
 
 export class LessonRun {
 	readonly kernel: Kernel;
-	/** Null for an expression that belongs to another lab of the lesson. */
-	readonly #readers = new Map<string, ((atUs: number) => RunValue) | null>();
+	/** One evaluator per expression; null if the expression is invalid in this lab because it belongs to another lab of the lesson. */
+	readonly #evaluators = new Map<string, ((atUs: number) => RunValue) | null>();
 	#point: RunPoint;
 
 	constructor(plan: Plan, { setup, seed }: RunPoint, expressions: Iterable<string> = []) {
 		this.kernel = new Kernel({ plan, seed, executor: new InlineExecutor(registry), sha256 });
 		this.#point = { setup, seed, commands: [], atUs: 0 };
-		const endless: Plan = { ...plan, untilUs: usMax, labUntilUs: plan.labUntilUs ?? plan.untilUs };
-		for (const expression of expressions) this.#readers.set(expression, this.#observe(expression, endless));
+		const unboundedPlan: Plan = { ...plan, untilUs: usMax, labUntilUs: plan.labUntilUs ?? plan.untilUs };
+		for (const expression of expressions) this.#evaluators.set(expression, this.#createEvaluator(expression, unboundedPlan));
 	}
 
-	#observe(expression: string, endless: Plan): ((atUs: number) => RunValue) | null {
+	/** Subscribes the expression to the event log and returns its evaluator. A `ValueFold` computes a value incrementally from events. */
+	#createEvaluator(expression: string, unboundedPlan: Plan): ((atUs: number) => RunValue) | null {
 		const { plan, log } = this.kernel;
 		try {
-			const value = parseValueExpression(expression, plan);
-			const fold = new ValueFold(value, plan, registry);
+			const parsed = parseValueExpression(expression, plan);
+			const fold = new ValueFold(parsed, plan, registry);
 			log.observe(fold);
-			if (value.subject.kind !== "invariant") return (atUs) => fold.read(atUs);
-			// Reading an invariant at the lab's end concludes it for good, but a task may continue past that time.
-			const ongoing = new ValueFold(value, endless, registry);
-			log.observe(ongoing);
-			return (atUs) => (atUs === plan.untilUs ? fold : ongoing).read(atUs);
+			if (parsed.subject.kind !== "invariant") return (atUs) => fold.read(atUs);
+			// Evaluating an invariant at the lab's end time finalises its result. A lesson task may run past that time, so all other times
+			// use a second fold whose plan has no end.
+			const unboundedFold = new ValueFold(parsed, unboundedPlan, registry);
+			log.observe(unboundedFold);
+			return (atUs) => (atUs === plan.untilUs ? fold : unboundedFold).read(atUs);
 		} catch (error) {
 			if (error instanceof GrammarError) return null;
 			throw error;
@@ -51,38 +59,47 @@ export class LessonRun {
 	}
 
 	observes(expression: string): boolean {
-		return this.#readers.has(expression);
+		return this.#evaluators.has(expression);
 	}
 
+	/** The value of every observed expression at the current point. */
 	readAll(): ReadonlyMap<string, RunValue | null> {
-		return new Map([...this.#readers].map(([expression, read]) => [expression, read?.(this.#point.atUs) ?? null]));
+		return new Map([...this.#evaluators].map(([expression, evaluate]) => [expression, evaluate?.(this.#point.atUs) ?? null]));
 	}
 
-	/** @param target a point that this run leads to @throws GrammarError `command-invalid` */
+	/**
+	 * @param target a later point of this run: same setup and seed, and its commands extend the current ones
+	 * @throws GrammarError `command-invalid`
+	 */
 	advanceTo(target: RunPoint): void {
 		for (const { line, atUs } of target.commands.slice(this.#point.commands.length)) this.kernel.command(line, atUs);
 		this.#point = { ...this.#point, commands: target.commands };
 		this.#advance(target.atUs);
 	}
 
+	/** Advances until just after the first matching event, or to `untilUs`. */
 	advanceToEvent({ event, node }: NonNullable<BlockOf<"run">["waitFor"]>, untilUs: number): void {
 		const breakpoint = { kind: "event", event, ...(node === null ? {} : { node }) } as const;
 		const unobserve = this.kernel.log.observe(eventWatch(this.kernel.plan, breakpoint, () => this.kernel.requestStop()));
 		this.#advance(untilUs);
 		unobserve();
-		// The kernel may stop within a microsecond, directly after a command. A point can only describe a complete one.
+		// The kernel may stop mid-tick (a tick is 1 µs), right after a command. A `RunPoint` cannot describe a partial tick, so finish
+		// the tick.
 		this.#advance(Math.min(untilUs, this.#point.atUs + 1));
 	}
 
-	/** @returns whether all conditions became true at once */
+	/**
+	 * Advances until all conditions are true at the same time, or to `untilUs`.
+	 * @returns whether the conditions were met
+	 */
 	advanceToGoal(conditions: readonly string[], untilUs: number): boolean {
 		const labEndUs = this.kernel.plan.untilUs;
-		const pollUs = Math.max(pollUsMin, Math.ceil(labEndUs / pollsPerLab));
+		const pollIntervalUs = Math.max(pollIntervalUsMin, Math.ceil(labEndUs / pollsPerLabMax));
 		for (;;) {
 			const { atUs } = this.#point;
-			if (conditions.every((condition) => this.#readers.get(condition)?.(atUs).number === 1)) return true;
+			if (conditions.every((condition) => this.#evaluators.get(condition)?.(atUs).number === 1)) return true;
 			if (atUs >= untilUs) return false;
-			this.#advance(Math.min(untilUs, atUs + pollUs, atUs < labEndUs ? labEndUs : usMax));
+			this.#advance(Math.min(untilUs, atUs + pollIntervalUs, atUs < labEndUs ? labEndUs : usMax));
 		}
 	}
 

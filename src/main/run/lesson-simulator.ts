@@ -1,6 +1,6 @@
 /**
- * Answers the lesson engine's queries by running labs on this thread. Caches results, and keeps the last runs alive so that the
- * next query can continue one. No result depends on what is cached.
+ * Answers the lesson engine's queries by running labs on this thread. A query names a `RunPoint`: lab setup, seed, commands and
+ * time. Caches results, and keeps the last runs alive so that the next query can continue one. No result depends on what is cached.
  */
 import { hash } from "node:crypto";
 import { LRUCache } from "lru-cache";
@@ -43,15 +43,18 @@ export class LessonSimulator {
 	readonly #results = new LRUCache<string, SimulationResult>(cacheLimits);
 	readonly #snapshots = new LRUCache<string, Snapshot>(cacheLimits);
 	readonly #selections = new LRUCache<string, readonly string[]>({ max: 500, maxSize: 200_000, sizeCalculation: (matches) => matches.length + 1 });
-	#stopsUs: readonly number[] = [];
+	#snapshotTimesUs: readonly number[] = [];
 	/** Most recently used first. */
-	#runs: readonly LessonRun[] = [];
+	#liveRuns: readonly LessonRun[] = [];
 
 	constructor(planOf: PlanOf) {
 		this.planOf = planOf;
 	}
 
-	/** Drives an engine function to its result. @param watch see `SimulationRequest` */
+	/**
+	 * Runs an engine generator to completion, answering each query that it yields.
+	 * @param watch expressions that later queries may need; see `SimulationRequest`
+	 */
 	run<Result>(task: Simulated<Result>, watch: readonly string[]): Result {
 		let next = task.next();
 		while (next.done !== true) next = task.next(this.answer({ query: next.value, watch }));
@@ -59,12 +62,12 @@ export class LessonSimulator {
 	}
 
 	/** While `work` runs, every run caches its values as it passes these times, so that asking for them later repeats nothing. */
-	withStops<Result>(stopsUs: readonly number[], work: () => Result): Result {
-		this.#stopsUs = stopsUs.toSorted((a, b) => a - b);
+	withStops<Result>(snapshotTimesUs: readonly number[], work: () => Result): Result {
+		this.#snapshotTimesUs = snapshotTimesUs.toSorted((a, b) => a - b);
 		try {
 			return work();
 		} finally {
-			this.#stopsUs = [];
+			this.#snapshotTimesUs = [];
 		}
 	}
 
@@ -86,11 +89,11 @@ export class LessonSimulator {
 			case "validate":
 				return this.#validate(query);
 			case "values":
-				return { values: this.#values(query.point, query.expressions, watch) };
+				return { values: this.#evaluate(query.point, query.expressions, watch) };
 			case "goal": {
 				const { point, condition, untilUs } = query;
 				const parts = conditionParts(condition);
-				if (untilUs <= point.atUs) return { ok: this.#values(point, parts, watch).every((value) => value?.number === 1), atUs: point.atUs };
+				if (untilUs <= point.atUs) return { ok: this.#evaluate(point, parts, watch).every((value) => value?.number === 1), atUs: point.atUs };
 				return this.#withRun(point, { needed: parts, watch }, (run) => ({ ok: run.advanceToGoal(parts, untilUs), atUs: run.point.atUs }));
 			}
 			case "event":
@@ -101,12 +104,12 @@ export class LessonSimulator {
 			case "selection": {
 				const plan = this.planOf(query.point.setup);
 				const selected = readSelected(query.selected ?? "", plan);
-				const wanted = selected === null ? "" : selectionText(selected, plan);
+				const selectedText = selected === null ? "" : selectionText(selected, plan);
 				const key = `${snapshotKey(query.point)} ${query.condition}`;
 				const candidates = this.#selections.get(key) ?? this.#matchingSelections(query, watch);
 				this.#selections.set(key, candidates);
-				const matches = candidates.find((text) => query.selected === null || text === wanted);
-				return { ok: matches !== undefined, text: matches ?? "" };
+				const match = candidates.find((text) => query.selected === null || text === selectedText);
+				return { ok: match !== undefined, text: match ?? "" };
 			}
 		}
 	}
@@ -122,58 +125,61 @@ export class LessonSimulator {
 		}
 	}
 
-	#values(point: RunPoint, needed: readonly string[], watch: readonly string[]): SimulationResult["values"] {
+	#evaluate(point: RunPoint, needed: readonly string[], watch: readonly string[]): SimulationResult["values"] {
 		const cached = this.#snapshots.get(snapshotKey(point))?.values;
 		const values = cached !== undefined && needed.every((name) => cached.has(name)) ? cached : this.#withRun(point, { needed, watch }, (run) => run.readAll());
 		return needed.map((name) => values.get(name) ?? null);
 	}
 
+	/** Calls `use` with a run positioned at `point`. Reuses a live run if it can reach the point and observes the `needed` expressions. */
 	#withRun<Result>(
 		point: RunPoint,
 		{ needed, watch }: { readonly needed: readonly string[]; readonly watch: readonly string[] },
 		use: (run: LessonRun) => Result,
 	): Result {
-		const reusable = this.#runs.find((live) => leadsTo(live.point, point) && needed.every((name) => live.observes(name)));
+		const reusable = this.#liveRuns.find((live) => leadsTo(live.point, point) && needed.every((name) => live.observes(name)));
 		const run = reusable ?? new LessonRun(this.planOf(point.setup), point, new Set([...needed, ...watch]));
 		// A run that throws must not be used again.
-		this.#runs = this.#runs.filter((live) => live !== run);
-		const snapshot = (): void => void this.#snapshots.set(snapshotKey(run.point), { values: run.readAll(), digest: run.kernel.log.digest() });
-		for (const atUs of this.#stopsUs) {
+		this.#liveRuns = this.#liveRuns.filter((live) => live !== run);
+		const takeSnapshot = (): void => void this.#snapshots.set(snapshotKey(run.point), { values: run.readAll(), digest: run.kernel.log.digest() });
+		for (const atUs of this.#snapshotTimesUs) {
 			if (atUs <= run.point.atUs || atUs >= point.atUs) continue;
 			run.advanceTo({ ...point, atUs });
-			snapshot();
+			takeSnapshot();
 		}
 		run.advanceTo(point);
-		snapshot();
+		takeSnapshot();
 		const result = use(run);
-		if (run.point.atUs > point.atUs) snapshot();
-		this.#runs = [run, ...this.#runs].slice(0, liveRunsMax);
+		if (run.point.atUs > point.atUs) takeSnapshot();
+		this.#liveRuns = [run, ...this.#liveRuns].slice(0, liveRunsMax);
 		return result;
 	}
 
-	/** Everything that fits the condition of a `select` block. */
+	/** All nodes, links or events that match the condition of a `select` block, as selection texts. */
 	#matchingSelections({ point, condition }: QueryOf<"selection">, watch: readonly string[]): readonly string[] {
 		const plan = this.planOf(point.setup);
-		const wanted = parseSelection(condition, plan);
-		if (wanted.kind === "link") return [selectionText(wanted, plan)];
-		if (wanted.kind !== "event") {
-			const hits =
-				wanted.kind === "node"
+		const criteria = parseSelection(condition, plan);
+		if (criteria.kind === "link") return [selectionText(criteria, plan)];
+		if (criteria.kind !== "event") {
+			const faultValues =
+				criteria.kind === "node"
 					? null
-					: this.#values(
+					: this.#evaluate(
 							point,
-							wanted.nodes.map((node) => `hiddenFault of ${plan.nodes[node]?.name} >= 0s`),
+							criteria.nodes.map((node) => `hiddenFault of ${plan.nodes[node]?.name} >= 0s`),
 							watch,
 						);
-			return wanted.nodes.filter((_, index) => hits === null || hits[index]?.number === 1).map((node) => selectionText({ kind: "node", node }, plan));
+			return criteria.nodes
+				.filter((_, index) => faultValues === null || faultValues[index]?.number === 1)
+				.map((node) => selectionText({ kind: "node", node }, plan));
 		}
 		const matches: string[] = [];
 		const run = new LessonRun(plan, point);
 		run.kernel.log.observe({
-			kindIds: new Set([kindId(wanted.subject.kind === "count" ? wanted.subject.event : "factStated")]),
+			kindIds: new Set([kindId(criteria.subject.kind === "count" ? criteria.subject.event : "factStated")]),
 			onEvent(words, start, index) {
 				const event = decodeRecord(words, start);
-				if (typeof event !== "string" && fitsEvent(wanted, event)) matches.push(selectionText({ kind: "event", index }, plan));
+				if (typeof event !== "string" && fitsEvent(criteria, event)) matches.push(selectionText({ kind: "event", index }, plan));
 			},
 		});
 		run.advanceTo(point);

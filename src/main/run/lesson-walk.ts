@@ -24,7 +24,7 @@ export interface WalkOptions {
 	readonly onStep?: (step: StepProgress, simulate: <Result>(task: Simulated<Result>) => Result) => void;
 }
 
-/** The expressions of the lesson, and those that only its check reads. */
+/** The lesson's expressions, plus those of its claims and chart series. */
 export function checkedExpressions({ lesson, claims }: ParsedLesson): readonly string[] {
 	const series = lesson.steps.flatMap(({ blocks }) => blocks.flatMap((block) => (block.kind === "show" ? block.series : [])));
 	return [...expressionsInLesson(lesson), ...claims.map(({ condition }) => condition), ...series.map(({ expression }) => expression)];
@@ -66,7 +66,7 @@ export function* checkStep({ claims, lines }: ParsedLesson, step: StepProgress):
 	return findings;
 }
 
-const timeOf = (point: RunPoint | null): string => (point === null ? "" : ` at ${formatDurationUs(point.atUs)}`);
+const formatTimeSuffix = (point: RunPoint | null): string => (point === null ? "" : ` at ${formatDurationUs(point.atUs)}`);
 
 function* readValue(expression: string, point: RunPoint | null): Simulated<RunValue | null> {
 	return (yield* valuesAt(point, [expression])).get(expression) ?? null;
@@ -75,7 +75,7 @@ function* readValue(expression: string, point: RunPoint | null): Simulated<RunVa
 function* missingValues(texts: readonly string[], point: RunPoint | null): Simulated<readonly string[]> {
 	const expressions = expressionsInTexts(texts);
 	const values = yield* valuesAt(point, expressions);
-	return expressions.filter((name) => (values.get(name)?.text ?? "") === "").map((name) => `{${name}} has no value${timeOf(point)}`);
+	return expressions.filter((name) => (values.get(name)?.text ?? "") === "").map((name) => `{${name}} has no value${formatTimeSuffix(point)}`);
 }
 
 /** Describes the first false part of a condition, with the value that was compared. */
@@ -83,7 +83,7 @@ function* describeUnmet(condition: string, point: RunPoint | null, describe: (pa
 	for (const part of conditionParts(condition)) {
 		if ((yield* readValue(part, point))?.number === 1) continue;
 		const observed = (yield* readValue(part.replace(/^not\s+/, "").replace(/\s*(?:<=|>=|==|!=|<|>).*$/, ""), point))?.text ?? "";
-		return [`${describe(part)}${observed === "" ? "" : `; the value is ${observed}`}${timeOf(point)}`];
+		return [`${describe(part)}${observed === "" ? "" : `; the value is ${observed}`}${formatTimeSuffix(point)}`];
 	}
 	return [];
 }
@@ -103,17 +103,17 @@ function* checkBlock({ block, before, after, compared, status, clock, trials }: 
 				before,
 				block.series.map(({ expression }) => expression),
 			);
-			return [...values].flatMap(([expression, value]) => (value === null ? [`"${expression}" has no value${timeOf(before)}`] : []));
+			return [...values].flatMap(([expression, value]) => (value === null ? [`"${expression}" has no value${formatTimeSuffix(before)}`] : []));
 		}
 		case "number":
-			return (yield* expectedNumber(block, before)) === null ? [`"${block.answer}" is not a number${timeOf(before)}`] : [];
+			return (yield* expectedNumber(block, before)) === null ? [`"${block.answer}" is not a number${formatTimeSuffix(before)}`] : [];
 		case "select":
-			return (yield* firstSelection(block, before)) === "" ? [`there is no ${block.condition} to select${timeOf(before)}`] : [];
+			return (yield* firstSelection(block, before)) === "" ? [`there is no ${block.condition} to select${formatTimeSuffix(before)}`] : [];
 		case "wait":
 		case "task":
 		case "try":
-			if (status === "done" && clock?.elapsedUs === 0) return [`"${block.condition}" is true before the student has done anything${timeOf(before)}`];
-			if (trials.at(-1)?.outcome === "notLimit") return [`"${block.condition}" is true also one step below and above the solution${timeOf(after)}`];
+			if (status === "done" && clock?.elapsedUs === 0) return [`"${block.condition}" is true before the student has done anything${formatTimeSuffix(before)}`];
+			if (trials.at(-1)?.outcome === "notLimit") return [`"${block.condition}" is true also one step below and above the solution${formatTimeSuffix(after)}`];
 			return yield* describeUnmet(block.condition, after, (part) => `the solution does not make "${part}" true`);
 		default:
 			return [];

@@ -30,13 +30,13 @@ type RecordedSession = Pick<Session, "header" | "plan" | "branches" | "commands"
 /** The kernel first, then services by name. Empty if the run can be reproduced exactly. */
 export function changedParts(session: RecordedSession, registry: ServiceRegistry): readonly ChangedPart[] {
 	const { header, plan, branches } = session;
-	const recorded = new Map(Object.entries(header.serviceVersions));
+	const recordedVersions = new Map(Object.entries(header.serviceVersions));
 	const services = Object.entries(serviceVersionsOf(plan, registry))
-		.map(([part, present]) => ({ part, recorded: recorded.get(part) ?? 0, present }))
+		.map(([part, present]) => ({ part, recorded: recordedVersions.get(part) ?? 0, present }))
 		.filter((service) => service.recorded !== service.present);
-	const lines = branches.flatMap(({ branch }) => [...session.commands(branch)].map(({ line }) => line));
+	const commandLines = branches.flatMap(({ branch }) => [...session.commands(branch)].map(({ line }) => line));
 	const kernel = { part: kernelPart, recorded: header.engineVersion, present: engineVersion };
-	return kernelDiffers(header.engineVersion, { plan, lines }) ? [kernel, ...services] : services;
+	return kernelDiffers(header.engineVersion, { plan, lines: commandLines }) ? [kernel, ...services] : services;
 }
 
 /** Names of the changed parts for messages, including a newer lab format. */

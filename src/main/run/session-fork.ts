@@ -33,7 +33,7 @@ export interface BranchOptions {
 }
 
 /** Caches successful checks: every inspection of a node's past prepares a branch, and must not re-run the whole session. */
-const reproducible = new LRUCache<string, true>({ max: 100 });
+const reproducibleCache = new LRUCache<string, true>({ max: 100 });
 
 /** Re-runs the branch if another version recorded it. @throws QuorateError `session-outdated` if its events differ now */
 export async function requireReproducible(session: Session, branch: number): Promise<void> {
@@ -41,7 +41,7 @@ export async function requireReproducible(session: Session, branch: number): Pro
 	if (changed.length === 0) return;
 	const lastDigest = [...session.blocks({ branch })].at(-1)?.digest;
 	const key = hash("sha256", JSON.stringify([session.header, session.planText, givenCommands(session, branch), lastDigest]));
-	if (!reproducible.has(key) && (await tryReproduce(session, branch, { registry, executor: executorOptionsFor("inline") })) === null)
+	if (!reproducibleCache.has(key) && (await tryReproduce(session, branch, { registry, executor: executorOptionsFor("inline") })) === null)
 		throw new QuorateError(
 			"session-outdated",
 			`${basename(session.path)} cannot be continued, because this has changed since it was saved: ${changed.join(", ")}`,
@@ -49,7 +49,7 @@ export async function requireReproducible(session: Session, branch: number): Pro
 				kept: "The file was not changed. You can still view and export it.",
 			},
 		);
-	reproducible.set(key, true);
+	reproducibleCache.set(key, true);
 }
 
 export async function prepareFork(options: BranchOptions): Promise<RunTask> {
@@ -71,9 +71,12 @@ function buildForkTask(session: Session, { path, branch, atUs, untilUs, story, s
 	const endUs = untilUs ?? Math.max(plan.untilUs, head.untilUs);
 	if (endUs <= atUs) throw new QuorateError("usage", `A branch from ${formatDurationUs(atUs)} is not possible: the run ends at ${formatDurationUs(endUs)}`);
 	const forkCommands = story.map((line) => parseScheduled(line, plan));
-	const early = forkCommands.find((command) => command.atUs < atUs);
-	if (early !== undefined)
-		throw new QuorateError("usage", `"${early.line}" at ${formatDurationUs(early.atUs)} is earlier than the new branch at ${formatDurationUs(atUs)}`);
+	const tooEarlyCommand = forkCommands.find((command) => command.atUs < atUs);
+	if (tooEarlyCommand !== undefined)
+		throw new QuorateError(
+			"usage",
+			`"${tooEarlyCommand.line}" at ${formatDurationUs(tooEarlyCommand.atUs)} is earlier than the new branch at ${formatDurationUs(atUs)}`,
+		);
 	const { seed } = header;
 	const task = defaultTask({ plan, seed, executor, speed });
 	return {

@@ -74,7 +74,7 @@ export function overallResult(results: readonly BranchVerification[]): VerifyRes
 /** How much can be re-executed: all nodes except `leftOut`, or nothing. */
 type Coverage = { readonly leftOut: readonly number[] } | { readonly obstacle: Obstacle };
 
-function coverageOf(session: Session, registry: ServiceRegistry): Coverage {
+function determineCoverage(session: Session, registry: ServiceRegistry): Coverage {
 	const { plan, header, laterFields } = session;
 	const changed = new Set(changedParts(session, registry).map(({ part }) => part));
 	if (laterFields.length > 0) return { obstacle: "later" };
@@ -105,7 +105,7 @@ function collectPlayback(session: Session, branch: number, nodes: readonly numbe
 	const playbackNodes = new Set(nodes);
 	const records: Int32Array[] = [];
 	let buffer = new RecordBuffer();
-	let total = 0;
+	let totalWords = 0;
 	const flushBuffer = (): void => {
 		records.push(buffer.words.slice(0, buffer.length));
 		buffer = new RecordBuffer();
@@ -113,8 +113,8 @@ function collectPlayback(session: Session, branch: number, nodes: readonly numbe
 	for (const { words, start } of session.events({ branch })) {
 		if (!playbackNodes.has(words[start + recordNodeWord] as number) || !playedNodes(words, start)) continue;
 		const length = words[start + recordLengthWord] as number;
-		total += length;
-		if (total > playbackWordsMax) return undefined;
+		totalWords += length;
+		if (totalWords > playbackWordsMax) return undefined;
 		buffer.append(words, start, length);
 		if (buffer.length > 1_000_000) flushBuffer();
 	}
@@ -122,16 +122,16 @@ function collectPlayback(session: Session, branch: number, nodes: readonly numbe
 	return { nodes, records };
 }
 
-function recordedRun(session: Session, branch: number): RecordedRun {
+function loadRecordedRun(session: Session, branch: number): RecordedRun {
 	const { eventCount, untilUs, finished } = session.head(branch);
-	const chain: Uint8Array[] = [];
+	const blockDigests: Uint8Array[] = [];
 	let lastUs = 0;
 	for (const block of session.blocks({ branch })) {
-		chain.push(block.digest);
+		blockDigests.push(block.digest);
 		lastUs = block.untilUs;
 	}
-	const digests = new Uint8Array(chain.length * digestBytes);
-	for (const [index, digest] of chain.entries()) digests.set(digest, index * digestBytes);
+	const digests = new Uint8Array(blockDigests.length * digestBytes);
+	for (const [index, digest] of blockDigests.entries()) digests.set(digest, index * digestBytes);
 	return {
 		plan: session.plan,
 		seed: session.header.seed,
@@ -155,7 +155,7 @@ export interface VerifyOptions {
  */
 export async function tryReproduce(session: Session, branch: number, options: VerifyOptions): Promise<Extract<Verification, { kind: "same" }> | null> {
 	if (session.laterFields.length > 0) return null;
-	const recorded = recordedRun(session, branch);
+	const recorded = loadRecordedRun(session, branch);
 	try {
 		const verification = await reexecute(recorded, options);
 		return verification.kind === "same" ? verification : null;
@@ -173,13 +173,13 @@ export async function verifyBranch(session: Session, branch: number, options: Ve
 	const match = changedParts(session, options.registry).length > 0 ? await tryReproduce(session, branch, options) : null;
 	if (match !== null && (!finished || differingResults(verdicts, match.verdicts).length === 0))
 		return { kind: "same", branch, events: match.events, digest: match.digest };
-	const coverage = coverageOf(session, options.registry);
+	const coverage = determineCoverage(session, options.registry);
 	if ("obstacle" in coverage) return { kind: "notRun", branch, events: eventCount, obstacle: coverage.obstacle };
 	const { leftOut } = coverage;
 	requireValidOptions(session, options.registry, leftOut);
 	const played = leftOut.length === 0 ? undefined : collectPlayback(session, branch, leftOut);
 	if (leftOut.length > 0 && played === undefined) return { kind: "notRun", branch, events: eventCount, obstacle: "size" };
-	const verification = await reexecute({ ...recordedRun(session, branch), played }, options);
+	const verification = await reexecute({ ...loadRecordedRun(session, branch), played }, options);
 	switch (verification.kind) {
 		case "differs":
 			return { kind: "differs", branch, difference: firstDifference(session, branch, verification) };
@@ -217,9 +217,9 @@ function reexecute(recorded: RecordedRun, { executor, onProgress }: VerifyOption
 			},
 		);
 		if (!sharesThreads(executor)) return;
-		stopWatchdog = watchInlineHandlers(client, watchLimits(executor), ({ node, step, atUs }, verdict) => {
+		stopWatchdog = watchInlineHandlers(client, watchLimits(executor), ({ node, step, atUs }, failure) => {
 			const name = recorded.plan.nodes[node]?.name ?? `node ${node}`;
-			const symptom = verdict === "hung" ? "does not respond" : "uses too much memory";
+			const symptom = failure === "hung" ? "does not respond" : "uses too much memory";
 			const error = new QuorateError(
 				"verify-differs",
 				`the repeated run ${symptom} at ${formatTime(atUs)}, in handler ${step} of ${name}, but the saved run did not`,
@@ -261,19 +261,19 @@ function splitRecords(words: Int32Array): RecordSlice[] {
 
 function firstDifference(session: Session, branch: number, { firstIndex, eventCount, words }: Verification & { readonly kind: "differs" }): EventDifference {
 	const { plan } = session;
-	const repeated = splitRecords(words);
+	const repeatedRecords = splitRecords(words);
 	const toIndex = firstIndex + eventCount - 1;
 	let firstUnmatchedIndex = firstIndex;
 	for (const { index, words: stored, start } of session.events({ branch, fromIndex: firstIndex, toIndex })) {
 		const recorded: RecordSlice = { words: stored, start, length: stored[start + recordLengthWord] as number };
-		const other = repeated[index - firstIndex];
-		if (other === undefined || !areRecordsEqual(recorded, other)) {
+		const repeated = repeatedRecords[index - firstIndex];
+		if (repeated === undefined || !areRecordsEqual(recorded, repeated)) {
 			return {
 				index,
 				exact: index === firstUnmatchedIndex,
 				fromIndex: firstUnmatchedIndex,
 				recorded: describeRecord(recorded, plan),
-				repeated: describeRecord(other, plan),
+				repeated: describeRecord(repeated, plan),
 			};
 		}
 		firstUnmatchedIndex = index + 1;

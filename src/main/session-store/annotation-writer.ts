@@ -12,11 +12,11 @@ import type { Database } from "./database.ts";
 export type Annotate = <Result>(branch: number, change: (database: Database) => Result) => Result;
 
 export class AnnotationWriter {
-	readonly #run: number;
+	readonly #runId: number;
 	readonly #annotate: Annotate;
 
-	constructor(run: number, annotate: Annotate) {
-		this.#run = run;
+	constructor(runId: number, annotate: Annotate) {
+		this.#runId = runId;
 		this.#annotate = annotate;
 	}
 
@@ -26,7 +26,7 @@ export class AnnotationWriter {
 	 */
 	addNote(note: Omit<SessionNote, "id">): number {
 		assert(note.text.length * 3 <= sessionLimits.noteBytes, "The note is too long");
-		return this.#annotate(note.branch, (database) => insertNote(database, this.#run, note));
+		return this.#annotate(note.branch, (database) => insertNote(database, this.#runId, note));
 	}
 
 	/** Adds, edits or removes a note. Editing a note that was already removed has no effect. */
@@ -37,7 +37,7 @@ export class AnnotationWriter {
 		}
 		assert((newText?.length ?? 0) * 3 <= sessionLimits.noteBytes, "The note is too long");
 		this.#annotate(note.branch, (database) => {
-			const id = findNoteId(database, this.#run, note);
+			const id = findNoteId(database, this.#runId, note);
 			if (id === undefined) return;
 			if (newText === null) deleteAnnotation(database, "note", id);
 			else database.prepare("UPDATE notes SET text = ? WHERE id = ?").run(newText, id);
@@ -54,7 +54,7 @@ export class AnnotationWriter {
 	 */
 	addAnswer(answer: Omit<SessionAnswer, "id">): number {
 		assert(Math.max(answer.question.length, answer.answer.length) * 3 <= sessionLimits.noteBytes, "The answer is too long");
-		return this.#annotate(answer.branch, (database) => insertAnswer(database, this.#run, answer));
+		return this.#annotate(answer.branch, (database) => insertAnswer(database, this.#runId, answer));
 	}
 
 	removeAnswer(id: number): void {
@@ -64,6 +64,6 @@ export class AnnotationWriter {
 	/** Sets or replaces a field's value. */
 	setField(field: FieldName, value: JsonValue): void {
 		assert(canonicalJson(value).length * 3 <= sessionLimits.fieldBytes && field.name.length * 3 <= sessionLimits.nameBytes, "The field is too long");
-		this.#annotate(0, (database) => putField(database, this.#run, field, value));
+		this.#annotate(0, (database) => putField(database, this.#runId, field, value));
 	}
 }

@@ -1,6 +1,6 @@
 /**
- * Storage of annotations: notes, answers, lab files and fields. Rows are validated on read, as in rows.ts, and one hash over all of
- * them is part of the file's seal.
+ * Storage of annotations: notes, answers, lab files and fields (key-value metadata). Rows are validated on read, as in rows.ts, and
+ * one hash over all of them is part of the file's seal (see seal.ts).
  */
 import { sameBytes } from "../../shared/bytes.ts";
 import { canonicalJson, type JsonValue } from "../../shared/canonical-json.ts";
@@ -12,7 +12,7 @@ import { SealHash, sha256 } from "./seal.ts";
 /** Path prefix of lab files in the `files` table. Other paths belong to later versions and are preserved. */
 const labFolder = "lab/";
 
-function lastId(database: Database): number {
+function lastInsertId(database: Database): number {
 	return database.prepare("SELECT last_insert_rowid() AS id").get()?.id as number;
 }
 
@@ -21,7 +21,7 @@ function lastId(database: Database): number {
 export function insertNote(database: Database, run: number, note: Omit<SessionNote, "id">): number {
 	const sql = "INSERT INTO notes (branch, event_index, wall_ms, text) VALUES (?, ?, ?, ?)";
 	database.prepare(sql).run(storedBranch(run, note.branch), note.eventIndex, note.wallMs, note.text);
-	return lastId(database);
+	return lastInsertId(database);
 }
 
 /** @returns the id of a note with exactly this content, or undefined */
@@ -33,7 +33,7 @@ export function findNoteId(database: Database, run: number, note: Omit<SessionNo
 export function insertAnswer(database: Database, run: number, answer: Omit<SessionAnswer, "id">): number {
 	const sql = "INSERT INTO answers (branch, event_index, wall_ms, question, answer) VALUES (?, ?, ?, ?, ?)";
 	database.prepare(sql).run(storedBranch(run, answer.branch), answer.eventIndex, answer.wallMs, answer.question, answer.answer);
-	return lastId(database);
+	return lastInsertId(database);
 }
 
 /** Deletes a note or answer with all its fields, including those of later versions. */
@@ -43,46 +43,46 @@ export function deleteAnnotation(database: Database, subject: "note" | "answer",
 }
 
 /** Reads the columns common to notes and answers. Returns undefined if one is out of range. */
-function commonColumnsOf(row: Row, run: number, after: number): Omit<SessionNote, "text"> | undefined {
-	const first = storedBranch(run, 0);
+function readCommonColumns(row: Row, run: number, afterId: number): Omit<SessionNote, "text"> | undefined {
+	const firstBranch = storedBranch(run, 0);
 	const common = {
-		id: integer(row, "id", after + 1),
-		branch: integer(row, "branch", first, first + sessionLimits.branches - 1) - first,
+		id: integer(row, "id", afterId + 1),
+		branch: integer(row, "branch", firstBranch, firstBranch + sessionLimits.branches - 1) - firstBranch,
 		eventIndex: integer(row, "event_index", -1),
 		wallMs: integer(row, "wall_ms", 0),
 	};
 	return anyNaN(Object.values(common)) ? undefined : common;
 }
 
-/** @returns the run's first note with an id above `after`, a message if it is invalid, or undefined if there is none */
-export function noteRow(database: Database, run: number, after: number): SessionNote | string | undefined {
+/** @returns the run's first note with an id above `afterId`, a message if it is invalid, or undefined if there is none */
+export function noteRow(database: Database, run: number, afterId: number): SessionNote | string | undefined {
 	const where = "FROM notes WHERE id > ? AND branch >= ? AND branch < ? ORDER BY id LIMIT 1";
-	const bindings = [after, storedBranch(run, 0), storedBranch(run + 1, 0)] as const;
+	const bindings = [afterId, storedBranch(run, 0), storedBranch(run + 1, 0)] as const;
 	const size = database.prepare(`SELECT octet_length(text) AS text ${where}`).get(...bindings);
 	if (size === undefined) return undefined;
-	if (!isIntegerInRange(size.text, 0, sessionLimits.noteBytes)) return `the note after number ${after} has an invalid size`;
+	if (!isIntegerInRange(size.text, 0, sessionLimits.noteBytes)) return `the note after number ${afterId} has an invalid size`;
 	const row = database.prepare(`SELECT id, branch, event_index, wall_ms, text ${where}`).get(...bindings);
 	if (row === undefined) return undefined;
-	const common = commonColumnsOf(row, run, after);
+	const common = readCommonColumns(row, run, afterId);
 	const { text } = row;
-	if (common === undefined || !isText(text, sessionLimits.noteBytes)) return `the note after number ${after} is unreadable`;
+	if (common === undefined || !isText(text, sessionLimits.noteBytes)) return `the note after number ${afterId} is unreadable`;
 	return { ...common, text };
 }
 
 /** Like `noteRow`, for answers. */
-export function answerRow(database: Database, run: number, after: number): SessionAnswer | string | undefined {
+export function answerRow(database: Database, run: number, afterId: number): SessionAnswer | string | undefined {
 	const where = "FROM answers WHERE id > ? AND branch >= ? AND branch < ? ORDER BY id LIMIT 1";
-	const bindings = [after, storedBranch(run, 0), storedBranch(run + 1, 0)] as const;
+	const bindings = [afterId, storedBranch(run, 0), storedBranch(run + 1, 0)] as const;
 	const size = database.prepare(`SELECT octet_length(question) AS question, octet_length(answer) AS answer ${where}`).get(...bindings);
 	if (size === undefined) return undefined;
 	const { noteBytes } = sessionLimits;
 	if (!isIntegerInRange(size.question, 0, noteBytes) || !isIntegerInRange(size.answer, 0, noteBytes))
-		return `the answer after number ${after} has an invalid size`;
+		return `the answer after number ${afterId} has an invalid size`;
 	const row = database.prepare(`SELECT id, branch, event_index, wall_ms, question, answer ${where}`).get(...bindings);
 	if (row === undefined) return undefined;
-	const common = commonColumnsOf(row, run, after);
+	const common = readCommonColumns(row, run, afterId);
 	const { question, answer } = row;
-	if (common === undefined || !isText(question, noteBytes) || !isText(answer, noteBytes)) return `the answer after number ${after} is unreadable`;
+	if (common === undefined || !isText(question, noteBytes) || !isText(answer, noteBytes)) return `the answer after number ${afterId} is unreadable`;
 	return { ...common, question, answer };
 }
 
@@ -96,11 +96,11 @@ export function insertLabFile(database: Database, run: number, { path, content }
 /** @returns the file, a message if it is invalid, or undefined if the run has no such file */
 export function labFileRow(database: Database, run: number, path: string): LabFile | string | undefined {
 	const where = "FROM files WHERE run = ? AND path = ? ORDER BY id LIMIT 1";
-	const stored = labFolder + path;
-	const bytes = database.prepare(`SELECT octet_length(content) AS bytes ${where}`).get(run, stored)?.bytes;
+	const storedPath = labFolder + path;
+	const bytes = database.prepare(`SELECT octet_length(content) AS bytes ${where}`).get(run, storedPath)?.bytes;
 	if (bytes === undefined) return undefined;
 	if (!isIntegerInRange(bytes, 0, sessionLimits.labFileBytes)) return `the lab file ${path} has an invalid size`;
-	const row = database.prepare(`SELECT checksum, content ${where}`).get(run, stored);
+	const row = database.prepare(`SELECT checksum, content ${where}`).get(run, storedPath);
 	const { checksum, content } = row ?? {};
 	if (!(content instanceof Uint8Array) || !isHash(checksum) || !sameBytes(sha256(content), checksum)) return `the lab file ${path} does not match its checksum`;
 	return { path, content };
@@ -114,14 +114,14 @@ export function labFilePaths(database: Database, run: number): readonly string[]
 
 /** Verifies the checksum of every file, including those of later versions. */
 export function filesAreIntact(database: Database): boolean {
-	const next = "FROM files WHERE id > ? ORDER BY id LIMIT 1";
-	for (let after = 0; ; ) {
-		const size = database.prepare(`SELECT id, octet_length(content) AS bytes ${next}`).get(after);
+	const nextRowClause = "FROM files WHERE id > ? ORDER BY id LIMIT 1";
+	for (let afterId = 0; ; ) {
+		const size = database.prepare(`SELECT id, octet_length(content) AS bytes ${nextRowClause}`).get(afterId);
 		if (size === undefined) return true;
-		if (!isIntegerInRange(size.id, after + 1) || !isIntegerInRange(size.bytes, 0, sessionLimits.labFileBytes)) return false;
-		const { checksum, content } = database.prepare(`SELECT checksum, content ${next}`).get(after) ?? {};
+		if (!isIntegerInRange(size.id, afterId + 1) || !isIntegerInRange(size.bytes, 0, sessionLimits.labFileBytes)) return false;
+		const { checksum, content } = database.prepare(`SELECT checksum, content ${nextRowClause}`).get(afterId) ?? {};
 		if (!(content instanceof Uint8Array) || !isHash(checksum) || !sameBytes(sha256(content), checksum)) return false;
-		after = size.id;
+		afterId = size.id;
 	}
 }
 
@@ -164,13 +164,13 @@ function readJson(text: string): JsonValue | undefined {
 type SealedTables = readonly (readonly [table: string, sql: string])[];
 
 /** In hash order. A checkpoint's `state` and a file's `content` are covered by their checksums. */
-const sealedInFormat1: SealedTables = [
+const sealedTablesInFormat1: SealedTables = [
 	["notes", "SELECT id, branch, event_index, wall_ms, text FROM notes WHERE id > ? ORDER BY id LIMIT 1"],
 	["answers", "SELECT id, branch, event_index, wall_ms, question, answer FROM answers WHERE id > ? ORDER BY id LIMIT 1"],
 	["checkpoints", "SELECT id, branch, event_index, at_us, kind, raw_bytes, checksum FROM checkpoints WHERE id > ? ORDER BY id LIMIT 1"],
 ];
-const sealed: SealedTables = [
-	...sealedInFormat1,
+const sealedTables: SealedTables = [
+	...sealedTablesInFormat1,
 	["files", "SELECT id, run, path, checksum FROM files WHERE id > ? ORDER BY id LIMIT 1"],
 	["fields", "SELECT id, subject, of, name, value FROM fields WHERE id > ? ORDER BY id LIMIT 1"],
 ];
@@ -178,15 +178,15 @@ const sealed: SealedTables = [
 /** Hashes all annotation rows without validating them. */
 export function annotationsDigest(database: Database, formatVersion: number): Uint8Array {
 	const hash = new SealHash(`quorate annotations ${formatVersion}`);
-	for (const [table, sql] of formatVersion === 1 ? sealedInFormat1 : sealed) {
+	for (const [table, sql] of formatVersion === 1 ? sealedTablesInFormat1 : sealedTables) {
 		hash.text(table);
-		let after = Number.MIN_SAFE_INTEGER;
+		let afterId = Number.MIN_SAFE_INTEGER;
 		for (let count = 0; count < sessionLimits.notes * 2; count++) {
-			const row = database.prepare(sql).get(after);
+			const row = database.prepare(sql).get(afterId);
 			if (row === undefined) break;
 			for (const value of Object.values(row)) hashValue(hash, value);
-			if (!isIntegerInRange(row.id, after + 1)) break; // ids are not ascending, so the seal will not match
-			after = row.id;
+			if (!isIntegerInRange(row.id, afterId + 1)) break; // ids are not ascending, so the seal will not match
+			afterId = row.id;
 		}
 	}
 	return hash.value();

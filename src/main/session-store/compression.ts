@@ -27,37 +27,37 @@ export interface PackedBlock extends SealedBlock {
 }
 
 /** Level 1, because the recorder must keep up with the kernel. */
-const compression = { params: { [zlib.ZSTD_c_compressionLevel]: 1 } };
+const compressionOptions = { params: { [zlib.ZSTD_c_compressionLevel]: 1 } };
 
-function pack(run: SelectedRecords, from: number, to: number, firstOffset: number, storedCount: number): PackedPart {
-	const raw = new Uint8Array(run.words.buffer, run.words.byteOffset + from * 4, (to - from) * 4);
-	const records = new Uint8Array(zstdCompressSync(raw, compression));
+function packPart(selection: SelectedRecords, fromWord: number, toWord: number, firstOffset: number, storedCount: number): PackedPart {
+	const raw = new Uint8Array(selection.words.buffer, selection.words.byteOffset + fromWord * 4, (toWord - fromWord) * 4);
+	const records = new Uint8Array(zstdCompressSync(raw, compressionOptions));
 	return { firstOffset, storedCount, rawBytes: raw.length, checksum: sha256(records), records };
 }
 
 /** Most blocks have one part. A block of huge messages is split to bound the reader's memory. */
-export function packRun(run: SelectedRecords): PackedPart[] {
-	const { words, wordCount, prefixed } = run;
-	if (run.storedCount === 0) return [];
-	const prefix = prefixed ? 1 : 0;
-	if (wordCount * 4 <= sessionLimits.partBytesWanted) return [pack(run, 0, wordCount, prefixed ? (words[0] as number) : 0, run.storedCount)];
+export function packRun(selection: SelectedRecords): PackedPart[] {
+	const { words, wordCount, prefixed } = selection;
+	if (selection.storedCount === 0) return [];
+	const prefixWords = prefixed ? 1 : 0;
+	if (wordCount * 4 <= sessionLimits.partBytesWanted) return [packPart(selection, 0, wordCount, prefixed ? (words[0] as number) : 0, selection.storedCount)];
 	const parts: PackedPart[] = [];
-	let from = 0;
+	let fromWord = 0;
 	let firstOffset = prefixed ? (words[0] as number) : 0;
 	let recordsInPart = 0;
 	for (let offset = 0, index = 0; offset < wordCount; index++) {
-		const end = offset + prefix + (words[offset + prefix + recordLengthWord] as number);
+		const end = offset + prefixWords + (words[offset + prefixWords + recordLengthWord] as number);
 		if ((end - offset) * 4 > sessionLimits.partBytes) throw new QuorateError("internal", "an event is too large for a session");
-		if (recordsInPart > 0 && (end - from) * 4 > sessionLimits.partBytesWanted) {
-			parts.push(pack(run, from, offset, firstOffset, recordsInPart));
-			from = offset;
+		if (recordsInPart > 0 && (end - fromWord) * 4 > sessionLimits.partBytesWanted) {
+			parts.push(packPart(selection, fromWord, offset, firstOffset, recordsInPart));
+			fromWord = offset;
 			firstOffset = prefixed ? (words[offset] as number) : index;
 			recordsInPart = 0;
 		}
 		recordsInPart++;
 		offset = end;
 	}
-	parts.push(pack(run, from, wordCount, firstOffset, recordsInPart));
+	parts.push(packPart(selection, fromWord, wordCount, firstOffset, recordsInPart));
 	return parts;
 }
 

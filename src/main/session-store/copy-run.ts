@@ -20,7 +20,7 @@ const partColumns = "part, first_offset, stored_count, raw_bytes, checksum, reco
 
 /** @param from a run of a checked session, with its file's format version */
 export function copyRun(from: RunLocation & { readonly formatVersion: number }, to: RunLocation): void {
-	const { header, lab, plan } = from.database.prepare("SELECT header, lab, plan FROM session WHERE id = ?").get(from.run) as Values;
+	const { header, lab, plan } = from.database.prepare("SELECT header, lab, plan FROM session WHERE id = ?").get(from.run) as ColumnValues;
 	to.database.prepare("INSERT INTO session (id, header, lab, plan) VALUES (?, ?, ?, ?)").run(to.run, header as string, lab as string, plan as string);
 	for (const row of allBranches(from.database, from.run)) {
 		insertBranch(to.database, to.run, row);
@@ -30,16 +30,16 @@ export function copyRun(from: RunLocation & { readonly formatVersion: number }, 
 	if (from.formatVersion > 1) copyFiles(from, to);
 }
 
-type Values = { readonly [column: string]: SqlValue };
+type ColumnValues = { readonly [column: string]: SqlValue };
 
 function copyBranch(from: RunLocation, to: RunLocation, branch: number): void {
 	const source = storedBranch(from.run, branch);
 	const target = storedBranch(to.run, branch);
 	for (const [table, key, columns] of branchTables) {
-		const next = from.database.prepare(`SELECT ${key}, ${columns} FROM ${table} WHERE branch = ? AND ${key} > ? ORDER BY ${key} LIMIT 1`);
+		const selectNext = from.database.prepare(`SELECT ${key}, ${columns} FROM ${table} WHERE branch = ? AND ${key} > ? ORDER BY ${key} LIMIT 1`);
 		const insert = to.database.prepare(`INSERT INTO ${table} (branch, ${key}, ${columns}) VALUES (?${", ?".repeat(columns.split(",").length + 1)})`);
-		for (let row = next.get(source, -1); row !== undefined; row = next.get(source, row[key] as number)) {
-			insert.run(target, ...Object.values(row as Values));
+		for (let row = selectNext.get(source, -1); row !== undefined; row = selectNext.get(source, row[key] as number)) {
+			insert.run(target, ...Object.values(row as ColumnValues));
 			if (table === "blocks") copyParts(from, to, { source, target, block: row.block as number });
 		}
 	}
@@ -50,38 +50,38 @@ function copyParts(
 	to: RunLocation,
 	{ source, target, block }: { readonly source: number; readonly target: number; readonly block: number },
 ): void {
-	const next = from.database.prepare(`SELECT ${partColumns} FROM parts WHERE branch = ? AND block = ? AND part = ?`);
+	const selectNext = from.database.prepare(`SELECT ${partColumns} FROM parts WHERE branch = ? AND block = ? AND part = ?`);
 	const insert = to.database.prepare(`INSERT INTO parts (branch, block, ${partColumns}) VALUES (?, ?, ?, ?, ?, ?, ?, ?)`);
 	for (let part = 0; part < sessionLimits.partsPerBlock; part++) {
-		const row = next.get(source, block, part);
+		const row = selectNext.get(source, block, part);
 		if (row === undefined) return;
-		insert.run(target, block, ...Object.values(row as Values));
+		insert.run(target, block, ...Object.values(row as ColumnValues));
 	}
 }
 
 function copyNotesAndAnswers(from: RunLocation & { readonly formatVersion: number }, to: RunLocation): void {
-	const shift = storedBranch(to.run, 0) - storedBranch(from.run, 0);
+	const branchOffset = storedBranch(to.run, 0) - storedBranch(from.run, 0);
 	for (const [table, subject, columns] of [
 		["notes", "note", "event_index, wall_ms, text"],
 		["answers", "answer", "event_index, wall_ms, question, answer"],
 	] as const) {
-		const next = from.database.prepare(`SELECT id, branch, ${columns} FROM ${table} WHERE id > ? AND branch >= ? AND branch < ? ORDER BY id LIMIT 1`);
+		const selectNext = from.database.prepare(`SELECT id, branch, ${columns} FROM ${table} WHERE id > ? AND branch >= ? AND branch < ? ORDER BY id LIMIT 1`);
 		const insert = to.database.prepare(`INSERT INTO ${table} (branch, ${columns}) VALUES (?${", ?".repeat(columns.split(",").length)})`);
 		const bounds = [storedBranch(from.run, 0), storedBranch(from.run + 1, 0)] as const;
-		for (let row = next.get(0, ...bounds); row !== undefined; row = next.get(row.id as number, ...bounds)) {
-			const { id, branch, ...rest } = row as Values;
-			insert.run((branch as number) + shift, ...Object.values(rest));
-			if (from.formatVersion > 1) copyFields(from, to, { subject, of: id as number, as: [subject, lastId(to.database)] });
+		for (let row = selectNext.get(0, ...bounds); row !== undefined; row = selectNext.get(row.id as number, ...bounds)) {
+			const { id, branch, ...rest } = row as ColumnValues;
+			insert.run((branch as number) + branchOffset, ...Object.values(rest));
+			if (from.formatVersion > 1) copyFields(from, to, { subject, of: id as number, as: [subject, lastInsertId(to.database)] });
 		}
 	}
 }
 
 /** Copies files and the fields of the run and its branches. Session-level fields become fields of the run. */
 function copyFiles(from: RunLocation, to: RunLocation): void {
-	const next = from.database.prepare("SELECT id, path, checksum, content FROM files WHERE run = ? AND id > ? ORDER BY id LIMIT 1");
+	const selectNext = from.database.prepare("SELECT id, path, checksum, content FROM files WHERE run = ? AND id > ? ORDER BY id LIMIT 1");
 	const insert = to.database.prepare("INSERT INTO files (run, path, checksum, content) VALUES (?, ?, ?, ?)");
-	for (let row = next.get(from.run, 0); row !== undefined; row = next.get(from.run, row.id as number)) {
-		const { path, checksum, content } = row as Values;
+	for (let row = selectNext.get(from.run, 0); row !== undefined; row = selectNext.get(from.run, row.id as number)) {
+		const { path, checksum, content } = row as ColumnValues;
 		insert.run(to.run, path as string, checksum as Uint8Array, content as Uint8Array);
 	}
 	copyFields(from, to, { subject: "session", of: 0, as: ["run", to.run] });
@@ -97,12 +97,12 @@ function copyFields(
 ): void {
 	for (const { name, value } of from.database
 		.prepare("SELECT name, value FROM fields WHERE subject = ? AND of = ? ORDER BY id")
-		.all(subject, of) as readonly Values[]) {
+		.all(subject, of) as readonly ColumnValues[]) {
 		to.database.prepare("DELETE FROM fields WHERE subject = ? AND of = ? AND name = ?").run(...as, name as string);
 		to.database.prepare("INSERT INTO fields (subject, of, name, value) VALUES (?, ?, ?, ?)").run(...as, name as string, value as string);
 	}
 }
 
-function lastId(database: Database): number {
+function lastInsertId(database: Database): number {
 	return database.prepare("SELECT last_insert_rowid() AS id").get()?.id as number;
 }

@@ -13,15 +13,15 @@ import { openSession } from "./reader.ts";
 
 let folder = "";
 let path = "";
-let copy = "";
+let copyPath = "";
 beforeEach(() => {
 	folder = mkdtempSync(join(tmpdir(), "quorate-copy-"));
 	path = join(folder, "run.quorate");
-	copy = join(folder, "copy.quorate");
+	copyPath = join(folder, "copy.quorate");
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-function record(): DirectRecorder {
+function startRecording(): DirectRecorder {
 	const session = syntheticSession();
 	const recorder = new DirectRecorder({ kind: "create", path, session });
 	const log = syntheticLog(session);
@@ -34,7 +34,7 @@ function record(): DirectRecorder {
 
 const close = (recorder: DirectRecorder): void => recorder.close({ untilUs: 1_000_000_000, finished: true, verdicts: [] });
 
-function contents(file: string) {
+function readSummary(file: string) {
 	const session = openSession(file);
 	const head = session.head();
 	const events = [...session.events()].length;
@@ -52,55 +52,55 @@ function isLockedForOthers(file: string): boolean {
 
 describe("copySession", () => {
 	test("makes an identical single-file copy and leaves the source unchanged", async () => {
-		close(record());
+		close(startRecording());
 		const before = readFileSync(path);
-		await copySession(path, copy);
-		expect(contents(copy)).toEqual(contents(path));
-		expect(contents(copy).events).toBeGreaterThan(4_999);
+		await copySession(path, copyPath);
+		expect(readSummary(copyPath)).toEqual(readSummary(path));
+		expect(readSummary(copyPath).events).toBeGreaterThan(4_999);
 		expect(readFileSync(path).equals(before)).toBe(true);
 		expect(readdirSync(folder).sort()).toEqual(["copy.quorate", "run.quorate"]);
 	});
 
 	test("merges data that is only in the journal into the copy", async () => {
-		close(record());
-		const before = contents(path);
+		close(startRecording());
+		const before = readSummary(path);
 		leaveUnclosed(path);
-		await copySession(path, copy);
-		expect(contents(copy)).toEqual(before);
+		await copySession(path, copyPath);
+		expect(readSummary(copyPath)).toEqual(before);
 		expect(readdirSync(folder).filter((name) => name.startsWith("copy"))).toEqual(["copy.quorate"]);
 	});
 
 	test("copies the committed part of a live recording", async () => {
-		const recorder = record();
-		await copySession(path, copy);
-		expect(contents(copy)).toMatchObject({ events: contents(path).events, finished: false });
+		const recorder = startRecording();
+		await copySession(path, copyPath);
+		expect(readSummary(copyPath)).toMatchObject({ events: readSummary(path).events, finished: false });
 		close(recorder);
 	});
 
 	test.skipIf(process.platform === "win32")("preserves the locks of readers in the same process", async () => {
-		close(record());
+		close(startRecording());
 		const reader = Database.open(path, "read");
 		reader.execute("BEGIN; SELECT count(*) FROM sqlite_schema");
 		expect(isLockedForOthers(path)).toBe(true);
-		await copySession(path, copy);
+		await copySession(path, copyPath);
 		expect(isLockedForOthers(path)).toBe(true);
 		reader.close();
 		expect(isLockedForOthers(path)).toBe(false);
 	});
 
 	test("copies a truncated or non-session file byte for byte", async () => {
-		close(record());
+		close(startRecording());
 		truncateSync(path, 20_000);
-		await copySession(path, copy);
-		expect(readFileSync(copy).equals(readFileSync(path))).toBe(true);
+		await copySession(path, copyPath);
+		expect(readFileSync(copyPath).equals(readFileSync(path))).toBe(true);
 		writeFileSync(path, "My holidays");
-		rmSync(copy);
-		await copySession(path, copy);
-		expect(readFileSync(copy, "utf8")).toBe("My holidays");
+		rmSync(copyPath);
+		await copySession(path, copyPath);
+		expect(readFileSync(copyPath, "utf8")).toBe("My holidays");
 	});
 
 	test("rejects a missing source and leaves no files", async () => {
-		await expect(copySession(path, copy)).rejects.toMatchObject({ code: "session-not-found" });
+		await expect(copySession(path, copyPath)).rejects.toMatchObject({ code: "session-not-found" });
 		expect(readdirSync(folder)).toEqual([]);
 	});
 });

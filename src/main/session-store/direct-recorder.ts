@@ -10,8 +10,8 @@ export class DirectRecorder implements SessionRecorder {
 	readonly #job: RecordingJob;
 	readonly #selector: BlockSelector;
 	#failure: QuorateError | null = null;
-	#committed = 0;
-	#closed = false;
+	#committedEvents = 0;
+	#isClosed = false;
 
 	/** @throws QuorateError as SessionWriter.create and SessionWriter.open do */
 	constructor(target: RecordingTarget, nowMs: () => number = () => performance.now()) {
@@ -33,7 +33,7 @@ export class DirectRecorder implements SessionRecorder {
 	}
 
 	get committedEvents(): number {
-		return this.#committed;
+		return this.#committedEvents;
 	}
 
 	onBlock(block: LogBlock): void {
@@ -53,8 +53,8 @@ export class DirectRecorder implements SessionRecorder {
 	}
 
 	close(end?: RecordingEnd): void {
-		if (this.#closed) return;
-		this.#closed = true;
+		if (this.#isClosed) return;
+		this.#isClosed = true;
 		const endUnlessFailed = this.#failure === null ? end : undefined;
 		try {
 			this.#job.close(endUnlessFailed);
@@ -64,10 +64,10 @@ export class DirectRecorder implements SessionRecorder {
 	}
 
 	#try(action: () => void): void {
-		if (this.#failure !== null || this.#closed) return;
+		if (this.#failure !== null || this.#isClosed) return;
 		try {
 			action();
-			this.#committed = Math.max(this.#committed, this.#job.committedEvents);
+			this.#committedEvents = Math.max(this.#committedEvents, this.#job.committedEvents);
 		} catch (error) {
 			this.#failure = asQuorateError(error, this.path);
 		}

@@ -44,8 +44,8 @@ export function fileSystemErrorOf(error: unknown, path = (error as NodeJS.ErrnoE
 	if (code === "ENOSPC" || code === "EDQUOT" || code === "EFBIG") return diskFullError(path);
 	const reason = reasonByErrno[code];
 	if (reason === undefined) return undefined;
-	const shown = path.length > pathCharsMax ? `${path.slice(0, pathCharsMax)}...` : path;
-	return new QuorateError("session-not-found", `${shown} cannot be used: ${reason} (${code})`, {
+	const displayPath = path.length > pathCharsMax ? `${path.slice(0, pathCharsMax)}...` : path;
+	return new QuorateError("session-not-found", `${displayPath} cannot be used: ${reason} (${code})`, {
 		kept: "Nothing was changed.",
 		advice: "Check the path, the disk and your permissions for the folder.",
 	});

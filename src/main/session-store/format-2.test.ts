@@ -31,7 +31,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-function read<Value>(file: string, use: (session: Session) => Value, run = 0): Value {
+function withSession<Value>(file: string, use: (session: Session) => Value, run = 0): Value {
 	const session = openSession(file, { run });
 	try {
 		return use(session);
@@ -40,7 +40,7 @@ function read<Value>(file: string, use: (session: Session) => Value, run = 0): V
 	}
 }
 
-function write<Value>(file: string, use: (writer: SessionWriter) => Value, run = 0): Value {
+function withWriter<Value>(file: string, use: (writer: SessionWriter) => Value, run = 0): Value {
 	const writer = SessionWriter.open(file, { run });
 	try {
 		return use(writer);
@@ -60,14 +60,14 @@ function record(file: string, { seed, eventCount }: { readonly seed: number; rea
 	expect(recorder.failure).toBeNull();
 }
 
-const eventsOf = (session: Session): string[] =>
+const readEvents = (session: Session): string[] =>
 	[...session.events()].map(({ index, words, start }) => `${index} ${words.slice(start, start + (words[start + 1] as number))}`);
 
 describe("a session of format 2", () => {
 	beforeEach(() => record(path, { seed: 7, eventCount: 1_500 }));
 
 	it("stores the guide and other lab files", () => {
-		const actual = read(path, (session) => [
+		const actual = withSession(path, (session) => [
 			session.guide(),
 			session.labFilePaths(),
 			[...(session.labFile("pictures/one.png") ?? [])],
@@ -77,21 +77,21 @@ describe("a session of format 2", () => {
 	});
 
 	it("stores answers and the person's name, and deletes an answer's fields with it", () => {
-		const mark = (of: number) => ({ subject: "answer", of, name: "mark" }) as const;
-		const id = write(path, (writer) => {
+		const markField = (of: number) => ({ subject: "answer", of, name: "mark" }) as const;
+		const id = withWriter(path, (writer) => {
 			writer.annotations.setField(personField, "Ada");
 			writer.annotations.setField(personField, "Ada Lovelace");
-			const added = writer.annotations.addAnswer(answer);
-			writer.annotations.setField(mark(added), 3);
-			return added;
+			const answerId = writer.annotations.addAnswer(answer);
+			writer.annotations.setField(markField(answerId), 3);
+			return answerId;
 		});
-		expect(read(path, (session) => [[...session.answers()], session.field(personField), session.field(mark(id))])).toEqual([
+		expect(withSession(path, (session) => [[...session.answers()], session.field(personField), session.field(markField(id))])).toEqual([
 			[{ id, ...answer }],
 			"Ada Lovelace",
 			3,
 		]);
-		write(path, (writer) => writer.annotations.removeAnswer(id));
-		expect(read(path, (session) => [[...session.answers()], session.field(mark(id))])).toEqual([[], undefined]);
+		withWriter(path, (writer) => writer.annotations.removeAnswer(id));
+		expect(withSession(path, (session) => [[...session.answers()], session.field(markField(id))])).toEqual([[], undefined]);
 	});
 
 	it("detects an altered lab file", () => {
@@ -105,50 +105,54 @@ describe("a session of format 2", () => {
 		const second = SessionWriter.addRun(path, syntheticSession({ seed: 8 }));
 		second.annotations.addNote({ ...note, text: "of the second" });
 		second.close();
-		write(path, (writer) => writer.annotations.addNote(note));
-		expect(read(path, (session) => [session.runCount, session.header.seed, [...session.notes()].map(({ text }) => text)])).toEqual([2, 7, ["seen"]]);
-		expect(read(path, (session) => [session.run, session.header.seed, [...session.notes()].map(({ text }) => text)], 1)).toEqual([1, 8, ["of the second"]]);
+		withWriter(path, (writer) => writer.annotations.addNote(note));
+		expect(withSession(path, (session) => [session.runCount, session.header.seed, [...session.notes()].map(({ text }) => text)])).toEqual([2, 7, ["seen"]]);
+		expect(withSession(path, (session) => [session.run, session.header.seed, [...session.notes()].map(({ text }) => text)], 1)).toEqual([
+			1,
+			8,
+			["of the second"],
+		]);
 		expect(() => openSession(path, { run: 2 })).toThrow("Run not found: 2");
 	});
 
 	it("imports a run of another session with its branches and annotations", () => {
-		const other = join(folder, "other.quorate");
-		record(other, { seed: 9, eventCount: 2_200 });
-		write(other, (writer) => {
+		const otherPath = join(folder, "other.quorate");
+		record(otherPath, { seed: 9, eventCount: 2_200 });
+		withWriter(otherPath, (writer) => {
 			writer.createBranch({ parent: 0, forkIndex: 1_024, forkUs: 40_000, name: "what if" });
 			writer.annotations.addNote({ ...note, branch: 1 });
 			writer.annotations.setField(personField, "Grace");
 			writer.annotations.addAnswer(answer);
 		});
-		const contentOf = (session: Session) => [
+		const readContent = (session: Session) => [
 			session.header,
 			session.branches,
-			eventsOf(session),
+			readEvents(session),
 			[...session.commands()],
 			[...session.notes()],
 			[...session.answers()],
 			session.guide(),
 		];
-		const source = openSession(other);
-		const expected = contentOf(source);
-		const first = read(path, contentOf);
+		const source = openSession(otherPath);
+		const expected = readContent(source);
+		const firstRunContent = withSession(path, readContent);
 		expect(SessionWriter.copyRun(path, source)).toBe(1);
 		source.close();
-		expect(read(path, contentOf, 1)).toEqual(expected);
-		expect(read(path, (session) => session.field({ subject: "run", of: 0, name: "person" }), 1)).toBe("Grace");
-		expect(read(path, contentOf)).toEqual(first);
+		expect(withSession(path, readContent, 1)).toEqual(expected);
+		expect(withSession(path, (session) => session.field({ subject: "run", of: 0, name: "person" }), 1)).toBe("Grace");
+		expect(withSession(path, readContent)).toEqual(firstRunContent);
 	});
 });
 
-const laterColumns =
+const futureColumnsSql =
 	"ALTER TABLE notes ADD COLUMN colour TEXT NOT NULL DEFAULT 'red'; ALTER TABLE blocks ADD COLUMN heat REAL; ALTER TABLE fields ADD COLUMN since INTEGER";
-const laterTables =
+const futureTablesSql =
 	"CREATE TABLE drawings (id INTEGER PRIMARY KEY, name TEXT NOT NULL, svg ANY, UNIQUE (name)) STRICT; INSERT INTO drawings VALUES (1, 'one', x'01')";
 
 /** Simulates a later version by adding columns, tables, fields, files outside `lab/`, and header and plan keys. */
 function writeAsLaterVersion(file: string): void {
 	const database = Database.open(file, "write");
-	database.execute(`${laterColumns}; ${laterTables}`);
+	database.execute(`${futureColumnsSql}; ${futureTablesSql}`);
 	const session = database.prepare("SELECT header, lab, plan FROM session WHERE id = 0").get() as { header: string; lab: string; plan: string };
 	const header = canonicalJson({ ...JSON.parse(session.header), mood: "good" });
 	const plan = canonicalJson({ ...JSON.parse(session.plan), weather: { wind: 3 } });
@@ -169,7 +173,7 @@ function writeAsLaterVersion(file: string): void {
 }
 
 describe("data added by a later version", () => {
-	const laterRows = (): unknown[] => {
+	const readFutureRows = (): unknown[] => {
 		const database = Database.open(path, "read");
 		const sqls = ["SELECT id, subject, name, since FROM fields", "SELECT * FROM files", "SELECT header, plan FROM session", "SELECT * FROM drawings"];
 		const rows = sqls.map((sql) => database.prepare(sql).all());
@@ -183,13 +187,17 @@ describe("data added by a later version", () => {
 	});
 
 	it("is preserved when this version writes to the file", () => {
-		const before = laterRows();
-		write(path, (writer) => {
+		const before = readFutureRows();
+		withWriter(path, (writer) => {
 			writer.annotations.addNote(note);
 			writer.annotations.setField(personField, "Grace");
 		});
-		expect(laterRows()).toEqual(before);
-		expect(read(path, (session) => [session.laterFields, [...session.notes()].length, session.field(personField)])).toEqual([["mood", "weather"], 1, "Grace"]);
+		expect(readFutureRows()).toEqual(before);
+		expect(withSession(path, (session) => [session.laterFields, [...session.notes()].length, session.field(personField)])).toEqual([
+			["mood", "weather"],
+			1,
+			"Grace",
+		]);
 	});
 
 	it("is covered by the seal", () => {
@@ -201,7 +209,7 @@ describe("data added by a later version", () => {
 });
 
 describe("a session of format 1", () => {
-	const formatOf = (): unknown => {
+	const readFormatVersion = (): unknown => {
 		const database = Database.open(path, "read");
 		const version = database.pragma("user_version");
 		database.close();
@@ -211,19 +219,19 @@ describe("a session of format 1", () => {
 	beforeEach(() => copyFileSync(join(import.meta.dirname, "../../../test/sessions/format-1.quorate"), path));
 
 	it("is migrated on the first write and keeps its content", () => {
-		const contentOf = (session: Session) => [session.header, session.plan, session.labText, session.branches, eventsOf(session), [...session.commands()]];
-		const before = read(path, contentOf);
-		expect(formatOf()).toBe(1);
-		write(path, (writer) => writer.annotations.setField(personField, "Ada"));
-		expect(formatOf()).toBe(2);
-		expect(read(path, contentOf)).toEqual(before);
-		expect(read(path, (session) => session.field(personField))).toBe("Ada");
+		const readContent = (session: Session) => [session.header, session.plan, session.labText, session.branches, readEvents(session), [...session.commands()]];
+		const before = withSession(path, readContent);
+		expect(readFormatVersion()).toBe(1);
+		withWriter(path, (writer) => writer.annotations.setField(personField, "Ada"));
+		expect(readFormatVersion()).toBe(2);
+		expect(withSession(path, readContent)).toEqual(before);
+		expect(withSession(path, (session) => session.field(personField))).toBe("Ada");
 	});
 
 	it("is unchanged if the disk is too full for the migration", () => {
-		const before = read(path, eventsOf);
+		const before = withSession(path, readEvents);
 		expect(() => SessionWriter.open(path, { bytesMax: statSync(path).size })).toThrow("Disk full");
-		expect(formatOf()).toBe(1);
-		expect(read(path, eventsOf)).toEqual(before);
+		expect(readFormatVersion()).toBe(1);
+		expect(withSession(path, readEvents)).toEqual(before);
 	});
 });

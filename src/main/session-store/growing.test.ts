@@ -39,7 +39,7 @@ function advanceTo(untilUs: number): void {
 	job.commit();
 }
 
-function contentOf(session: Session): unknown {
+function readContent(session: Session): unknown {
 	const branches = session.branches.map((branch) => ({
 		...branch,
 		commands: [...session.commands(branch.branch)],
@@ -57,11 +57,11 @@ it("a refreshed session equals a newly opened one", () => {
 		if (step === 7) job.note({ branch: 0, eventIndex: 3, wallMs: 1, text: "look here" });
 		if (step === 11) job.writer.createBranch({ parent: 0, forkIndex: 1_024, forkUs: 60_000, name: "other" });
 		advanceTo(step * 61_000);
-		const grown = session.refresh();
-		if (grown === null) throw new Error("refresh failed on an intact session");
-		session = grown;
+		const refreshed = session.refresh();
+		if (refreshed === null) throw new Error("refresh failed on an intact session");
+		session = refreshed;
 		const fresh = openSession(path, { depth: "structure" });
-		expect(contentOf(session)).toEqual(contentOf(fresh));
+		expect(readContent(session)).toEqual(readContent(fresh));
 		expect(session.head().eventCount).toBe(kernel.log.eventCount);
 		fresh.close();
 	}
@@ -73,14 +73,14 @@ it("a refresh reads only the new blocks", () => {
 	advanceTo(1_000_000);
 	let session = openSession(path, { depth: "structure" });
 	const prepare = vi.spyOn(Database.prototype, "prepare");
-	const blockReads = (): number => prepare.mock.calls.filter(([sql]) => sql.includes("FROM blocks")).length;
+	const countBlockReads = (): number => prepare.mock.calls.filter(([sql]) => sql.includes("FROM blocks")).length;
 	expect(session.head().eventCount).toBeGreaterThan(3 * 1_024);
 	for (const untilUs of [1_000_500, 1_001_000, 1_001_500]) {
 		advanceTo(untilUs);
 		prepare.mockClear();
 		session = session.refresh() as Session;
 		// The open block, possibly a new one, and the probe past the end.
-		expect(blockReads()).toBeLessThanOrEqual(3);
+		expect(countBlockReads()).toBeLessThanOrEqual(3);
 	}
 	prepare.mockRestore();
 	session.close();
@@ -93,10 +93,10 @@ it("an open iterator continues after a refresh", () => {
 	const events = session.events();
 	const before = [events.next().value?.index, events.next().value?.index];
 	advanceTo(400_000);
-	const grown = session.refresh();
-	expect(grown?.head().eventCount).toBeGreaterThan(eventCount);
+	const refreshed = session.refresh();
+	expect(refreshed?.head().eventCount).toBeGreaterThan(eventCount);
 	expect([...before, ...[...events].map(({ index }) => index)]).toEqual(Array.from({ length: eventCount }, (_, i) => i));
-	grown?.close();
+	refreshed?.close();
 });
 
 it.each([
@@ -108,9 +108,9 @@ it.each([
 	advanceTo(200_000);
 	const session = openSession(path, { depth: "structure" });
 	advanceTo(300_000);
-	const intruder = Database.open(path, "write");
-	intruder.execute(sql);
-	intruder.close();
+	const secondConnection = Database.open(path, "write");
+	secondConnection.execute(sql);
+	secondConnection.close();
 	expect(session.refresh()).toBeNull();
 	session.close();
 	expect(catchQuorateError(() => openSession(path, { depth: "structure" })).code).toBe("session-damaged");

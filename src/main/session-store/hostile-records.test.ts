@@ -53,13 +53,13 @@ const plausibleWords = fc
 		),
 		{ minLength: 1, maxLength: 6 },
 	)
-	.map((runs) => Int32Array.from(runs.flat()));
+	.map((chunks) => Int32Array.from(chunks.flat()));
 
 it("forged records are either read or rejected as damaged", async () => {
-	let files = 0;
+	let fileCount = 0;
 	await fc.assert(
 		fc.asyncProperty(plausibleWords, fc.integer({ min: 1, max: 8 }), fc.constantFrom(...sessionDetails), async (words, storedCount, detail) => {
-			const path = join(folder, `${files++}.quorate`);
+			const path = join(folder, `${fileCount++}.quorate`);
 			const [part] = packRun({ words, wordCount: words.length, storedCount: 1, prefixed: true });
 			if (part === undefined) throw new Error("expected one part");
 			forge(path, detail, { eventCount: 8, storedCount, parts: [{ ...part, firstOffset: 0, storedCount }] });

@@ -1,5 +1,6 @@
 /**
- * Checks a session file before it is read, and determines how much of a damaged file can be trusted. Never writes.
+ * Checks a session file before it is read, and determines how much of a damaged file can be trusted. Never writes. A "seal" is a
+ * value of a hash chain; see seal.ts.
  *
  * Order matters: no table is queried until the schema is known to match exactly. Every hash chain starts at the root (header, lab
  * and plan), so an intact link authenticates everything before it.
@@ -61,7 +62,7 @@ export interface CheckedSession {
 	readonly roots: readonly Uint8Array[];
 	readonly header: SessionHeader;
 	/** Header and plan fields that were written by a later version. */
-	readonly laterFields: readonly string[];
+	readonly unknownFields: readonly string[];
 	readonly labText: string;
 	readonly planText: string;
 	readonly plan: Plan;
@@ -85,7 +86,7 @@ function damagedError(path: string, reason: string): QuorateError {
  * @returns the file's format version
  * @throws QuorateError `session-unsupported` if the file is not a session or has a later format
  */
-function identify(database: Database, path: string): number {
+function readFormatVersion(database: Database, path: string): number {
 	if (database.pragma("application_id") !== applicationId) throw notASessionError(path);
 	const version = database.pragma("user_version");
 	if (isKnownFormat(version)) return version;
@@ -103,8 +104,8 @@ function checkSchema(database: Database, path: string, formatVersion: number): v
 
 function quickCheck(database: Database, reasons: string[]): void {
 	try {
-		const verdict = database.pragma("quick_check(1)");
-		if (verdict !== "ok") reasons.push(`its pages are inconsistent (${sanitiseText(String(verdict))})`);
+		const result = database.pragma("quick_check(1)");
+		if (result !== "ok") reasons.push(`its pages are inconsistent (${sanitiseText(String(result))})`);
 	} catch (error) {
 		reasons.push(`its pages cannot be read (${sanitiseText((error as Error).message)})`);
 	}
@@ -128,9 +129,9 @@ function unwrap<Value>(value: Value | QuorateError, path: string): Value {
 }
 
 /** Verifies the checksum of every part of a block. */
-function recordsAreIntact(database: Database, stored: number, row: BlockRow): boolean {
+function recordsAreIntact(database: Database, storedBranchId: number, row: BlockRow): boolean {
 	return row.parts.every((part, index) => {
-		const records = partRecords(database, stored, row.block, index);
+		const records = partRecords(database, storedBranchId, row.block, index);
 		return records !== undefined && sameBytes(sha256(records), part.checksum);
 	});
 }
@@ -152,20 +153,20 @@ interface ChainResult extends BlockLink {
 
 /** Follows a branch's block chain from `from` until it ends or a link is broken. */
 function followBlocks(database: Database, branch: number, { run, firstBlock, from, depth }: FollowOptions): ChainResult {
-	const stored = storedBranch(run, branch);
+	const storedBranchId = storedBranch(run, branch);
 	let { seal, last } = from;
 	let lastFull = from;
 	for (let { blocks } = from; ; blocks++) {
 		const block = firstBlock + blocks;
 		const end = (problem: string | undefined): ChainResult => ({ blocks, seal, last, lastFull, problem });
 		if (block >= sessionLimits.blocks) return end("there are too many blocks");
-		const row = tryRead(() => blockRow(database, stored, block));
+		const row = tryRead(() => blockRow(database, storedBranchId, block));
 		if (row === undefined) return end(undefined);
 		if (typeof row === "string") return end(row);
 		if (last !== undefined && last.eventCount < blockEvents) return end(`block ${block} follows one that is not full`);
 		if (!sameBytes(row.seal, sealOfBlock(seal, branch, row))) return end(`block ${block} does not match its checksum`);
-		const intact = depth === "structure" || tryRead(() => recordsAreIntact(database, stored, row));
-		if (intact !== true) return end(typeof intact === "string" ? intact : `the records of block ${block} do not match their checksum`);
+		const recordsResult = depth === "structure" || tryRead(() => recordsAreIntact(database, storedBranchId, row));
+		if (recordsResult !== true) return end(typeof recordsResult === "string" ? recordsResult : `the records of block ${block} do not match their checksum`);
 		seal = row.seal;
 		last = row;
 		if (row.eventCount === blockEvents) lastFull = { blocks: blocks + 1, seal, last };
@@ -240,13 +241,13 @@ function checkBranch(
 	}
 	const row = typeof storedRow === "string" || storedRow === undefined ? placeholderMainBranch : storedRow;
 	const firstBlock = Math.floor(row.forkIndex / blockEvents);
-	const start = firstBlock === 0 ? root : checked.get(row.parent)?.sealAt(firstBlock - 1);
-	if (start === undefined) {
+	const startSeal = firstBlock === 0 ? root : checked.get(row.parent)?.sealAt(firstBlock - 1);
+	if (startSeal === undefined) {
 		report("its parent branch is damaged");
 		return undefined;
 	}
 	const previous = known.get(branch);
-	const chain = followBlocks(database, branch, { run, firstBlock, from: previous?.lastFullBlock ?? { blocks: 0, seal: start, last: undefined }, depth });
+	const chain = followBlocks(database, branch, { run, firstBlock, from: previous?.lastFullBlock ?? { blocks: 0, seal: startSeal, last: undefined }, depth });
 	const commands = followCommands(database, branch, run, previous?.lastCommand ?? { commands: 0, seal: root, sequence: -1 });
 	if (chain.problem !== undefined) report(chain.problem);
 	else if (chain.blocks !== row.blockCount || !sameBytes(chain.seal, row.blockSeal)) report("its blocks do not match its header");
@@ -256,8 +257,8 @@ function checkBranch(
 	else if (commands.commands !== row.commandCount || !sameBytes(commands.seal, row.commandSeal)) report("its commands do not match its header", "commands");
 	const sealAt = (block: number): Uint8Array | undefined => {
 		if (block < firstBlock) return checked.get(row.parent)?.sealAt(block);
-		const sealed = block < firstBlock + chain.blocks ? blockRow(database, storedBranch(run, branch), block) : undefined;
-		return typeof sealed === "object" ? sealed.seal : undefined;
+		const sealedRow = block < firstBlock + chain.blocks ? blockRow(database, storedBranch(run, branch), block) : undefined;
+		return typeof sealedRow === "object" ? sealedRow.seal : undefined;
 	};
 	const { blocks: intactBlocks, last: lastBlock, lastFull: lastFullBlock } = chain;
 	return { row, firstBlock, intactBlocks, lastBlock, intactCommands: commands.commands, lastFullBlock, lastCommand: commands, sealAt };
@@ -275,7 +276,7 @@ interface IntegrityCheckOptions {
  */
 export function checkSession(database: Database, path: string, { depth, run = 0 }: IntegrityCheckOptions): CheckedSession {
 	try {
-		const formatVersion = identify(database, path);
+		const formatVersion = readFormatVersion(database, path);
 		checkSchema(database, path, formatVersion);
 		const reasons: string[] = [];
 		quickCheck(database, reasons);
@@ -284,16 +285,16 @@ export function checkSession(database: Database, path: string, { depth, run = 0 
 		if (typeof runs === "string") throw damagedError(path, runs);
 		if (run >= runs) throw new QuorateError("usage", `Run not found: ${run}. ${path} has the runs 0 to ${runs - 1}`);
 		const texts = readTexts(database, path, run);
-		const { header, laterFields } = headerOf(texts.header, path, formatVersion);
+		const { header, unknownFields } = parseHeader(texts.header, path, formatVersion);
 		const plan = unwrap(readPlan(texts.plan, header.formatVersion), path);
-		const roots = Array.from({ length: runs }, (_, other) => sealOfRoot(other === run ? texts : readTexts(database, path, other)));
+		const roots = Array.from({ length: runs }, (_, runIndex) => sealOfRoot(runIndex === run ? texts : readTexts(database, path, runIndex)));
 		const branches = checkBranches(database, { formatVersion, run, roots, depth, reasons, damaged: damagedParts, known: new Map() });
 		return {
 			formatVersion,
 			run,
 			roots,
 			header: { ...header, serviceVersions: header.serviceVersions ?? versionsOfFormat1(plan.value) },
-			laterFields: [...laterFields, ...plan.laterFields],
+			unknownFields: [...unknownFields, ...plan.unknownFields],
 			labText: texts.lab,
 			planText: texts.plan,
 			plan: plan.value,
@@ -307,8 +308,8 @@ export function checkSession(database: Database, path: string, { depth, run = 0 
 	}
 }
 
-function headerOf(text: string, path: string, formatVersion: number): { readonly header: StoredHeader; readonly laterFields: readonly string[] } {
-	const { value: header, laterFields } = unwrap(readHeader(text, formatVersion), path);
+function parseHeader(text: string, path: string, formatVersion: number): { readonly header: StoredHeader; readonly unknownFields: readonly string[] } {
+	const { value: header, unknownFields } = unwrap(readHeader(text, formatVersion), path);
 	if (header.formatVersion > formatVersion || (header.formatVersion > 1 && header.serviceVersions === undefined))
 		throw damagedError(path, "its header has another format than the file");
 	if (header.eventSchemaVersion > eventSchemaVersion)
@@ -317,7 +318,7 @@ function headerOf(text: string, path: string, formatVersion: number): { readonly
 			`${path} has events of version ${header.eventSchemaVersion}; this version of Quorate reads versions up to ${eventSchemaVersion}`,
 			{ kept: "The file was not changed.", advice: "Open it with a newer version of Quorate." },
 		);
-	return { header, laterFields };
+	return { header, unknownFields };
 }
 
 /** All services had version 1 in format 1. */
@@ -329,16 +330,16 @@ function versionsOfFormat1({ nodes }: Plan): SessionHeader["serviceVersions"] {
  * Incrementally checks an intact session that its writer has appended to, by resuming the chains where the previous check ended.
  * @returns undefined if the file has changed in any other way and needs a full check
  */
-export function checkAppended(database: Database, known: CheckedSession): CheckedSession | undefined {
+export function checkAppended(database: Database, previousCheck: CheckedSession): CheckedSession | undefined {
 	const reasons: string[] = [];
-	const { formatVersion, run, roots } = known;
+	const { formatVersion, run, roots } = previousCheck;
 	try {
-		const branches = checkBranches(database, { formatVersion, run, roots, depth: "structure", reasons, damaged: new Set(), known: known.branches });
-		const hasShrunk = [...known.branches].some(([branch, { row }]) => {
-			const now = branches.get(branch)?.row;
-			return now === undefined || now.forkIndex !== row.forkIndex || now.parent !== row.parent || now.eventCount < row.eventCount;
+		const branches = checkBranches(database, { formatVersion, run, roots, depth: "structure", reasons, damaged: new Set(), known: previousCheck.branches });
+		const hasShrunk = [...previousCheck.branches].some(([branch, { row }]) => {
+			const current = branches.get(branch)?.row;
+			return current === undefined || current.forkIndex !== row.forkIndex || current.parent !== row.parent || current.eventCount < row.eventCount;
 		});
-		return reasons.length > 0 || hasShrunk ? undefined : { ...known, branches };
+		return reasons.length > 0 || hasShrunk ? undefined : { ...previousCheck, branches };
 	} catch {
 		return undefined; // a full check will report the error
 	}
@@ -346,25 +347,25 @@ export function checkAppended(database: Database, known: CheckedSession): Checke
 
 function checkBranches(database: Database, context: CheckContext): ReadonlyMap<number, CheckedBranch> {
 	const { run, reasons, damaged, depth, formatVersion } = context;
-	const counted = tryRead(() => branchCount(database, run));
-	if (typeof counted === "string") reasons.push(counted);
+	const countOrError = tryRead(() => branchCount(database, run));
+	if (typeof countOrError === "string") reasons.push(countOrError);
 	const branches = new Map<number, CheckedBranch>();
-	for (let branch = 0; branch < (typeof counted === "number" ? counted : 1); branch++) {
+	for (let branch = 0; branch < (typeof countOrError === "number" ? countOrError : 1); branch++) {
 		const checked = checkBranch(database, branch, branches, context);
 		if (checked !== undefined) branches.set(branch, checked);
 	}
 	if (reasons.length > 0) return branches;
 	if (depth === "full" && formatVersion > 1 && tryRead(() => filesAreIntact(database)) !== true) reasons.push("a file of its lab does not match its checksum");
-	const sealed = tryRead(() => isSealValid(database, context, branches));
-	if (sealed !== true) reasons.push("its checksum is wrong: a header, a check result or a note was changed");
+	const isValid = tryRead(() => isSealValid(database, context, branches));
+	if (isValid !== true) reasons.push("its checksum is wrong: a header, a check result or a note was changed");
 	if (reasons.length > 0) damaged.add("annotations");
 	return branches;
 }
 
 function isSealValid(database: Database, { formatVersion, run, roots }: CheckContext, branches: ReadonlyMap<number, CheckedBranch>): boolean {
-	const runs = roots.map((root, other) => ({
+	const runs = roots.map((root, runIndex) => ({
 		root,
-		branches: other === run ? [...branches.values()].map(({ row }) => row) : allBranches(database, other),
+		branches: runIndex === run ? [...branches.values()].map(({ row }) => row) : allBranches(database, runIndex),
 	}));
 	const seal = sealOfSession(runs, annotationsDigest(database, formatVersion), formatVersion);
 	const value = database.prepare("SELECT value FROM seal WHERE id = 0").get()?.value;

@@ -17,7 +17,7 @@ export interface SessionLock {
 const attemptsMax = 8;
 
 function tryLock(path: string): Database | "busy" | "moved" {
-	const before = identityOf(path);
+	const identityBefore = identityOf(path);
 	const database = Database.open(path, "create");
 	try {
 		database.execute("PRAGMA journal_mode = MEMORY; BEGIN EXCLUSIVE");
@@ -27,7 +27,7 @@ function tryLock(path: string): Database | "busy" | "moved" {
 		throw error;
 	}
 	// The previous holder may have deleted the file between our open and our lock.
-	if (before !== "" && identityOf(path) === before) return database;
+	if (identityBefore !== "" && identityOf(path) === identityBefore) return database;
 	database.close();
 	return "moved";
 }
@@ -54,11 +54,11 @@ export function lockSession(sessionPath: string): SessionLock {
 		const outcome = tryLock(path);
 		if (outcome === "busy") break;
 		if (outcome === "moved") continue;
-		let held = true;
+		let isHeld = true;
 		return {
 			release: () => {
-				if (held) release(path, outcome);
-				held = false;
+				if (isHeld) release(path, outcome);
+				isHeld = false;
 			},
 		};
 	}

@@ -30,6 +30,7 @@ export interface OpenLog {
 	readonly eventCount: number;
 }
 
+/** Numeric id of each event kind. */
 export const idOf = Object.fromEntries(Object.entries(eventSchema).map(([kind, { id }]) => [kind, id])) as { readonly [Kind in EventKind]: number };
 
 export const kindOf = ({ words, start }: StoredEvent): number => words[start + recordKindWord] as number;

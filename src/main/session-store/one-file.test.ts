@@ -20,11 +20,11 @@ import { SessionWriter } from "./writer.ts";
 
 let folder = "";
 let path = "";
-let copy = "";
+let copyPath = "";
 beforeEach(() => {
 	folder = mkdtempSync(join(tmpdir(), "quorate-one-file-"));
 	path = join(folder, "run.quorate");
-	copy = join(folder, "copy.quorate");
+	copyPath = join(folder, "copy.quorate");
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
@@ -37,8 +37,8 @@ describe("a session that is read during recording", () => {
 		const activeReader = openSession(path);
 		const iterator = activeReader.events();
 		iterator.next();
-		copyFileSync(path, copy);
-		expectSameEvents(readAll(copy), withIndices(events));
+		copyFileSync(path, copyPath);
+		expectSameEvents(readAll(copyPath), withIndices(events));
 		expect([existsSync(`${path}-wal`), statSync(`${path}-journal`).size]).toEqual([false, 0]);
 
 		recorder.close({ untilUs: log.lastUs, finished: true, verdicts: [] });
@@ -47,19 +47,19 @@ describe("a session that is read during recording", () => {
 		expect([...iterator].length).toBe(events.length - 1);
 		idleReader.close();
 		activeReader.close();
-		copyFileSync(path, copy);
-		expectSameEvents(readAll(copy), withIndices(events));
+		copyFileSync(path, copyPath);
+		expectSameEvents(readAll(copyPath), withIndices(events));
 	});
 });
 
 describe.runIf(process.platform !== "win32")("a session that is moved externally during recording", () => {
 	it("is complete at its new path, and a new file at the old path is untouched", () => {
 		const recorder = new DirectRecorder({ kind: "create", path, session: syntheticSession() }, () => 0);
-		const moved = join(folder, "moved.quorate");
+		const movedPath = join(folder, "moved.quorate");
 		const { events } = play(recorder, 3_000, {
 			afterwards: () => {
 				recorder.commit();
-				renameSync(path, moved);
+				renameSync(path, movedPath);
 				writeFileSync(path, "My holidays");
 			},
 		});
@@ -68,7 +68,7 @@ describe.runIf(process.platform !== "win32")("a session that is moved externally
 		expect(recorder.failure).toBeNull();
 		expect(readdirSync(folder).sort()).toEqual(["moved.quorate", "run.quorate"]);
 		expect(readFileSync(path, "utf8")).toBe("My holidays");
-		expectSameEvents(readAll(moved), withIndices(events));
+		expectSameEvents(readAll(movedPath), withIndices(events));
 	});
 });
 
@@ -77,13 +77,13 @@ describe("another program that holds a read lock", () => {
 		const recorder = new DirectRecorder({ kind: "create", path, session: syntheticSession() }, () => 0);
 		const script = `const db = new (require(${JSON.stringify(createRequire(import.meta.url).resolve("better-sqlite3"))}))(${JSON.stringify(path)});
 			db.exec("BEGIN; SELECT count(*) FROM blocks"); console.log("reads"); setTimeout(() => db.exec("COMMIT"), 500)`;
-		const other = spawn(process.execPath, ["-e", script], { stdio: ["ignore", "pipe", "inherit"] });
-		await once(other.stdout, "data");
+		const otherReader = spawn(process.execPath, ["-e", script], { stdio: ["ignore", "pipe", "inherit"] });
+		await once(otherReader.stdout, "data");
 		const { events, log } = play(recorder, 5_000);
 		recorder.close({ untilUs: log.lastUs, finished: true, verdicts: [] });
 		expect(recorder.failure).toBeNull();
 		expectSameEvents(readAll(path), withIndices(events));
-		await once(other, "exit");
+		await once(otherReader, "exit");
 	});
 
 	it("delays a commit without losing events", () => {
@@ -91,18 +91,18 @@ describe("another program that holds a read lock", () => {
 		const recorder = new DirectRecorder({ kind: "create", path, session: syntheticSession() }, () => 0);
 		for (const { value } of open.mock.results) if (value.path === path) value.pragma("busy_timeout = 0");
 		open.mockRestore();
-		const other = Database.open(path, "read");
-		other.execute("BEGIN; SELECT count(*) FROM blocks");
+		const otherReader = Database.open(path, "read");
+		otherReader.execute("BEGIN; SELECT count(*) FROM blocks");
 		const { events, log } = play(recorder, 5_000);
 		recorder.commit();
 		expect([recorder.committedEvents, recorder.failure]).toEqual([0, null]);
-		other.execute("COMMIT");
+		otherReader.execute("COMMIT");
 		recorder.commit();
 		expect(recorder.committedEvents).toBe(events.length);
-		other.execute("BEGIN; SELECT count(*) FROM blocks");
+		otherReader.execute("BEGIN; SELECT count(*) FROM blocks");
 		recorder.close({ untilUs: log.lastUs, finished: true, verdicts: [] });
 		expect(recorder.failure).toMatchObject({ code: "session-locked", kept: "The run is saved up to the last successful write." });
-		other.close();
+		otherReader.close();
 		expectSameEvents(readAll(path), withIndices(events));
 	});
 });
@@ -112,13 +112,13 @@ describe("a session that an earlier version did not close", () => {
 		const { events } = record(path, "full", 3_000);
 		leaveUnclosed(path);
 		expectSameEvents(readAll(path), withIndices(events));
-		copyFileSync(path, copy);
-		expect(catchQuorateError(() => openSession(copy))).toMatchObject({
+		copyFileSync(path, copyPath);
+		expect(catchQuorateError(() => openSession(copyPath))).toMatchObject({
 			code: "session-damaged",
 			message: expect.stringMatching(/copy\.quorate is incomplete: the latest part of the run is missing\. It was saved in copy\.quorate-wal$/),
 			advice: expect.stringMatching(/^Copy copy\.quorate-wal into the same folder\. Or open the original file once in Quorate, and copy it again\./),
 		});
-		const salvaged = openSession(copy, { damaged: "prefix" });
+		const salvaged = openSession(copyPath, { damaged: "prefix" });
 		expect(salvaged.damage?.reasons[0]).toMatch(/the latest part of the run is missing/);
 		salvaged.close();
 	});
@@ -154,15 +154,15 @@ describe("a session that an earlier version did not close", () => {
 	it("rolls back an interrupted commit", async () => {
 		const { events } = record(path, "full", 10_000);
 		interruptCommit(path);
-		copyFileSync(path, copy);
-		expect(catchQuorateError(() => openSession(copy))).toMatchObject({
+		copyFileSync(path, copyPath);
+		expect(catchQuorateError(() => openSession(copyPath))).toMatchObject({
 			code: "session-damaged",
 			advice: expect.stringContaining("open the original once in Quorate and copy it again"),
 		});
 		expectSameEvents(readAll(path), withIndices(events));
-		rmSync(copy);
-		await copySession(path, copy);
-		expectSameEvents(readAll(copy), withIndices(events));
+		rmSync(copyPath);
+		await copySession(path, copyPath);
+		expectSameEvents(readAll(copyPath), withIndices(events));
 		recoverSession(path);
 		expect(readdirSync(folder).sort()).toEqual(["copy.quorate", "run.quorate"]);
 		expectSameEvents(readAll(path), withIndices(events));
@@ -196,10 +196,10 @@ describe("a partially copied session", () => {
 
 	it("is rejected wherever it is truncated", () => {
 		record(path, "full", 3_000);
-		const whole = readFileSync(path);
-		const parts = Array.from({ length: 12 }, (_, i) => Math.floor((whole.length * (i + 1)) / 13));
-		for (const bytes of [0, 1, 15, 16, 99, 100, 4_095, 4_096, 4_097, ...parts, whole.length - 4_096, whole.length - 100, whole.length - 1]) {
-			writeFileSync(path, whole.subarray(0, bytes));
+		const fileBytes = readFileSync(path);
+		const cutOffsets = Array.from({ length: 12 }, (_, i) => Math.floor((fileBytes.length * (i + 1)) / 13));
+		for (const bytes of [0, 1, 15, 16, 99, 100, 4_095, 4_096, 4_097, ...cutOffsets, fileBytes.length - 4_096, fileBytes.length - 100, fileBytes.length - 1]) {
+			writeFileSync(path, fileBytes.subarray(0, bytes));
 			expect(
 				catchQuorateError(() => openSession(path)),
 				`${bytes} bytes`,
@@ -230,11 +230,11 @@ describe("sidecar files of a deleted session", () => {
 });
 
 describe("long names", () => {
-	const chinese = (count: number): string => `${"课".repeat(count)}.quorate`;
+	const chineseName = (count: number): string => `${"课".repeat(count)}.quorate`;
 
 	it.runIf(process.platform === "linux")("are accepted up to the file system's limit, and rejected beyond it", () => {
-		SessionWriter.create(join(folder, chinese(79)), syntheticSession()).close();
-		for (const name of [chinese(80), `${"x".repeat(258)}.quorate`]) {
+		SessionWriter.create(join(folder, chineseName(79)), syntheticSession()).close();
+		for (const name of [chineseName(80), `${"x".repeat(258)}.quorate`]) {
 			const path = join(folder, name);
 			expect(catchQuorateError(() => SessionWriter.create(path, syntheticSession()))).toMatchObject({
 				code: "usage",
@@ -243,7 +243,7 @@ describe("long names", () => {
 		}
 		expect(catchQuorateError(() => openSession(join(folder, "x".repeat(300)))).code).toBe("usage");
 		// An existing file with a longer name can still be read.
-		copyFileSync(join(folder, chinese(79)), join(folder, chinese(82)));
-		openSession(join(folder, chinese(82))).close();
+		copyFileSync(join(folder, chineseName(79)), join(folder, chineseName(82)));
+		openSession(join(folder, chineseName(82))).close();
 	});
 });

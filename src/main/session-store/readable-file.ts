@@ -35,11 +35,11 @@ const journalSuffixes = ["-wal", "-journal"];
 
 function open(path: string, mode: "read" | "write"): Database {
 	const database = Database.open(path, mode);
-	closingOnError(database, () => database.prepare("SELECT count(*) FROM sqlite_schema").get());
+	closeOnError(database, () => database.prepare("SELECT count(*) FROM sqlite_schema").get());
 	return database;
 }
 
-function closingOnError<Result>(database: Database, action: () => Result): Result {
+function closeOnError<Result>(database: Database, action: () => Result): Result {
 	try {
 		return action();
 	} catch (error) {
@@ -49,13 +49,13 @@ function closingOnError<Result>(database: Database, action: () => Result): Resul
 }
 
 /** Opens a temporary copy, which is deleted on close. */
-function openCopy(path: string, change: (copy: string) => void): Omit<ReadableFile, "missingData"> {
+function openCopy(path: string, modifyCopy: (copy: string) => void): Omit<ReadableFile, "missingData"> {
 	const folder = mkdtempSync(join(tmpdir(), "quorate-"));
 	const remove = () => rmSync(folder, { recursive: true, force: true });
 	try {
 		const copy = join(folder, "copy.quorate"); // the original name may be too long for a journal suffix
 		for (const suffix of ["", ...journalSuffixes]) if (existsSync(path + suffix)) copyFileSync(path + suffix, copy + suffix);
-		change(copy);
+		modifyCopy(copy);
 		const database = open(copy, "write");
 		const close = () => {
 			database.close();
@@ -84,7 +84,7 @@ const headerBytes = 100;
 const magic = "SQLite format 3\0";
 
 /** @returns null if there is no SQLite header. https://www.sqlite.org/fileformat2.html#the_database_header */
-function headerOf(path: string): FileHeader | null {
+function readFileHeader(path: string): FileHeader | null {
 	const header = Buffer.alloc(headerBytes);
 	const file = openSync(path, "r");
 	try {
@@ -96,10 +96,10 @@ function headerOf(path: string): FileHeader | null {
 	return { bytes: (pageSize === 1 ? 65_536 : pageSize) * header.readUInt32BE(28), usesWal: header[19] === 2 };
 }
 
-/** @param claimed the expected size; null if even the header is cut off */
-function missingEnd(path: string, bytes: number, claimed: number | null): MissingData {
+/** @param expectedBytes null if even the header is cut off */
+function missingEnd(path: string, bytes: number, expectedBytes: number | null): MissingData {
 	return {
-		reason: `its end is missing: it has ${bytes} of ${claimed ?? `at least ${pageBytes}`} bytes`,
+		reason: `its end is missing: it has ${bytes} of ${expectedBytes ?? `at least ${pageBytes}`} bytes`,
 		advice: `Copy ${basename(path)} again from the original, and wait until the copy is complete.`,
 	};
 }
@@ -124,9 +124,9 @@ function isTruncatedHeader(path: string, bytes: number): boolean {
 /** Compares sizes, because SQLite reads a truncated last page as if it ended in zeros. */
 function detectTruncation(path: string, database: Database): MissingData | null {
 	return database.inReadTransaction(() => {
-		const claimed = Number(database.pragma("page_count")) * Number(database.pragma("page_size"));
+		const expectedBytes = Number(database.pragma("page_count")) * Number(database.pragma("page_size"));
 		const bytes = fileSizeOf(path);
-		return bytes < claimed ? missingEnd(path, bytes, claimed) : null;
+		return bytes < expectedBytes ? missingEnd(path, bytes, expectedBytes) : null;
 	});
 }
 
@@ -138,12 +138,12 @@ function detectMissingData(path: string, database: Database, journalBytes: numbe
 /** @returns a zero-padded copy, or undefined if the file is not truncated */
 function openPadded(path: string): ReadableFile | undefined {
 	const bytes = fileSizeOf(path);
-	const claimed = headerOf(path)?.bytes ?? 0;
-	if (claimed <= bytes) return undefined;
-	const missingData = missingEnd(path, bytes, claimed);
-	if (claimed > bytes * paddingFactorMax) throw incompleteError(path, missingData);
+	const expectedBytes = readFileHeader(path)?.bytes ?? 0;
+	if (expectedBytes <= bytes) return undefined;
+	const missingData = missingEnd(path, bytes, expectedBytes);
+	if (expectedBytes > bytes * paddingFactorMax) throw incompleteError(path, missingData);
 	try {
-		return { ...openCopy(path, (copy) => truncateSync(copy, claimed)), missingData };
+		return { ...openCopy(path, (copy) => truncateSync(copy, expectedBytes)), missingData };
 	} catch (error) {
 		throw isUnreadable(error) ? incompleteError(path, missingData) : error;
 	}
@@ -160,12 +160,12 @@ export function openReadable(path: string): ReadableFile {
 	const journalBytes = fileSizeOf(`${path}-wal`);
 	try {
 		const database = open(path, "read");
-		const missingData = closingOnError(database, () => detectMissingData(path, database, journalBytes));
+		const missingData = closeOnError(database, () => detectMissingData(path, database, journalBytes));
 		const identity = identityOf(path);
 		return { database, missingData, isCurrent: () => identityOf(path) === identity, close: () => database.close() };
 	} catch (error) {
 		if (needsCopy(error)) {
-			const missingData = journalBytes === 0 && headerOf(path)?.usesWal === true ? missingWal(path) : null;
+			const missingData = journalBytes === 0 && readFileHeader(path)?.usesWal === true ? missingWal(path) : null;
 			return { ...openCopy(path, () => {}), missingData };
 		}
 		const padded = isUnreadable(error) ? openPadded(path) : undefined;

@@ -92,7 +92,7 @@ export class Session {
 	readonly roots: readonly Uint8Array[];
 	/** Index of this run in the file. */
 	readonly run: number;
-	/** Header and plan fields that were written by a later version. They are preserved. */
+	/** Paths of header and plan fields that only a newer version knows. They are preserved in the file. */
 	readonly laterFields: readonly string[];
 	readonly #database: Database;
 	readonly #branches: ReadonlyMap<number, BranchView>;
@@ -109,17 +109,17 @@ export class Session {
 		this.root = checked.root;
 		this.run = checked.run;
 		this.roots = checked.roots;
-		this.laterFields = checked.laterFields;
+		this.laterFields = checked.unknownFields;
 		this.#database = file.database;
 		this.#file = file;
 		this.#checked = checked;
 		const isIntact = checked.reasons.length === 0;
-		const views = [...checked.branches.values()].map((branch) => viewOf(branch, isIntact)).filter((view) => view !== undefined);
+		const views = [...checked.branches.values()].map((branch) => createBranchView(branch, isIntact)).filter((view) => view !== undefined);
 		this.#branches = new Map(views.map((view) => [view.branch, view]));
 		const reasons = [...(file.missingData === null ? [] : [file.missingData.reason]), ...checked.reasons];
 		const parts = new Set<DamagedPart>([...(file.missingData === null ? [] : (["end"] as const)), ...checked.damaged]);
 		this.damage = reasons.length === 0 ? null : { reasons, parts, readableEvents: new Map(views.map((view) => [view.branch, view.readable])) };
-		this.problem = this.damage === null ? null : problemOf(path, this.damage, file.missingData);
+		this.problem = this.damage === null ? null : createDamageError(path, this.damage, file.missingData);
 	}
 
 	get branches(): readonly SessionBranch[] {
@@ -136,11 +136,11 @@ export class Session {
 
 	/** All commands of the branch in order, including those inherited from its parent. */
 	*commands(branch = 0): Generator<RecordedCommand> {
-		let after = -1;
+		let afterSequence = -1;
 		for (let i = 0; i < this.#branch(branch).checked.intactCommands; i++) {
-			const row = this.#read(() => commandRow(this.#database, storedBranch(this.run, branch), after));
+			const row = this.#read(() => commandRow(this.#database, storedBranch(this.run, branch), afterSequence));
 			if (typeof row !== "object") throw this.#damagedError(row ?? "a command is missing");
-			after = row.sequence;
+			afterSequence = row.sequence;
 			yield { sequence: row.sequence, atUs: row.atUs, origin: row.origin, line: row.line };
 		}
 	}
@@ -194,11 +194,11 @@ export class Session {
 		rowAfter: (database: Database, run: number, after: number) => Annotation | string | undefined,
 	): Generator<Annotation> {
 		if (this.damage !== null) return; // only the seal authenticates them
-		for (let after = 0; ; ) {
-			const row = this.#read(() => rowAfter(this.#database, this.run, after));
+		for (let afterId = 0; ; ) {
+			const row = this.#read(() => rowAfter(this.#database, this.run, afterId));
 			if (row === undefined) return;
 			if (typeof row === "string") throw this.#damagedError(row);
-			after = row.id;
+			afterId = row.id;
 			yield row;
 		}
 	}
@@ -220,13 +220,13 @@ export class Session {
 	*events(query: EventQuery = {}): Generator<StoredEvent> {
 		const { branch = 0, fromUs = 0, toUs = Number.POSITIVE_INFINITY } = query;
 		const { readable } = this.#branch(branch);
-		const fromIndex = Math.max(query.fromIndex ?? 0, fromUs > 0 ? this.#firstBlockUntil(branch, readable, fromUs) * blockEvents : 0);
+		const fromIndex = Math.max(query.fromIndex ?? 0, fromUs > 0 ? this.#findBlockByTime(branch, readable, fromUs) * blockEvents : 0);
 		const toIndex = Math.min(query.toIndex ?? readable - 1, readable - 1);
 		for (let block = Math.floor(fromIndex / blockEvents); block * blockEvents <= toIndex; block++) {
-			const { owner, row } = this.#block(branch, block);
+			const { owner: ownerBranch, row } = this.#block(branch, block);
 			if (row.fromUs > toUs) return;
 			for (const part of row.parts.keys()) {
-				for (const event of this.#partEvents(owner, row, part)) {
+				for (const event of this.#partEvents(ownerBranch, row, part)) {
 					if (event.index < fromIndex) continue;
 					if (event.index > toIndex) return;
 					const atUs = readUs(event.words, event.start + recordAtWord);
@@ -261,8 +261,8 @@ export class Session {
 		this.#file.close();
 	}
 
-	*#partEvents(owner: number, row: BlockRow, part: number): Generator<StoredEvent> {
-		const { words, firstOffset, storedCount, eventCount } = this.#partWords(owner, row, part);
+	*#partEvents(ownerBranch: number, row: BlockRow, part: number): Generator<StoredEvent> {
+		const { words, firstOffset, storedCount, eventCount } = this.#partWords(ownerBranch, row, part);
 		const prefixed = this.header.detail !== "full";
 		let position = 0;
 		let offset = firstOffset - 1;
@@ -277,19 +277,19 @@ export class Session {
 		if (position !== words.length) throw this.#damagedError(`block ${row.block} has more data than its records`);
 	}
 
-	#partWords(owner: number, { block, eventCount }: BlockRow, part: number): UnpackedPart {
-		const stored = storedBranch(this.run, owner);
+	#partWords(ownerBranch: number, { block, eventCount }: BlockRow, part: number): UnpackedPart {
+		const storedBranchId = storedBranch(this.run, ownerBranch);
 		const { row, records } = this.#read(() => ({
 			// The last block may have been rewritten with more events since its row was read.
-			row: blockRow(this.#database, stored, block),
-			records: partRecords(this.#database, stored, block, part),
+			row: blockRow(this.#database, storedBranchId, block),
+			records: partRecords(this.#database, storedBranchId, block, part),
 		}));
-		const sealed = typeof row === "object" && row.eventCount >= eventCount ? row.parts[part] : undefined;
-		if (typeof row !== "object" || sealed === undefined || records === undefined || !sameBytes(sha256(records), sealed.checksum))
+		const sealedPart = typeof row === "object" && row.eventCount >= eventCount ? row.parts[part] : undefined;
+		if (typeof row !== "object" || sealedPart === undefined || records === undefined || !sameBytes(sha256(records), sealedPart.checksum))
 			throw this.#damagedError(`the records of block ${block} do not match their checksum`);
-		const words = unpack(records, sealed.rawBytes);
+		const words = unpack(records, sealedPart.rawBytes);
 		if (words === undefined) throw this.#damagedError(`the records of block ${block} cannot be unpacked`);
-		return { words, firstOffset: sealed.firstOffset, storedCount: sealed.storedCount, eventCount: row.eventCount };
+		return { words, firstOffset: sealedPart.firstOffset, storedCount: sealedPart.storedCount, eventCount: row.eventCount };
 	}
 
 	/** Resolves a block of a branch to the ancestor that stores it. */
@@ -303,13 +303,13 @@ export class Session {
 		return { owner: view.branch, row };
 	}
 
-	/** Binary search for the first block that ends at or after `us`. */
-	#firstBlockUntil(branch: number, readable: number, us: number): number {
+	/** Binary search for the first block that ends at or after `atUs`. */
+	#findBlockByTime(branch: number, readable: number, atUs: number): number {
 		let low = 0;
 		let high = Math.ceil(readable / blockEvents);
 		while (low < high) {
 			const middle = Math.floor((low + high) / 2);
-			if (this.#block(branch, middle).row.untilUs < us) low = middle + 1;
+			if (this.#block(branch, middle).row.untilUs < atUs) low = middle + 1;
 			else high = middle;
 		}
 		return low;
@@ -344,7 +344,7 @@ interface UnpackedPart {
 }
 
 /** @returns undefined if no part of the branch can be trusted */
-function viewOf(checked: CheckedBranch, isIntact: boolean): BranchView | undefined {
+function createBranchView(checked: CheckedBranch, isIntact: boolean): BranchView | undefined {
 	const { row, firstBlock, intactBlocks, lastBlock } = checked;
 	const { branch, parent, forkIndex, forkUs } = row;
 	if (isIntact) {
@@ -354,12 +354,12 @@ function viewOf(checked: CheckedBranch, isIntact: boolean): BranchView | undefin
 		return { branch, parent, forkIndex, forkUs, name: row.name, head, checked, readable: row.eventCount };
 	}
 	// Only a branch's own blocks authenticate its fork point.
-	if (lastBlock === undefined) return branch === 0 ? prefixView(checked, 0) : undefined;
-	return prefixView(checked, (firstBlock + intactBlocks - 1) * blockEvents + lastBlock.eventCount);
+	if (lastBlock === undefined) return branch === 0 ? createPrefixView(checked, 0) : undefined;
+	return createPrefixView(checked, (firstBlock + intactBlocks - 1) * blockEvents + lastBlock.eventCount);
 }
 
 /** View of a branch in a damaged file: the events with intact links, without the unverifiable head data. */
-function prefixView(checked: CheckedBranch, readable: number): BranchView {
+function createPrefixView(checked: CheckedBranch, readable: number): BranchView {
 	const { branch, parent, forkIndex, forkUs } = checked.row;
 	const digest = checked.lastBlock?.digest ?? new Uint8Array(32);
 	const head = { eventCount: readable, untilUs: checked.lastBlock?.untilUs ?? 0, digest, finished: false, verdicts: [] };
@@ -393,7 +393,7 @@ function missingDataError(path: string, missingData: MissingData, error: unknown
 	return !(translated instanceof QuorateError) || translated.message.includes(missingData.reason) ? translated : incompleteError(path, missingData);
 }
 
-function problemOf(path: string, damage: SessionDamage, missingData: MissingData | null): QuorateError {
+function createDamageError(path: string, damage: SessionDamage, missingData: MissingData | null): QuorateError {
 	const readable = damage.readableEvents.get(0) ?? 0;
 	const kept = readable > 0 ? `The first ${readable} events are undamaged. ` : "";
 	if (missingData !== null) return incompleteError(path, missingData, kept);

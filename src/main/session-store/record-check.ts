@@ -2,23 +2,23 @@
 import { headerWords, layoutOf, recordLengthWord } from "../../shared/event-record.ts";
 import { eventKindById, eventKinds } from "../../shared/event-schema.ts";
 
-const fixedWords = new Int32Array(eventKindById.length);
-const bodyLengthWord = new Int32Array(eventKindById.length);
+const fixedWordsByKind = new Int32Array(eventKindById.length);
+const bodyLengthWordByKind = new Int32Array(eventKindById.length);
 for (const kind of eventKinds) {
 	const layout = layoutOf(kind);
-	fixedWords[layout.id] = layout.fixedWords;
-	bodyLengthWord[layout.id] = layout.bodyLengthWord;
+	fixedWordsByKind[layout.id] = layout.fixedWords;
+	bodyLengthWordByKind[layout.id] = layout.bodyLengthWord;
 }
 
 /** @returns the record's length in words, or 0 if there is no valid record at `start` */
 export function recordLength(words: Int32Array, start: number): number {
 	if (start < 0 || start + headerWords > words.length) return 0;
 	const id = words[start] as number;
-	const fixed = fixedWords[id];
-	if (fixed === undefined || fixed === 0) return 0;
-	const total = words[start + recordLengthWord] as number;
-	if (total < fixed || start + total > words.length) return 0;
-	const lengthWord = bodyLengthWord[id] as number;
+	const fixedWordCount = fixedWordsByKind[id];
+	if (fixedWordCount === undefined || fixedWordCount === 0) return 0;
+	const totalWords = words[start + recordLengthWord] as number;
+	if (totalWords < fixedWordCount || start + totalWords > words.length) return 0;
+	const lengthWord = bodyLengthWordByKind[id] as number;
 	const bodyBytes = lengthWord < 0 ? 0 : (words[start + lengthWord] as number);
-	return bodyBytes >= 0 && fixed + ((bodyBytes + 3) >>> 2) === total ? total : 0;
+	return bodyBytes >= 0 && fixedWordCount + ((bodyBytes + 3) >>> 2) === totalWords ? totalWords : 0;
 }

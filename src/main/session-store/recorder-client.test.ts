@@ -15,7 +15,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-function play(recorder: SessionRecorder, session: ReturnType<typeof syntheticSession>, eventCount: number): string {
+function recordRun(recorder: SessionRecorder, session: ReturnType<typeof syntheticSession>, eventCount: number): string {
 	const log = syntheticLog(session);
 	log.addSink(recorder);
 	playSyntheticRun(log, { eventCount, onCommand: (command) => recorder.onCommand(command) });
@@ -24,7 +24,7 @@ function play(recorder: SessionRecorder, session: ReturnType<typeof syntheticSes
 	return log.digest();
 }
 
-function contentOf(path: string): unknown {
+function readContent(path: string): unknown {
 	const session = openSession(path);
 	const events = [...session.events()].map(({ index, words, start }) => [index, ...words.subarray(start, start + (words[start + recordLengthWord] as number))]);
 	const content = { events, head: session.head(), commands: [...session.commands()] };
@@ -38,17 +38,17 @@ describe("the recorder thread", () => {
 		const directPath = join(folder, "near.quorate");
 		const threadedPath = join(folder, "far.quorate");
 		const client = new RecorderClient({ kind: "create", path: threadedPath, session });
-		const digest = play(client, session, 20_000);
+		const digest = recordRun(client, session, 20_000);
 		expect(client.failure).toBeNull();
-		expect(play(new DirectRecorder({ kind: "create", path: directPath, session }), session, 20_000)).toBe(digest);
-		expect(contentOf(threadedPath)).toEqual(contentOf(directPath));
+		expect(recordRun(new DirectRecorder({ kind: "create", path: directPath, session }), session, 20_000)).toBe(digest);
+		expect(readContent(threadedPath)).toEqual(readContent(directPath));
 		expect(readdirSync(folder)).toEqual(["far.quorate", "near.quorate"]);
 	});
 
 	it("throws session-exists before the run starts and leaves the file unchanged", () => {
 		const session = syntheticSession();
 		const target = { kind: "create", path: join(folder, "run.quorate"), session } as const;
-		play(new RecorderClient(target), session, 10);
+		recordRun(new RecorderClient(target), session, 10);
 		const before = readFileSync(target.path);
 		expect(() => new RecorderClient(target)).toThrowError(expect.objectContaining({ code: "session-exists" }));
 		expect(readFileSync(target.path).equals(before)).toBe(true);
@@ -57,7 +57,7 @@ describe("the recorder thread", () => {
 	it("rejects a second writer with session-locked", () => {
 		const session = syntheticSession();
 		const path = join(folder, "run.quorate");
-		play(new RecorderClient({ kind: "create", path, session }), session, 3_000);
+		recordRun(new RecorderClient({ kind: "create", path, session }), session, 3_000);
 		const first = new RecorderClient({ kind: "continue", path, branch: 0 });
 		expect(() => new RecorderClient({ kind: "continue", path, branch: 0 })).toThrowError(expect.objectContaining({ code: "session-locked" }));
 		first.close();

@@ -22,18 +22,19 @@ const batchItemsMax = 16;
 /** A batch is sent early if the previous one is at least this old. */
 const batchMs = 20;
 const bufferBytes = 1_048_576;
-const sparesMax = 8;
+const spareBuffersMax = 8;
 /** The recording fails if the recorder makes no progress for this long. */
 const stallTimeoutMs = 120_000;
-const waitMs = 1_000;
+const waitSliceMs = 1_000;
 
 export class RecorderClient implements SessionRecorder {
-	readonly #words: Int32Array;
-	readonly #counts: BigInt64Array;
+	/** The shared control block, as 32-bit words and as 64-bit counters; see `control`. */
+	readonly #controlWords: Int32Array;
+	readonly #controlCounters: BigInt64Array;
 	readonly #port: MessagePort;
 	readonly #worker: Worker;
 	readonly #selector: BlockSelector;
-	readonly #spares: ArrayBuffer[] = [];
+	readonly #spareBuffers: ArrayBuffer[] = [];
 	/** The batch being assembled. */
 	#items: RecorderItem[] = [];
 	#batchBytes = 0;
@@ -56,8 +57,8 @@ export class RecorderClient implements SessionRecorder {
 		const shared = new SharedArrayBuffer(control.words * 4);
 		const { port1, port2 } = new MessageChannel();
 		this.#path = target.path;
-		this.#words = new Int32Array(shared);
-		this.#counts = new BigInt64Array(shared);
+		this.#controlWords = new Int32Array(shared);
+		this.#controlCounters = new BigInt64Array(shared);
 		this.#port = port1;
 		port1.unref();
 		this.#worker = new Worker(entry, {
@@ -67,10 +68,10 @@ export class RecorderClient implements SessionRecorder {
 		});
 		this.#worker.on("error", (error) => this.#fail(new QuorateError("internal", `${target.path} could not be written: ${error.message}`)));
 		this.#worker.unref();
-		this.#waitUntil(control.state, () => Atomics.load(this.#words, control.state) !== recorderStates.starting);
+		this.#waitUntil(control.state, () => Atomics.load(this.#controlWords, control.state) !== recorderStates.starting);
 		this.#drain();
 		if (this.#failure !== null) throw this.#failure;
-		this.#selector = new BlockSelector(sessionDetails[Atomics.load(this.#words, control.detail)] ?? "full");
+		this.#selector = new BlockSelector(sessionDetails[Atomics.load(this.#controlWords, control.detail)] ?? "full");
 	}
 
 	get path(): string {
@@ -78,26 +79,26 @@ export class RecorderClient implements SessionRecorder {
 	}
 
 	get branch(): number {
-		return Atomics.load(this.#words, control.branch);
+		return Atomics.load(this.#controlWords, control.branch);
 	}
 
 	get failure(): QuorateError | null {
-		if (this.#failure === null && Atomics.load(this.#words, control.state) === recorderStates.failed) this.#drain();
+		if (this.#failure === null && Atomics.load(this.#controlWords, control.state) === recorderStates.failed) this.#drain();
 		return this.#failure;
 	}
 
 	get committedEvents(): number {
-		return Number(Atomics.load(this.#counts, control.committedEvents / 2));
+		return Number(Atomics.load(this.#controlCounters, control.committedEvents / 2));
 	}
 
 	onBlock(block: LogBlock): void {
 		if (this.failure !== null || this.#isClosed) return;
-		const run = this.#selector.select(block);
-		const { run: _, ...input } = this.#selector.input(block, run);
-		const { wordCount, storedCount, prefixed } = run;
-		if (wordCount > this.#buffer.length - this.#usedWords) this.#makeBuffer(wordCount * 4);
+		const selection = this.#selector.select(block);
+		const { selection: _, ...input } = this.#selector.input(block, selection);
+		const { wordCount, storedCount, prefixed } = selection;
+		if (wordCount > this.#buffer.length - this.#usedWords) this.#ensureBuffer(wordCount * 4);
 		const firstWord = this.#usedWords;
-		this.#buffer.set(run.words.subarray(0, wordCount), firstWord);
+		this.#buffer.set(selection.words.subarray(0, wordCount), firstWord);
 		this.#usedWords += wordCount;
 		this.#add({ kind: "block", input, firstWord, wordCount, storedCount, prefixed }, wordCount * 4);
 		if (!block.complete) this.#send("nothing");
@@ -121,7 +122,7 @@ export class RecorderClient implements SessionRecorder {
 		if (this.failure !== null || this.#isClosed) throw this.failure ?? new QuorateError("internal", "This run is no longer saved");
 		this.#moveResult = null;
 		this.#send({ moveTo: path });
-		this.#waitUntil(control.progress, () => Atomics.load(this.#words, control.queuedBytes) === 0);
+		this.#waitUntil(control.progress, () => Atomics.load(this.#controlWords, control.queuedBytes) === 0);
 		this.#drain();
 		const { error } = this.#moveResult ?? { error: this.failure };
 		if (error !== null) throw error;
@@ -132,7 +133,7 @@ export class RecorderClient implements SessionRecorder {
 		if (this.#isClosed) return;
 		if (this.failure === null) {
 			this.#send("close", end);
-			this.#waitUntil(control.state, () => Atomics.load(this.#words, control.state) !== recorderStates.recording);
+			this.#waitUntil(control.state, () => Atomics.load(this.#controlWords, control.state) !== recorderStates.recording);
 		}
 		this.#isClosed = true;
 		this.#drain();
@@ -146,9 +147,9 @@ export class RecorderClient implements SessionRecorder {
 		if (this.#items.length >= batchItemsMax || performance.now() - this.#lastSentMs >= batchMs) this.#send("nothing");
 	}
 
-	#send(then: RecorderBatch["then"], end?: RecordingEnd): void {
+	#send(nextAction: RecorderBatch["nextAction"], end?: RecordingEnd): void {
 		const items = this.#items;
-		if (items.length === 0 && then === "nothing") return;
+		if (items.length === 0 && nextAction === "nothing") return;
 		const bytes = this.#batchBytes + itemOverheadBytes;
 		this.#waitForRoom(bytes);
 		const buffer = this.#usedWords === 0 ? null : this.#buffer.buffer;
@@ -157,38 +158,38 @@ export class RecorderClient implements SessionRecorder {
 		this.#items = [];
 		this.#batchBytes = 0;
 		this.#lastSentMs = performance.now();
-		Atomics.add(this.#words, control.queuedBytes, bytes);
-		const batch: RecorderBatch = { items, buffer, bytes, then, end: end ?? null };
+		Atomics.add(this.#controlWords, control.queuedBytes, bytes);
+		const batch: RecorderBatch = { items, buffer, bytes, nextAction, end: end ?? null };
 		this.#port.postMessage(batch, buffer === null ? [] : [buffer]);
 	}
 
 	/** Sends the current batch and provides a buffer of at least `bytes`. */
-	#makeBuffer(bytes: number): void {
+	#ensureBuffer(bytes: number): void {
 		this.#send("nothing");
 		if (this.#buffer.byteLength >= bytes) return;
 		this.#drain();
-		const spare = bytes <= bufferBytes ? this.#spares.pop() : undefined;
+		const spare = bytes <= bufferBytes ? this.#spareBuffers.pop() : undefined;
 		this.#buffer = new Int32Array(spare ?? new ArrayBuffer(Math.max(bufferBytes, bytes)));
 	}
 
 	/** Blocks until the queue has room. An empty queue accepts a batch of any size. */
 	#waitForRoom(bytes: number): void {
-		const fits = () => {
-			const queued = Atomics.load(this.#words, control.queuedBytes);
-			return queued === 0 || queued + bytes <= queuedBytesMax;
+		const hasRoom = () => {
+			const queuedBytes = Atomics.load(this.#controlWords, control.queuedBytes);
+			return queuedBytes === 0 || queuedBytes + bytes <= queuedBytesMax;
 		};
-		if (!fits()) this.#waitUntil(control.progress, fits);
+		if (!hasRoom()) this.#waitUntil(control.progress, hasRoom);
 	}
 
-	/** Sleeps on `word` until `ready` returns true. Fails the recording if the recorder stalls. */
-	#waitUntil(word: number, ready: () => boolean): void {
+	/** Sleeps on `word` until `isReady` returns true. Fails the recording if the recorder stalls. */
+	#waitUntil(word: number, isReady: () => boolean): void {
 		let idleMs = 0;
 		for (;;) {
-			const seen = Atomics.load(this.#words, word);
-			const progress = Atomics.load(this.#words, control.progress);
-			if (ready() || this.#failure !== null) return;
-			const outcome = Atomics.wait(this.#words, word, seen, waitMs);
-			idleMs = outcome === "timed-out" && Atomics.load(this.#words, control.progress) === progress ? idleMs + waitMs : 0;
+			const seen = Atomics.load(this.#controlWords, word);
+			const progress = Atomics.load(this.#controlWords, control.progress);
+			if (isReady() || this.#failure !== null) return;
+			const outcome = Atomics.wait(this.#controlWords, word, seen, waitSliceMs);
+			idleMs = outcome === "timed-out" && Atomics.load(this.#controlWords, control.progress) === progress ? idleMs + waitSliceMs : 0;
 			if (idleMs >= stallTimeoutMs) this.#fail(new QuorateError("internal", `Writing ${this.path} takes too long`));
 		}
 	}
@@ -201,7 +202,7 @@ export class RecorderClient implements SessionRecorder {
 			const { message } = received;
 			if (message.kind === "failed") this.#fail(deserialiseError(message.error));
 			else if (message.kind === "moved") this.#moveResult = { error: message.error === null ? null : deserialiseError(message.error) };
-			else if (message.buffer.byteLength === bufferBytes && this.#spares.length < sparesMax) this.#spares.push(message.buffer);
+			else if (message.buffer.byteLength === bufferBytes && this.#spareBuffers.length < spareBuffersMax) this.#spareBuffers.push(message.buffer);
 		}
 	}
 

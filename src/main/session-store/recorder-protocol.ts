@@ -20,6 +20,7 @@ export const control = {
 	committedEvents: 4,
 	/** The file's detail level, as an index into `sessionDetails`. */
 	detail: 6,
+	/** Size of the block. */
 	words: 8,
 } as const;
 
@@ -34,7 +35,7 @@ export interface RecorderInit {
 export type RecorderItem =
 	| {
 			readonly kind: "block";
-			readonly input: Omit<BlockInput, "run">;
+			readonly input: Omit<BlockInput, "selection">;
 			readonly firstWord: number;
 			readonly wordCount: number;
 			readonly storedCount: number;
@@ -50,7 +51,7 @@ export interface RecorderBatch {
 	/** The batch's share of `queuedBytes`. */
 	readonly bytes: number;
 	/** Action after the items are written. */
-	readonly then: "nothing" | "commit" | "close" | { readonly moveTo: string };
+	readonly nextAction: "nothing" | "commit" | "close" | { readonly moveTo: string };
 	readonly end: RecordingEnd | null;
 }
 

@@ -1,7 +1,7 @@
 /**
  * Entry of the recorder thread: receives blocks and commands from the cluster thread, compresses and writes them, and commits
- * periodically. It is the file's only writer. An error ends the recording but not the run: the thread keeps returning buffers, so
- * that the kernel never blocks on it.
+ * periodically. It is the file's only writer. After an error the thread stops writing but keeps returning buffers, so that the
+ * kernel never blocks on it.
  */
 import { type MessagePort, workerData } from "node:worker_threads";
 import { serialiseError } from "../../shared/errors.ts";
@@ -10,8 +10,9 @@ import { control, type FromRecorder, type RecorderBatch, type RecorderInit, reco
 import { asQuorateError, commitEveryMs, RecordingJob } from "./recording-job.ts";
 
 const { target, control: shared, port } = workerData as RecorderInit & { readonly port: MessagePort };
-const words = new Int32Array(shared);
-const counts = new BigInt64Array(shared);
+/** The shared control block, as 32-bit words and as 64-bit counters; see `control`. */
+const controlWords = new Int32Array(shared);
+const controlCounters = new BigInt64Array(shared);
 let job: RecordingJob | undefined;
 
 function post(message: FromRecorder, transfer: ArrayBuffer[] = []): void {
@@ -19,8 +20,8 @@ function post(message: FromRecorder, transfer: ArrayBuffer[] = []): void {
 }
 
 function setState(state: number): void {
-	Atomics.store(words, control.state, state);
-	Atomics.notify(words, control.state);
+	Atomics.store(controlWords, control.state, state);
+	Atomics.notify(controlWords, control.state);
 }
 
 function fail(error: unknown): void {
@@ -31,16 +32,16 @@ function fail(error: unknown): void {
 		// only the first error is reported
 	}
 	job = undefined;
-	clearInterval(timer);
+	clearInterval(commitTimer);
 	setState(recorderStates.failed);
 }
 
 function publishCommitted(recording: RecordingJob): void {
-	const committed = recording.committedEvents;
-	if (committed > 0) Atomics.store(counts, control.committedEvents / 2, BigInt(committed));
+	const committedEvents = recording.committedEvents;
+	if (committedEvents > 0) Atomics.store(controlCounters, control.committedEvents / 2, BigInt(committedEvents));
 }
 
-function record(recording: RecordingJob, { items, buffer, then, end }: RecorderBatch): void {
+function writeBatch(recording: RecordingJob, { items, buffer, nextAction, end }: RecorderBatch): void {
 	const records = new Int32Array(buffer ?? new ArrayBuffer(0));
 	for (const item of items) {
 		if (item.kind === "command") {
@@ -52,11 +53,11 @@ function record(recording: RecordingJob, { items, buffer, then, end }: RecorderB
 			continue;
 		}
 		const { input, firstWord, wordCount, storedCount, prefixed } = item;
-		recording.block({ ...input, run: { words: records.subarray(firstWord, firstWord + wordCount), wordCount, storedCount, prefixed } });
+		recording.block({ ...input, selection: { words: records.subarray(firstWord, firstWord + wordCount), wordCount, storedCount, prefixed } });
 	}
-	if (then === "commit") recording.commit();
-	if (typeof then === "object") move(recording, then.moveTo);
-	if (then === "close") {
+	if (nextAction === "commit") recording.commit();
+	if (typeof nextAction === "object") moveFile(recording, nextAction.moveTo);
+	if (nextAction === "close") {
 		job = undefined; // clear first, so that a failed close is not retried
 		recording.close(end ?? undefined);
 		setState(recorderStates.closed);
@@ -64,7 +65,7 @@ function record(recording: RecordingJob, { items, buffer, then, end }: RecorderB
 }
 
 /** A failed move does not end the recording; the file keeps its old name. */
-function move(recording: RecordingJob, path: string): void {
+function moveFile(recording: RecordingJob, path: string): void {
 	try {
 		recording.moveTo(path);
 		post({ kind: "moved", error: null });
@@ -73,22 +74,22 @@ function move(recording: RecordingJob, path: string): void {
 	}
 }
 
-function handle(batch: RecorderBatch): void {
+function handleBatch(batch: RecorderBatch): void {
 	try {
-		if (job !== undefined) record(job, batch);
+		if (job !== undefined) writeBatch(job, batch);
 	} catch (error) {
 		fail(error);
 	}
 	if (batch.buffer !== null) post({ kind: "buffer", buffer: batch.buffer }, [batch.buffer]);
-	Atomics.sub(words, control.queuedBytes, batch.bytes);
-	Atomics.add(words, control.progress, 1);
-	Atomics.notify(words, control.progress);
-	if (batch.then !== "close") return;
-	clearInterval(timer);
+	Atomics.sub(controlWords, control.queuedBytes, batch.bytes);
+	Atomics.add(controlWords, control.progress, 1);
+	Atomics.notify(controlWords, control.progress);
+	if (batch.nextAction !== "close") return;
+	clearInterval(commitTimer);
 	port.close();
 }
 
-const timer = setInterval(() => {
+const commitTimer = setInterval(() => {
 	try {
 		job?.commitIfDue();
 		if (job !== undefined) publishCommitted(job);
@@ -99,9 +100,9 @@ const timer = setInterval(() => {
 
 try {
 	job = new RecordingJob(target, () => performance.now());
-	Atomics.store(words, control.branch, job.branch);
-	Atomics.store(words, control.detail, sessionDetails.indexOf(job.writer.header.detail));
-	port.on("message", handle);
+	Atomics.store(controlWords, control.branch, job.branch);
+	Atomics.store(controlWords, control.detail, sessionDetails.indexOf(job.writer.header.detail));
+	port.on("message", handleBatch);
 	setState(recorderStates.recording);
 } catch (error) {
 	fail(error);

@@ -17,7 +17,7 @@ beforeEach(() => {
 afterEach(() => rmSync(join(path, ".."), { recursive: true, force: true }));
 
 /** Number of readable events in each branch of the file. */
-function branchesInFile(): readonly number[] {
+function readEventCounts(): readonly number[] {
 	const session = openSession(path);
 	const counts = session.branches.map(({ branch }) => [...session.events({ branch })].length);
 	session.close();
@@ -36,14 +36,14 @@ function recordMainBranch() {
 	return { session, events: log.eventCount, untilUs: log.lastUs };
 }
 
-const forkOf = (forkUs: number, forkIndex: number) => ({ kind: "fork", path, branch: { parent: 0, forkIndex, forkUs, name: "what if" } }) as const;
+const forkTarget = (forkUs: number, forkIndex: number) => ({ kind: "fork", path, branch: { parent: 0, forkIndex, forkUs, name: "what if" } }) as const;
 
 test("a branch that starts mid-block is not committed before that block", () => {
 	const { session, events, untilUs } = recordMainBranch();
-	const job = new RecordingJob(forkOf(untilUs, 1_500), () => 0);
+	const job = new RecordingJob(forkTarget(untilUs, 1_500), () => 0);
 	job.commit();
 	expect(job.committedEvents).toBe(0);
-	expect(branchesInFile()).toEqual([events]);
+	expect(readEventCounts()).toEqual([events]);
 
 	const replayLog = syntheticLog(session);
 	const selector = new BlockSelector("full");
@@ -53,24 +53,24 @@ test("a branch that starts mid-block is not committed before that block", () => 
 	expect(job.committedEvents).toBe(0);
 	job.commit();
 	expect(job.committedEvents).toBe(replayLog.eventCount);
-	expect(branchesInFile()).toEqual([events, replayLog.eventCount]);
+	expect(readEventCounts()).toEqual([events, replayLog.eventCount]);
 	job.close(undefined);
 });
 
 test("a branch that never writes its first block leaves the file unchanged", () => {
 	const { events, untilUs } = recordMainBranch();
-	const job = new RecordingJob(forkOf(untilUs, 1_500), () => 0);
+	const job = new RecordingJob(forkTarget(untilUs, 1_500), () => 0);
 	job.note({ branch: 1, eventIndex: 1_499, text: "here it begins", wallMs: 0 });
 	job.commit();
 	job.close(undefined);
-	expect(branchesInFile()).toEqual([events]);
+	expect(readEventCounts()).toEqual([events]);
 });
 
 test("a branch that starts on a block boundary is committed without a block of its own", () => {
 	const { events, untilUs } = recordMainBranch();
-	const job = new RecordingJob(forkOf(untilUs, blockEvents), () => 0);
+	const job = new RecordingJob(forkTarget(untilUs, blockEvents), () => 0);
 	job.commit();
 	expect(job.committedEvents).toBe(blockEvents);
 	job.close(undefined);
-	expect(branchesInFile()).toEqual([events, blockEvents]);
+	expect(readEventCounts()).toEqual([events, blockEvents]);
 });

@@ -38,8 +38,8 @@ export class RecordingJob {
 	readonly writer: SessionWriter;
 	readonly #nowMs: () => number;
 	#dirtySinceMs = -1;
-	#blocks = 0;
-	#bytes = 0;
+	#uncommittedBlocks = 0;
+	#uncommittedBytes = 0;
 
 	/** @param nowMs a wall clock, used only to schedule commits */
 	constructor(target: RecordingTarget, nowMs: () => number) {
@@ -52,12 +52,12 @@ export class RecordingJob {
 	}
 
 	block(input: BlockInput): void {
-		const { run, ...rest } = input;
-		const parts = packRun(run);
-		this.writer.writeBlock(this.branch, { ...rest, storedCount: run.storedCount, parts });
+		const { selection, ...rest } = input;
+		const parts = packRun(selection);
+		this.writer.writeBlock(this.branch, { ...rest, storedCount: selection.storedCount, parts });
 		this.#markDirty();
-		this.#blocks++;
-		for (const part of parts) this.#bytes += part.records.length;
+		this.#uncommittedBlocks++;
+		for (const part of parts) this.#uncommittedBytes += part.records.length;
 		this.commitIfDue();
 	}
 
@@ -73,15 +73,15 @@ export class RecordingJob {
 
 	commitIfDue(): void {
 		if (this.#dirtySinceMs < 0) return;
-		const isDue = this.#nowMs() - this.#dirtySinceMs >= commitEveryMs || this.#blocks >= commitBlocksMax || this.#bytes >= commitBytesMax;
+		const isDue = this.#nowMs() - this.#dirtySinceMs >= commitEveryMs || this.#uncommittedBlocks >= commitBlocksMax || this.#uncommittedBytes >= commitBytesMax;
 		if (isDue) this.commit();
 	}
 
 	commit(): void {
 		this.writer.commit();
 		this.#dirtySinceMs = this.writer.isCommitted ? -1 : this.#nowMs();
-		this.#blocks = 0;
-		this.#bytes = 0;
+		this.#uncommittedBlocks = 0;
+		this.#uncommittedBytes = 0;
 	}
 
 	/** @throws QuorateError as SessionWriter.moveTo does */

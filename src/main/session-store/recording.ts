@@ -95,22 +95,23 @@ export interface BlockInput {
 	readonly untilUs: number;
 	readonly digest: Uint8Array;
 	readonly complete: boolean;
-	readonly run: SelectedRecords;
+	/** The records to store. */
+	readonly selection: SelectedRecords;
 }
 
 /**
  * Copies the records of stored kinds into `out`, each preceded by its offset in the block.
- * @param stored 1 for each kind id to store
+ * @param storedKindMask 1 for each kind id to store
  * @returns the number of records copied
  */
-function selectRecords(block: LogBlock, stored: Uint8Array, out: RecordBuffer): number {
+function selectRecords(block: LogBlock, storedKindMask: Uint8Array, out: RecordBuffer): number {
 	const { words, wordCount } = block;
 	let count = 0;
 	let offset = 0;
 	out.clear();
 	for (let start = 0; start < wordCount; offset++) {
 		const length = words[start + recordLengthWord] as number;
-		if (stored[words[start] as number] === 1) {
+		if (storedKindMask[words[start] as number] === 1) {
 			out.reserve(length + 1);
 			out.words[out.length++] = offset;
 			out.append(words, start, length);
@@ -124,23 +125,23 @@ function selectRecords(block: LogBlock, stored: Uint8Array, out: RecordBuffer): 
 /** Selects the records that a detail level stores. */
 export class BlockSelector {
 	readonly #detail: SessionDetail;
-	readonly #stored: Uint8Array;
+	readonly #storedKindMask: Uint8Array;
 	readonly #scratch = new RecordBuffer();
 
 	constructor(detail: SessionDetail) {
 		this.#detail = detail;
-		this.#stored = storedKinds(detail);
+		this.#storedKindMask = storedKinds(detail);
 	}
 
 	/** @returns a view of the block's own words, or of a scratch buffer that is valid until the next call */
 	select(block: LogBlock): SelectedRecords {
 		if (this.#detail === "full") return { words: block.words, wordCount: block.wordCount, storedCount: block.eventCount, prefixed: false };
-		const storedCount = selectRecords(block, this.#stored, this.#scratch);
+		const storedCount = selectRecords(block, this.#storedKindMask, this.#scratch);
 		return { words: this.#scratch.words, wordCount: this.#scratch.length, storedCount, prefixed: true };
 	}
 
-	input(block: LogBlock, run: SelectedRecords): BlockInput {
-		const { block: number, eventCount, untilUs, digest, complete } = block;
-		return { block: number, eventCount, fromUs: readUs(block.words, recordAtWord), untilUs, digest, complete, run };
+	input(block: LogBlock, selection: SelectedRecords): BlockInput {
+		const { block: blockIndex, eventCount, untilUs, digest, complete } = block;
+		return { block: blockIndex, eventCount, fromUs: readUs(block.words, recordAtWord), untilUs, digest, complete, selection };
 	}
 }

@@ -30,11 +30,11 @@ function recordWith(Recorder: (typeof recorders)[number][1], midRun: (recorder: 
 	const session = syntheticSession();
 	const recorder = new Recorder({ kind: "create", path, session });
 	const log = syntheticLog(session);
-	let seen = 0;
+	let blockCount = 0;
 	log.addSink({
 		onBlock: (block) => {
 			recorder.onBlock(block);
-			if (++seen === 2) midRun(recorder);
+			if (++blockCount === 2) midRun(recorder);
 		},
 	});
 	playSyntheticRun(log, { eventCount: 5_000, onCommand: (command) => recorder.onCommand(command) });
@@ -50,7 +50,7 @@ function waitForCommit(recorder: SessionRecorder): void {
 	while (recorder.committedEvents === 0 && recorder.failure === null) Atomics.wait(sleepCell, 0, 0, 1);
 }
 
-function eventsIn(file: string): number {
+function countEvents(file: string): number {
 	const session = openSession(file);
 	const count = [...session.events()].length;
 	expect([session.damage, session.head().finished]).toEqual([null, true]);
@@ -59,17 +59,17 @@ function eventsIn(file: string): number {
 }
 
 it.each(recorders)("recording continues under the new name and leaves no old files (%s)", (_, Recorder) => {
-	const events = recordWith(Recorder, (recorder) => {
+	const eventCount = recordWith(Recorder, (recorder) => {
 		recorder.moveTo(target);
 		expect(recorder.path).toBe(target);
 		expect([existsSync(path), existsSync(target)]).toEqual([false, true]);
 	});
-	expect(eventsIn(target)).toBe(events);
+	expect(countEvents(target)).toBe(eventCount);
 	expect(readdirSync(folder)).toEqual(["after.quorate"]);
 });
 
 it.runIf(process.platform !== "win32").each(recorders)("an open reader keeps working across the rename (%s)", (_, Recorder) => {
-	const events = recordWith(Recorder, (recorder) => {
+	const eventCount = recordWith(Recorder, (recorder) => {
 		recorder.commit();
 		waitForCommit(recorder);
 		const reader = openSession(path, { depth: "structure" });
@@ -79,19 +79,19 @@ it.runIf(process.platform !== "win32").each(recorders)("an open reader keeps wor
 		expect([...iterator].length).toBe(reader.head().eventCount - 1);
 		reader.close();
 	});
-	expect(eventsIn(target)).toBe(events);
+	expect(countEvents(target)).toBe(eventCount);
 	expect(readdirSync(folder)).toEqual(["after.quorate"]);
 });
 
 it.each(recorders)("an existing target is not overwritten (%s)", (_, Recorder) => {
 	writeFileSync(target, "somebody's own");
-	const events = recordWith(Recorder, (recorder) => expect(catchQuorateError(() => recorder.moveTo(target))).toMatchObject({ code: "session-exists" }));
-	expect(eventsIn(path)).toBe(events);
+	const eventCount = recordWith(Recorder, (recorder) => expect(catchQuorateError(() => recorder.moveTo(target))).toMatchObject({ code: "session-exists" }));
+	expect(countEvents(path)).toBe(eventCount);
 	expect(readFileSync(target, "utf8")).toBe("somebody's own");
 });
 
 it.runIf(process.platform !== "win32").each(recorders)("a file that replaced the session is not renamed (%s)", (_, Recorder) => {
-	const events = recordWith(Recorder, (recorder) => {
+	const eventCount = recordWith(Recorder, (recorder) => {
 		recorder.commit();
 		waitForCommit(recorder);
 		renameSync(path, join(folder, "away.quorate"));
@@ -101,5 +101,5 @@ it.runIf(process.platform !== "win32").each(recorders)("a file that replaced the
 		rmSync(path);
 		renameSync(join(folder, "away.quorate"), path);
 	});
-	expect(eventsIn(path)).toBe(events);
+	expect(countEvents(path)).toBe(eventCount);
 });

@@ -35,20 +35,21 @@ export function checkExtendedBlock({ path, database, branch, stored, block }: Bl
 		checkReplayedBlock(path, stored, block);
 		return;
 	}
-	const old = Buffer.concat(stored.parts.map((part, i) => rawOf(partRecords(database, branch, block.block, i), part.rawBytes)));
-	const fresh = Buffer.concat(block.parts.map((part) => rawOf(part.records, part.rawBytes)));
-	if (stored.eventCount > block.eventCount || !old.equals(fresh.subarray(0, old.length))) throw mismatchError(path, block.block, stored.eventCount);
+	const storedBytes = Buffer.concat(stored.parts.map((part, i) => decompress(partRecords(database, branch, block.block, i), part.rawBytes)));
+	const replayedBytes = Buffer.concat(block.parts.map((part) => decompress(part.records, part.rawBytes)));
+	if (stored.eventCount > block.eventCount || !storedBytes.equals(replayedBytes.subarray(0, storedBytes.length)))
+		throw mismatchError(path, block.block, stored.eventCount);
 }
 
 function mismatchError(path: string, block: number, eventCount: number): QuorateError {
-	const first = block * blockEvents;
-	return new QuorateError("verify-differs", `${path} cannot be continued: when repeated, its events ${first} to ${first + eventCount - 1} differ`, {
+	const firstIndex = block * blockEvents;
+	return new QuorateError("verify-differs", `${path} cannot be continued: when repeated, its events ${firstIndex} to ${firstIndex + eventCount - 1} differ`, {
 		kept: "The file was not changed.",
 		advice: "It was saved by another version of Quorate. Run the lab again.",
 	});
 }
 
-function rawOf(records: Uint8Array | undefined, rawBytes: number): Uint8Array {
+function decompress(records: Uint8Array | undefined, rawBytes: number): Uint8Array {
 	const words = records === undefined ? undefined : unpack(records, rawBytes);
 	assert(words !== undefined, "a block of a checked session cannot be decompressed");
 	return new Uint8Array(words.buffer, words.byteOffset, words.byteLength);

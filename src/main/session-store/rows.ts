@@ -43,16 +43,16 @@ const branchColumns =
 	"branch, parent, fork_index, fork_us, name, event_count, until_us, digest, finished, verdicts, block_count, block_seal, command_count, command_seal";
 
 export function branchRow(database: Database, run: number, branch: number): BranchRow | string | undefined {
-	const stored = storedBranch(run, branch);
-	const size = database.prepare("SELECT octet_length(verdicts) AS verdicts, octet_length(name) AS name FROM branches WHERE branch = ?").get(stored);
+	const storedBranchId = storedBranch(run, branch);
+	const size = database.prepare("SELECT octet_length(verdicts) AS verdicts, octet_length(name) AS name FROM branches WHERE branch = ?").get(storedBranchId);
 	if (size === undefined) return undefined;
 	if (!isIntegerInRange(size.verdicts, 0, sessionLimits.verdictBytes) || !isIntegerInRange(size.name, 0, sessionLimits.nameBytes))
 		return `branch ${branch} has texts with an invalid size`;
-	const row = database.prepare(`SELECT ${branchColumns} FROM branches WHERE branch = ?`).get(stored);
+	const row = database.prepare(`SELECT ${branchColumns} FROM branches WHERE branch = ?`).get(storedBranchId);
 	if (row === undefined) return undefined;
 	const { name, verdicts, digest, block_seal: blockSeal, command_seal: commandSeal } = row;
 	const numbers = {
-		parent: row.parent === -1 ? -1 : integer(row, "parent", storedBranch(run, 0), stored - 1) - storedBranch(run, 0),
+		parent: row.parent === -1 ? -1 : integer(row, "parent", storedBranch(run, 0), storedBranchId - 1) - storedBranch(run, 0),
 		forkIndex: integer(row, "fork_index", 0),
 		forkUs: integer(row, "fork_us", 0),
 		eventCount: integer(row, "event_count", 0, sessionLimits.blocks * blockEvents),
@@ -66,9 +66,9 @@ export function branchRow(database: Database, run: number, branch: number): Bran
 	if (!isText(name, sessionLimits.nameBytes) || !isText(verdicts, sessionLimits.verdictBytes)) return `branch ${branch} has an invalid text`;
 	const { forkIndex, eventCount, blockCount } = numbers;
 	const firstBlock = Math.floor(forkIndex / blockEvents);
-	const blocks = Math.ceil(eventCount / blockEvents) - firstBlock;
+	const expectedBlockCount = Math.ceil(eventCount / blockEvents) - firstBlock;
 	const isFresh = blockCount === 0 && eventCount === forkIndex;
-	if (eventCount < forkIndex || (!isFresh && blockCount !== blocks)) return `branch ${branch} has ${blockCount} blocks for ${eventCount} events`;
+	if (eventCount < forkIndex || (!isFresh && blockCount !== expectedBlockCount)) return `branch ${branch} has ${blockCount} blocks for ${eventCount} events`;
 	return { branch, ...numbers, name, verdicts, digest, blockSeal, commandSeal };
 }
 
@@ -158,10 +158,10 @@ export function blockRow(database: Database, branch: number, block: number): Blo
 	if (!isHash(digest) || !isHash(seal)) return `block ${block} has an invalid hash`;
 	const parts: SealedPart[] = [];
 	for (let part = 0; part < partCount; part++) {
-		const sealed = partRow(database, branch, block, part);
-		if (sealed === undefined) return `part ${part} of block ${block} is missing`;
-		if (typeof sealed === "string") return sealed;
-		parts.push(sealed);
+		const sealedPart = partRow(database, branch, block, part);
+		if (sealedPart === undefined) return `part ${part} of block ${block} is missing`;
+		if (typeof sealedPart === "string") return sealedPart;
+		parts.push(sealedPart);
 	}
 	return { block, eventCount, storedCount, fromUs, untilUs, digest, parts, seal };
 }
@@ -218,18 +218,18 @@ export interface CommandRow extends RecordedCommand {
 	readonly seal: Uint8Array;
 }
 
-/** The branch's first command with a sequence number above `after`. */
-export function commandRow(database: Database, branch: number, after: number): CommandRow | string | undefined {
+/** The branch's first command with a sequence number above `afterSequence`. */
+export function commandRow(database: Database, branch: number, afterSequence: number): CommandRow | string | undefined {
 	const where = "FROM commands WHERE branch = ? AND sequence > ? ORDER BY sequence LIMIT 1";
-	const size = database.prepare(`SELECT octet_length(line) AS line ${where}`).get(branch, after);
+	const size = database.prepare(`SELECT octet_length(line) AS line ${where}`).get(branch, afterSequence);
 	if (size === undefined) return undefined;
-	if (!isIntegerInRange(size.line, 0, sessionLimits.lineBytes)) return `the command after number ${after} has an invalid size`;
-	const row = database.prepare(`SELECT sequence, at_us, origin, line, seal ${where}`).get(branch, after);
+	if (!isIntegerInRange(size.line, 0, sessionLimits.lineBytes)) return `the command after number ${afterSequence} has an invalid size`;
+	const row = database.prepare(`SELECT sequence, at_us, origin, line, seal ${where}`).get(branch, afterSequence);
 	if (row === undefined) return undefined;
-	const sequence = integer(row, "sequence", after + 1);
+	const sequence = integer(row, "sequence", afterSequence + 1);
 	const atUs = integer(row, "at_us", 0);
 	const { origin, line, seal } = row;
-	if (anyNaN([sequence, atUs]) || !isText(line, sessionLimits.lineBytes) || !isHash(seal)) return `the command after number ${after} is unreadable`;
-	if (!commandOrigins.includes(origin as CommandOrigin)) return `the command after number ${after} has no origin`;
+	if (anyNaN([sequence, atUs]) || !isText(line, sessionLimits.lineBytes) || !isHash(seal)) return `the command after number ${afterSequence} is unreadable`;
+	if (!commandOrigins.includes(origin as CommandOrigin)) return `the command after number ${afterSequence} has no origin`;
 	return { sequence, atUs, origin: origin as CommandOrigin, line, seal };
 }

@@ -61,13 +61,13 @@ export interface SchemaRow {
 	readonly sql: unknown;
 }
 
-const type = "(INTEGER|REAL|TEXT|BLOB|ANY)";
-const literal = "(NULL|-?[0-9]{1,15}|'[^']{0,99}'|x'[0-9a-f]{0,99}')";
+const typePattern = "(INTEGER|REAL|TEXT|BLOB|ANY)";
+const literalPattern = "(NULL|-?[0-9]{1,15}|'[^']{0,99}'|x'[0-9a-f]{0,99}')";
 /** Columns that a later version may append to a known table. They must allow inserts that omit them. */
-const laterColumns = new RegExp(`^(, [a-z_]+ ${type}(( NOT NULL)? DEFAULT ${literal})?)*$`);
+const addedColumnsPattern = new RegExp(`^(, [a-z_]+ ${typePattern}(( NOT NULL)? DEFAULT ${literalPattern})?)*$`);
 /** A table that a later version may add: no expressions and no CHECK constraints. */
-const laterTable = new RegExp(
-	`^CREATE TABLE [a-z_]+ \\([a-z_]+ ${type}( PRIMARY KEY)?( NOT NULL)?( DEFAULT ${literal})?(, [a-z_]+ ${type}( NOT NULL)?( DEFAULT ${literal})?)*(, (PRIMARY KEY|UNIQUE) \\([a-z_, ]+\\))*\\) STRICT(, WITHOUT ROWID)?$`,
+const addedTablePattern = new RegExp(
+	`^CREATE TABLE [a-z_]+ \\([a-z_]+ ${typePattern}( PRIMARY KEY)?( NOT NULL)?( DEFAULT ${literalPattern})?(, [a-z_]+ ${typePattern}( NOT NULL)?( DEFAULT ${literalPattern})?)*(, (PRIMARY KEY|UNIQUE) \\([a-z_, ]+\\))*\\) STRICT(, WITHOUT ROWID)?$`,
 );
 
 /** Offset at which a table's column list ends and its constraints begin. */
@@ -80,7 +80,7 @@ function matchesKnownTable(sql: string, expected: string): boolean {
 	const end = endOfColumns(expected);
 	const suffixLength = expected.length - end;
 	if (!sql.startsWith(expected.slice(0, end)) || !sql.endsWith(expected.slice(end)) || sql.length < expected.length) return false;
-	return laterColumns.test(sql.slice(end, sql.length - suffixLength));
+	return addedColumnsPattern.test(sql.slice(end, sql.length - suffixLength));
 }
 
 /** Whether the row is an automatic index for a PRIMARY KEY or UNIQUE constraint. Only SQLite can create such names. */
@@ -109,7 +109,7 @@ export function matchesFormat(rows: readonly SchemaRow[], version: number): bool
 			if (type !== "table" || typeof sql !== "string" || name !== table) return false;
 			const expectedSql = expected.get(String(name));
 			if (!isExtensible) return sql === expectedSql;
-			return expectedSql === undefined ? laterTable.test(sql) : matchesKnownTable(sql, expectedSql);
+			return expectedSql === undefined ? addedTablePattern.test(sql) : matchesKnownTable(sql, expectedSql);
 		})
 	);
 }

@@ -102,7 +102,9 @@ export interface BranchRow {
 	readonly eventCount: number;
 	readonly untilUs: number;
 	readonly digest: Uint8Array;
+	/** 0 or 1. */
 	readonly finished: number;
+	/** Check results, as JSON. */
 	readonly verdicts: string;
 	readonly blockCount: number;
 	readonly blockSeal: Uint8Array;

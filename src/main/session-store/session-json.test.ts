@@ -15,7 +15,7 @@ function errorMessageOf(value: unknown): string {
 describe("session JSON", () => {
 	it("round-trips a plan", () => {
 		const plan = syntheticPlan(7);
-		expect(readPlan(canonicalJson(plan), currentFormat)).toEqual({ value: plan, laterFields: [] });
+		expect(readPlan(canonicalJson(plan), currentFormat)).toEqual({ value: plan, unknownFields: [] });
 	});
 
 	it("round-trips drive failure rates", () => {
@@ -43,9 +43,9 @@ describe("session JSON", () => {
 	it("strips and lists plan fields of a later version", () => {
 		const [, ...others] = syntheticPlan().nodes;
 		const nodes = [{ ...node, colour: "red", disk: { ...node.disk, brand: "best" } }, ...others];
-		const { value, laterFields } = readPlan(canonicalJson({ ...syntheticPlan(), nodes, mood: 1 }), currentFormat) as ParsedJson<Plan>;
+		const { value, unknownFields } = readPlan(canonicalJson({ ...syntheticPlan(), nodes, mood: 1 }), currentFormat) as ParsedJson<Plan>;
 		expect(value).toEqual(syntheticPlan());
-		expect([...laterFields].sort()).toEqual(["mood", "nodes.0.colour", "nodes.0.disk.brand"]);
+		expect([...unknownFields].sort()).toEqual(["mood", "nodes.0.colour", "nodes.0.disk.brand"]);
 	});
 
 	it("still rejects an invalid plan that has fields of a later version", () => {
@@ -58,7 +58,7 @@ describe("session JSON", () => {
 
 	it("rejects a header with a missing or mistyped field", () => {
 		const { header } = syntheticSession();
-		expect(readHeader(canonicalJson(header), currentFormat)).toEqual({ value: header, laterFields: [] });
+		expect(readHeader(canonicalJson(header), currentFormat)).toEqual({ value: header, unknownFields: [] });
 		for (const key of Object.keys(header)) {
 			if (key !== "serviceVersions") expect(errorMessageOf(readHeader(canonicalJson({ ...header, [key]: undefined }), currentFormat))).toContain(key);
 			expect(errorMessageOf(readHeader(canonicalJson({ ...header, [key]: [] }), currentFormat))).toContain(key);

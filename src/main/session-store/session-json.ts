@@ -113,15 +113,15 @@ const planSchema = z
 		names: z.array(name).max(1_048_576),
 	})
 	.superRefine((plan, context) => {
-		const vertices = plan.nodes.length + plan.switches.length;
+		const vertexCount = plan.nodes.length + plan.switches.length;
 		const addIssue = (message: string) => context.addIssue({ code: "custom", message });
-		for (const link of plan.links) if (link.a >= vertices || link.b >= vertices) addIssue(`link ${link.name} ends nowhere`);
+		for (const link of plan.links) if (link.a >= vertexCount || link.b >= vertexCount) addIssue(`link ${link.name} ends nowhere`);
 		for (const { name, region } of [...plan.nodes, ...plan.switches]) if (region >= plan.regions.length) addIssue(`${name} lies in no region`);
 	});
 
 const verdictsSchema = z.array(z.looseObject({ id: name, ok: z.boolean() })).max(65_536);
 
-function firstProblem(error: z.ZodError): string {
+function formatFirstIssue(error: z.ZodError): string {
 	const issue = error.issues[0];
 	if (issue === undefined) return "it is not what was expected";
 	return sanitiseText(issue.path.length > 0 ? `${issue.path.map(String).join(".")}: ${issue.message}` : issue.message);
@@ -129,12 +129,12 @@ function firstProblem(error: z.ZodError): string {
 
 export interface ParsedJson<Value> {
 	readonly value: Value;
-	/** Paths of fields from a later version. They are removed from `value` but stay in the file. */
-	readonly laterFields: readonly string[];
+	/** Paths of fields that only a newer version knows. They are removed from `value` but stay in the file. */
+	readonly unknownFields: readonly string[];
 }
 
 /** Deletes the keys that the schema does not know from `value`. @returns their paths */
-function stripLaterFields(value: unknown, issues: readonly z.core.$ZodIssue[]): readonly string[] {
+function stripUnknownFields(value: unknown, issues: readonly z.core.$ZodIssue[]): readonly string[] {
 	return issues.flatMap((issue) => {
 		if (issue.code !== "unrecognized_keys") return [];
 		const owner = issue.path.reduce<unknown>((inner, key) => (inner as { [key: PropertyKey]: unknown })[key], value);
@@ -148,18 +148,18 @@ interface ParseOptions {
 	readonly schema: z.ZodType<unknown>;
 	readonly subject: string;
 	/** False for format 1, which allows no fields of later versions. */
-	readonly allowsLaterFields: boolean;
+	readonly allowsUnknownFields: boolean;
 }
 
-function read<Value>({ text, schema, subject, allowsLaterFields }: ParseOptions): ParsedJson<Value> | QuorateError {
+function parseJson<Value>({ text, schema, subject, allowsUnknownFields }: ParseOptions): ParsedJson<Value> | QuorateError {
 	try {
 		const value: unknown = JSON.parse(text);
 		const parsed = schema.safeParse(value);
-		if (parsed.success) return { value: parsed.data as Value, laterFields: [] };
-		const laterFields = allowsLaterFields ? stripLaterFields(value, parsed.error.issues) : [];
-		const reparsed = laterFields.length === 0 ? parsed : schema.safeParse(value);
-		if (reparsed.success) return { value: reparsed.data as Value, laterFields };
-		return new QuorateError("session-damaged", `the ${subject} is not sound: ${firstProblem(reparsed.error)}`);
+		if (parsed.success) return { value: parsed.data as Value, unknownFields: [] };
+		const unknownFields = allowsUnknownFields ? stripUnknownFields(value, parsed.error.issues) : [];
+		const reparsed = unknownFields.length === 0 ? parsed : schema.safeParse(value);
+		if (reparsed.success) return { value: reparsed.data as Value, unknownFields };
+		return new QuorateError("session-damaged", `the ${subject} is not sound: ${formatFirstIssue(reparsed.error)}`);
 	} catch {
 		return new QuorateError("session-damaged", `the ${subject} is no JSON`); // the parser's message would quote the file
 	}
@@ -169,15 +169,15 @@ function read<Value>({ text, schema, subject, allowsLaterFields }: ParseOptions)
 export type StoredHeader = Omit<SessionHeader, "serviceVersions"> & Partial<Pick<SessionHeader, "serviceVersions">>;
 
 export function readHeader(text: string, formatVersion: number): ParsedJson<StoredHeader> | QuorateError {
-	return read({ text, schema: headerSchema, subject: "header", allowsLaterFields: formatVersion > 1 });
+	return parseJson({ text, schema: headerSchema, subject: "header", allowsUnknownFields: formatVersion > 1 });
 }
 
 export function readPlan(text: string, formatVersion: number): ParsedJson<Plan> | QuorateError {
-	return read({ text, schema: planSchema, subject: "plan", allowsLaterFields: formatVersion > 1 });
+	return parseJson({ text, schema: planSchema, subject: "plan", allowsUnknownFields: formatVersion > 1 });
 }
 
 export function readVerdicts(text: string): readonly RecordedCheckResult[] | QuorateError {
-	const verdicts = read<readonly RecordedCheckResult[]>({ text, schema: verdictsSchema, subject: "list of verdicts", allowsLaterFields: false });
+	const verdicts = parseJson<readonly RecordedCheckResult[]>({ text, schema: verdictsSchema, subject: "list of verdicts", allowsUnknownFields: false });
 	return verdicts instanceof QuorateError ? verdicts : verdicts.value;
 }
 

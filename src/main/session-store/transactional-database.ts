@@ -40,7 +40,7 @@ export class TransactionalDatabase {
 			if (statSync(this.path, { throwIfNoEntry: false }) === undefined) return undefined;
 			try {
 				// Write access lets SQLite roll back the journal of a killed process. It falls back to read-only by itself.
-				return this.#connected("write", (database) => this.#query(database, query));
+				return this.#withConnection("write", (database) => this.#query(database, query));
 			} catch (error) {
 				if (!needsCopy(error) || !statSync(this.path).isFile()) throw error;
 				const file = openReadable(this.path);
@@ -59,13 +59,13 @@ export class TransactionalDatabase {
 	write<Result>(change: (database: Database) => Result): Result {
 		try {
 			mkdirSync(dirname(this.path), { recursive: true });
-			return this.#connected("create", (database) => {
+			return this.#withConnection("create", (database) => {
 				// The default rollback journal works on network drives; WAL does not. EXTRA also syncs the journal's deletion.
 				database.execute("PRAGMA synchronous = EXTRA; PRAGMA foreign_keys = ON; PRAGMA secure_delete = ON; BEGIN IMMEDIATE");
 				const { applicationId, migrations } = this.#format;
-				const pending = migrations.slice(this.#versionOf(database));
-				for (const migration of pending) database.execute(migration);
-				if (pending.length > 0) database.execute(`PRAGMA application_id = ${applicationId}; PRAGMA user_version = ${migrations.length}`);
+				const pendingMigrations = migrations.slice(this.#readVersion(database));
+				for (const migration of pendingMigrations) database.execute(migration);
+				if (pendingMigrations.length > 0) database.execute(`PRAGMA application_id = ${applicationId}; PRAGMA user_version = ${migrations.length}`);
 				const result = change(database);
 				database.execute("COMMIT");
 				return result;
@@ -76,10 +76,10 @@ export class TransactionalDatabase {
 	}
 
 	#query<Result>(database: Database, query: (database: Database) => Result): Result | undefined {
-		return database.inReadTransaction(() => (this.#versionOf(database) === 0 ? undefined : query(database)));
+		return database.inReadTransaction(() => (this.#readVersion(database) === 0 ? undefined : query(database)));
 	}
 
-	#connected<Result>(mode: "create" | "write", use: (database: Database) => Result): Result {
+	#withConnection<Result>(mode: "create" | "write", use: (database: Database) => Result): Result {
 		const database = Database.open(this.path, mode);
 		try {
 			database.pragma(`busy_timeout = ${busyTimeoutMs}`);
@@ -90,11 +90,11 @@ export class TransactionalDatabase {
 	}
 
 	/** @returns 0 for an empty database */
-	#versionOf(database: Database): number {
+	#readVersion(database: Database): number {
 		const { applicationId, migrations } = this.#format;
 		const version = Number(database.pragma("user_version"));
 		if (version === 0 && database.prepare("SELECT 1 FROM sqlite_schema").get() === undefined) return 0;
-		if (version < 1 || database.pragma("application_id") !== applicationId) throw this.#damaged();
+		if (version < 1 || database.pragma("application_id") !== applicationId) throw this.#damagedError();
 		if (version <= migrations.length) return version;
 		throw new QuorateError("session-unsupported", `${this.#format.subject} in ${this.path} was saved by a newer Quorate.`, {
 			kept: "The file was not changed.",
@@ -102,7 +102,7 @@ export class TransactionalDatabase {
 		});
 	}
 
-	#damaged(cause?: unknown): QuorateError {
+	#damagedError(cause?: unknown): QuorateError {
 		return new QuorateError("session-damaged", `${this.#format.subject} in ${this.path} is damaged.`, {
 			kept: "The file was not changed.",
 			advice: this.#format.recoveryAdvice,
@@ -112,19 +112,20 @@ export class TransactionalDatabase {
 
 	#translate(error: unknown, verb: "read" | "saved"): unknown {
 		if (error instanceof QuorateError) return error;
-		if (isUnreadable(error) || error instanceof SyntaxError || error instanceof z.core.$ZodError) return this.#damaged(error);
+		if (isUnreadable(error) || error instanceof SyntaxError || error instanceof z.core.$ZodError) return this.#damagedError(error);
 		const { code = "" } = error as NodeJS.ErrnoException;
-		const failed = `${this.#format.subject} cannot be ${verb}`;
+		const failureMessage = `${this.#format.subject} cannot be ${verb}`;
 		const details = (advice: string) => ({ kept: savedWorkIsSafe, advice, cause: error });
-		if (isBusy(error)) return new QuorateError("session-locked", `${failed}: another program is using ${this.path}.`, details("Try again in a moment."));
+		if (isBusy(error))
+			return new QuorateError("session-locked", `${failureMessage}: another program is using ${this.path}.`, details("Try again in a moment."));
 		if (/^(SQLITE_READONLY|EROFS)/.test(code))
-			return new QuorateError("not-here", `${failed}: ${this.path} is read-only.`, details(`Check your permissions for ${this.#format.folderName}.`));
+			return new QuorateError("not-here", `${failureMessage}: ${this.path} is read-only.`, details(`Check your permissions for ${this.#format.folderName}.`));
 		if (!/^(SQLITE_(FULL|IOERR|CANTOPEN|PERM|PROTOCOL)|E[A-Z]+$)/.test(code)) return error;
 		if (/^(SQLITE_FULL|ENOSPC|EDQUOT)$/.test(code) || isDiskFull(this.path))
-			return new QuorateError("disk-full", `Disk full. ${failed}.`, details("Free some space, then try again."));
+			return new QuorateError("disk-full", `Disk full. ${failureMessage}.`, details("Free some space, then try again."));
 		return new QuorateError(
 			"not-here",
-			`${failed} in ${this.path} (${code}).`,
+			`${failureMessage} in ${this.path} (${code}).`,
 			details(`Check the disk, its free space and your permissions for ${this.#format.folderName}.`),
 		);
 	}

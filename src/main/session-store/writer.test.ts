@@ -139,11 +139,11 @@ describe("writing to a session", () => {
 
 	it("stores branches without changing their parent", () => {
 		const main = record(path, "full", 5_000);
-		const fork = (parent: number, forkIndex: number, name: string, lines: number): PlayedRun => {
+		const fork = (parent: number, forkIndex: number, name: string, logLineCount: number): PlayedRun => {
 			const recorder = new DirectRecorder({ kind: "fork", path, branch: { parent, forkIndex, forkUs: main.timesUs[forkIndex] as number, name } });
 			const played = play(recorder, forkIndex, {
 				afterwards: (log) => {
-					for (let i = 0; i < lines; i++) logEvent(log, "logLine", { atUs: log.lastUs, node: 0 }, { level: 1 }, `${name} ${i}`);
+					for (let i = 0; i < logLineCount; i++) logEvent(log, "logLine", { atUs: log.lastUs, node: 0 }, { level: 1 }, `${name} ${i}`);
 				},
 			});
 			recorder.close({ untilUs: played.log.lastUs, finished: true, verdicts: [] });
@@ -170,16 +170,16 @@ describe("writing to a session", () => {
 
 	it("lets any number of readers see the last commit", () => {
 		const recorder = new DirectRecorder({ kind: "create", path, session: syntheticSession() }, () => 0);
-		const early = openSession(path);
+		const earlyReader = openSession(path);
 		const { events } = play(recorder, 3_000);
 		recorder.commit();
-		const late = openSession(path);
-		expect(read(early)).toEqual([]);
-		expectSameEvents(read(late), withIndices(events));
+		const lateReader = openSession(path);
+		expect(read(earlyReader)).toEqual([]);
+		expectSameEvents(read(lateReader), withIndices(events));
 		recorder.close({ untilUs: 1, finished: true, verdicts: [] });
-		expectSameEvents(read(late), withIndices(events));
-		early.close();
-		late.close();
+		expectSameEvents(read(lateReader), withIndices(events));
+		earlyReader.close();
+		lateReader.close();
 		expectSameEvents(readAll(path), withIndices(events));
 	});
 

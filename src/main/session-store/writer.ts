@@ -1,6 +1,6 @@
 /**
- * Writes a session: creates or opens the file, stores blocks, commands and notes, and commits them with an updated seal. A failure
- * rolls back to the last commit and disables the writer.
+ * Writes a session: creates or opens the file, stores blocks, commands and notes, and commits them with an updated seal (the hash
+ * chain that detects corruption). A failure rolls back to the last commit and disables the writer.
  *
  * Thread: the recorder thread, or the caller's in tests and for short tasks.
  */
@@ -28,7 +28,7 @@ import { type BranchRow, type SealedRun, sealOfBlock, sealOfCommand, sealOfRoot,
 import { upgradeFormat } from "./upgrade.ts";
 import { WritableFile } from "./writable-file.ts";
 
-/** Write state of a branch: its row, and its chain up to the last complete block. */
+/** Write state of a branch: its row, and its hash chain up to the last complete block. */
 interface OpenBranch {
 	row: BranchRow;
 	readonly firstBlock: number;
@@ -88,9 +88,9 @@ export class SessionWriter {
 	/** Notes, answers and fields of the run. */
 	readonly annotations: AnnotationWriter;
 	readonly #file: WritableFile;
-	readonly #root: Uint8Array;
+	readonly #rootHash: Uint8Array;
 	/** Index of the run that is being written. */
-	readonly #run: number;
+	readonly #runIndex: number;
 	/** All runs of the file. The current run's branches are in `#branches` instead. */
 	readonly #runs: readonly SealedRun[];
 	readonly #branches: OpenBranch[] = [];
@@ -100,10 +100,10 @@ export class SessionWriter {
 	private constructor(file: WritableFile, { header, run, runs }: OpenRun) {
 		this.#file = file;
 		this.header = header;
-		this.#run = run;
+		this.#runIndex = run;
 		this.annotations = new AnnotationWriter(run, (branch, change) => this.#annotate(branch, change));
 		this.#runs = runs;
-		this.#root = (runs[run] as SealedRun).root;
+		this.#rootHash = (runs[run] as SealedRun).root;
 	}
 
 	get path(): string {
@@ -141,7 +141,7 @@ export class SessionWriter {
 			const root = insertRun(database, 0, session);
 			const file = new WritableFile({ path, database, lock, bytesMax });
 			const writer = new SessionWriter(file, { header: session.header, run: 0, runs: [{ root, branches: [] }] });
-			writer.#begin();
+			writer.#createMainBranch();
 			file.begin();
 			return writer;
 		});
@@ -167,7 +167,7 @@ export class SessionWriter {
 			file.database.execute("BEGIN IMMEDIATE");
 			const root = insertRun(file.database, runs.length, session);
 			const writer = new SessionWriter(file, { header: session.header, run: runs.length, runs: [...runs, { root, branches: [] }] });
-			writer.#begin();
+			writer.#createMainBranch();
 			return writer;
 		});
 	}
@@ -176,25 +176,25 @@ export class SessionWriter {
 	 * Creates and commits a file with a full copy of another session's run.
 	 * @throws QuorateError as `create` does
 	 */
-	static createFrom(givenPath: string, from: Session): SessionWriter {
+	static createFrom(givenPath: string, source: Session): SessionWriter {
 		const path = checkedPath(givenPath);
 		return withLock(path, (lock) => {
 			requireAbsent(path);
 			return withNewDatabase(path, (database) => {
 				initialiseFile(database, undefined);
 				const file = new WritableFile({ path, database, lock, bytesMax: undefined });
-				const writer = SessionWriter.#withCopy(file, from, []);
+				const writer = SessionWriter.#copyRunInto(file, source, []);
 				file.begin();
 				return writer;
 			});
 		});
 	}
 
-	/** Needs an open transaction, and commits it. */
-	static #withCopy(file: WritableFile, from: Session, runs: readonly SealedRun[]): SessionWriter {
+	/** Copies the run of `source` into the file. Needs an open transaction, and commits it. */
+	static #copyRunInto(file: WritableFile, source: Session, runs: readonly SealedRun[]): SessionWriter {
 		const run = runs.length;
-		from.copyInto(file.database, run);
-		const writer = new SessionWriter(file, { header: from.header, run, runs: [...runs, { root: from.root, branches: [] }] });
+		source.copyInto(file.database, run);
+		const writer = new SessionWriter(file, { header: source.header, run, runs: [...runs, { root: source.root, branches: [] }] });
 		writer.#annotationsDigest = annotationsDigest(file.database, schemaVersion);
 		for (const row of allBranches(file.database, run)) writer.#loadBranch(row);
 		writer.commit();
@@ -205,11 +205,11 @@ export class SessionWriter {
 	 * Appends a full copy of another session's run, and commits.
 	 * @returns the index of the new run
 	 */
-	static copyRun(givenPath: string, from: Session): number {
+	static copyRun(givenPath: string, source: Session): number {
 		const writer = SessionWriter.#reopen(givenPath, {}, (file, { runs }) => {
 			if (runs.length >= sessionLimits.runs) throw tooManyRunsError(file.path);
 			file.database.execute("BEGIN IMMEDIATE");
-			return SessionWriter.#withCopy(file, from, runs);
+			return SessionWriter.#copyRunInto(file, source, runs);
 		});
 		writer.close();
 		return writer.run;
@@ -218,7 +218,7 @@ export class SessionWriter {
 	static #reopen(
 		givenPath: string,
 		{ bytesMax, run = 0 }: { readonly bytesMax?: number | undefined; readonly run?: number },
-		begin: (file: WritableFile, existing: Omit<OpenRun, "run">) => SessionWriter,
+		createWriter: (file: WritableFile, existing: Omit<OpenRun, "run">) => SessionWriter,
 	): SessionWriter {
 		const path = checkedPath(givenPath);
 		if (!existsSync(path)) throw new QuorateError("session-not-found", `File not found: ${path}`);
@@ -231,14 +231,14 @@ export class SessionWriter {
 				const file = new WritableFile({ path, database, lock, bytesMax });
 				file.begin();
 				upgradeFormat(database, root);
-				return begin(file, { header, runs: roots.map((runRoot, other) => ({ root: runRoot, branches: allBranches(database, other) })) });
+				return createWriter(file, { header, runs: roots.map((runRoot, runIndex) => ({ root: runRoot, branches: allBranches(database, runIndex) })) });
 			});
 		});
 	}
 
 	/** Index of the run in its file. */
 	get run(): number {
-		return this.#run;
+		return this.#runIndex;
 	}
 
 	/** @returns the number of the new branch */
@@ -247,7 +247,7 @@ export class SessionWriter {
 		assert(branch.forkIndex >= 0 && branch.forkIndex <= parent.row.eventCount, `a fork at event ${branch.forkIndex} of a branch with ${parent.row.eventCount}`);
 		assert(this.#branches.length < sessionLimits.branches, "The session has too many branches");
 		const firstBlock = Math.floor(branch.forkIndex / blockEvents);
-		const seal = firstBlock === 0 ? this.#root : this.#storedBlock(branch.parent, firstBlock - 1)?.seal;
+		const seal = firstBlock === 0 ? this.#rootHash : this.#storedBlock(branch.parent, firstBlock - 1)?.seal;
 		assert(seal !== undefined, "the block before the branch point is missing");
 		return this.#transact(() => this.#addBranch(branch, seal));
 	}
@@ -257,8 +257,8 @@ export class SessionWriter {
 	 * @throws QuorateError `verify-differs` if a replayed block differs from the stored one
 	 */
 	writeBlock(branch: number, block: PackedBlock): void {
-		const open = this.#branch(branch);
-		const nextBlock = open.firstBlock + open.completeBlocks;
+		const branchState = this.#branch(branch);
+		const nextBlock = branchState.firstBlock + branchState.completeBlocks;
 		if (block.block < nextBlock) {
 			checkReplayedBlock(this.path, this.#storedBlock(branch, block.block), block);
 			return;
@@ -266,60 +266,60 @@ export class SessionWriter {
 		assert(block.block === nextBlock, `block ${block.block} came when ${nextBlock} was due`);
 		assert(block.block < sessionLimits.blocks, "The session has too many events");
 		assert(block.parts.length <= sessionLimits.partsPerBlock, "too many parts in a block");
-		const events = block.block * blockEvents + block.eventCount;
-		if (events < open.row.eventCount && !block.complete) return; // a continued run has not caught up yet
-		if (open.row.blockCount > open.completeBlocks && !open.ownsTail) {
+		const eventCount = block.block * blockEvents + block.eventCount;
+		if (eventCount < branchState.row.eventCount && !block.complete) return; // a continued run has not caught up yet
+		if (branchState.row.blockCount > branchState.completeBlocks && !branchState.ownsTail) {
 			checkExtendedBlock({
 				path: this.path,
 				database: this.#database,
-				branch: storedBranch(this.#run, branch),
+				branch: storedBranch(this.#runIndex, branch),
 				stored: this.#storedBlock(branch, block.block),
 				block,
 			});
 		}
-		open.ownsTail = true;
+		branchState.ownsTail = true;
 		this.#transact(() => {
-			const seal = sealOfBlock(open.sealBefore, branch, block);
-			insertBlock(this.#database, storedBranch(this.#run, branch), block, seal);
-			open.row = {
-				...open.row,
-				eventCount: events,
-				untilUs: Math.max(open.row.untilUs, block.untilUs),
+			const seal = sealOfBlock(branchState.sealBefore, branch, block);
+			insertBlock(this.#database, storedBranch(this.#runIndex, branch), block, seal);
+			branchState.row = {
+				...branchState.row,
+				eventCount,
+				untilUs: Math.max(branchState.row.untilUs, block.untilUs),
 				digest: block.digest,
 				finished: 0,
 				verdicts: "[]",
-				blockCount: open.completeBlocks + 1,
+				blockCount: branchState.completeBlocks + 1,
 				blockSeal: seal,
 			};
 			if (!block.complete) return;
-			open.completeBlocks++;
-			open.sealBefore = seal;
+			branchState.completeBlocks++;
+			branchState.sealBefore = seal;
 		});
 	}
 
 	/** Records a command, unless a continued run is replaying it. Call before writing the block that contains its event. */
 	writeCommand(branch: number, command: RecordedCommand): void {
-		const open = this.#branch(branch);
-		if (command.sequence <= open.lastSequence) return;
+		const branchState = this.#branch(branch);
+		if (command.sequence <= branchState.lastSequence) return;
 		assert(
-			open.row.commandCount < sessionLimits.commands && command.line.length * 3 <= sessionLimits.lineBytes,
+			branchState.row.commandCount < sessionLimits.commands && command.line.length * 3 <= sessionLimits.lineBytes,
 			"too many commands, or the command is too long",
 		);
 		this.#transact(() => {
-			const seal = sealOfCommand(open.row.commandSeal, branch, command);
-			insertCommand(this.#database, storedBranch(this.#run, branch), command, seal);
-			open.row = { ...open.row, commandCount: open.row.commandCount + 1, commandSeal: seal };
-			open.lastSequence = command.sequence;
+			const seal = sealOfCommand(branchState.row.commandSeal, branch, command);
+			insertCommand(this.#database, storedBranch(this.#runIndex, branch), command, seal);
+			branchState.row = { ...branchState.row, commandCount: branchState.row.commandCount + 1, commandSeal: seal };
+			branchState.lastSequence = command.sequence;
 		});
 	}
 
 	/** Records a branch's end time, completion and check results. */
 	setHead(branch: number, head: { readonly untilUs: number; readonly finished: boolean; readonly verdicts: readonly RecordedCheckResult[] }): void {
-		const open = this.#branch(branch);
+		const branchState = this.#branch(branch);
 		const verdicts = canonicalJson(head.verdicts);
 		assert(verdicts.length * 3 <= sessionLimits.verdictBytes, "The check results are too large for a session");
 		this.#transact(() => {
-			open.row = { ...open.row, untilUs: Math.max(open.row.untilUs, head.untilUs), finished: head.finished ? 1 : 0, verdicts };
+			branchState.row = { ...branchState.row, untilUs: Math.max(branchState.row.untilUs, head.untilUs), finished: head.finished ? 1 : 0, verdicts };
 		});
 	}
 
@@ -345,9 +345,9 @@ export class SessionWriter {
 	commit(): void {
 		if (this.isCommitted || this.#branches.some(lacksFirstBlock)) return;
 		this.#transact(() => {
-			for (const { row } of this.#branches) updateBranch(this.#database, this.#run, row);
+			for (const { row } of this.#branches) updateBranch(this.#database, this.#runIndex, row);
 			const branches = this.#branches.map(({ row }) => row);
-			const runs = this.#runs.with(this.#run, { root: this.#root, branches });
+			const runs = this.#runs.with(this.#runIndex, { root: this.#rootHash, branches });
 			this.#database.prepare("UPDATE seal SET value = ? WHERE id = 0").run(sealOfSession(runs, this.#annotationsDigest, schemaVersion));
 			this.#file.commit();
 		});
@@ -379,31 +379,31 @@ export class SessionWriter {
 	}
 
 	/** Commits an empty main branch. */
-	#begin(): void {
+	#createMainBranch(): void {
 		this.#annotationsDigest = annotationsDigest(this.#database, schemaVersion);
-		this.#addBranch({ parent: -1, forkIndex: 0, forkUs: 0, name: "trunk" }, this.#root);
+		this.#addBranch({ parent: -1, forkIndex: 0, forkUs: 0, name: "trunk" }, this.#rootHash);
 		this.commit();
 	}
 
 	#addBranch(branch: NewBranch, seal: Uint8Array): number {
-		const number = this.#branches.length;
+		const branchIndex = this.#branches.length;
 		const row: BranchRow = {
-			branch: number,
+			branch: branchIndex,
 			...branch,
-			name: branch.name === "" ? `branch ${number}` : branch.name,
+			name: branch.name === "" ? `branch ${branchIndex}` : branch.name,
 			eventCount: branch.forkIndex,
 			untilUs: branch.forkUs,
-			digest: number === 0 ? sha256(Buffer.from(this.header.digestHeader, "latin1")) : zeroHash,
+			digest: branchIndex === 0 ? sha256(Buffer.from(this.header.digestHeader, "latin1")) : zeroHash,
 			finished: 0,
 			verdicts: "[]",
 			blockCount: 0,
 			blockSeal: seal,
 			commandCount: 0,
-			commandSeal: this.#root,
+			commandSeal: this.#rootHash,
 		};
-		insertBranch(this.#database, this.#run, row);
+		insertBranch(this.#database, this.#runIndex, row);
 		this.#branches.push({ row, firstBlock: Math.floor(branch.forkIndex / blockEvents), completeBlocks: 0, sealBefore: seal, lastSequence: -1, ownsTail: true });
-		return number;
+		return branchIndex;
 	}
 
 	/** Loads the write state of a stored branch. */
@@ -412,9 +412,9 @@ export class SessionWriter {
 		const last = this.#ownBlock(row.branch, firstBlock + row.blockCount - 1);
 		const completeBlocks = row.blockCount - (last !== undefined && last.eventCount < blockEvents ? 1 : 0);
 		const lastComplete = completeBlocks === row.blockCount ? last : this.#ownBlock(row.branch, firstBlock + completeBlocks - 1);
-		const forkSeal = firstBlock === 0 ? this.#root : this.#storedBlock(row.parent, firstBlock - 1)?.seal;
+		const forkSeal = firstBlock === 0 ? this.#rootHash : this.#storedBlock(row.parent, firstBlock - 1)?.seal;
 		assert(forkSeal !== undefined, "the block before the branch point is missing");
-		const sequence = this.#database.prepare("SELECT max(sequence) AS last FROM commands WHERE branch = ?").get(storedBranch(this.#run, row.branch))?.last;
+		const sequence = this.#database.prepare("SELECT max(sequence) AS last FROM commands WHERE branch = ?").get(storedBranch(this.#runIndex, row.branch))?.last;
 		const lastSequence = typeof sequence === "number" ? sequence : -1;
 		const sealBefore = completeBlocks === 0 ? forkSeal : lastComplete?.seal;
 		assert(sealBefore !== undefined, "the last complete block is missing");
@@ -429,15 +429,15 @@ export class SessionWriter {
 	}
 
 	#ownBlock(branch: number, block: number) {
-		const row = blockRow(this.#database, storedBranch(this.#run, branch), block);
+		const row = blockRow(this.#database, storedBranch(this.#runIndex, branch), block);
 		assert(typeof row !== "string", "a checked session has an invalid block row");
 		return row;
 	}
 
 	#branch(branch: number): OpenBranch {
-		const open = this.#branches[branch];
-		assert(open !== undefined, `Branch not found: ${branch}`);
-		return open;
+		const branchState = this.#branches[branch];
+		assert(branchState !== undefined, `Branch not found: ${branch}`);
+		return branchState;
 	}
 
 	/** Runs a change in the open transaction. Any failure rolls back to the last commit. */

@@ -29,19 +29,24 @@ export class BreakpointRunner {
 		this.#checks = checks;
 	}
 
-	/** @param known the leadership facts published so far @throws QuorateError `usage` for an unknown node */
-	watch(predicate: Breakpoint | null, known: readonly FactEntry[]): void {
+	/**
+	 * Sets or clears the breakpoint.
+	 * @param knownFacts the leadership facts published so far
+	 * @throws QuorateError `usage` for an unknown node
+	 */
+	watch(breakpoint: Breakpoint | null, knownFacts: readonly FactEntry[]): void {
 		this.#unwatch?.();
 		this.#unwatch = null;
-		this.#results = predicate?.kind === "checkFails" ? this.#currentResults() : null;
-		if (predicate === null || predicate.kind === "checkFails") return;
+		this.#results = breakpoint?.kind === "checkFails" ? this.#currentResults() : null;
+		if (breakpoint === null || breakpoint.kind === "checkFails") return;
 		const { plan, log } = this.#kernel;
 		const stop = (): void => {
 			this.isHit = true;
 			this.#kernel.requestStop();
 		};
-		const watch = predicate.kind === "event" ? eventWatch(plan, predicate, stop) : leaderWatch(plan, { known, afterUs: predicate.afterUs }, stop);
-		this.#unwatch = log.observe(watch);
+		const observer =
+			breakpoint.kind === "event" ? eventWatch(plan, breakpoint, stop) : leaderWatch(plan, { known: knownFacts, afterUs: breakpoint.afterUs }, stop);
+		this.#unwatch = log.observe(observer);
 	}
 
 	advance({ untilUs, windowsMax, isTimeUp }: AdvanceLimit): ReturnType<Kernel["advance"]> {

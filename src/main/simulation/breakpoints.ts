@@ -11,13 +11,13 @@ import { decodeOrNull } from "../../shared/projection/preview.ts";
 import type { Breakpoint } from "./cluster-protocol.ts";
 
 /** @returns an observer that calls `stop` for each matching event */
-export function eventWatch(plan: Plan, predicate: Breakpoint & { readonly kind: "event" }, stop: () => void): EventObserver {
-	const node = predicate.node === undefined ? -1 : planIndexOf(plan).nodeNames.indexOf(predicate.node);
-	if (predicate.node !== undefined && node < 0)
-		throw new QuorateError("usage", `Node not found: "${predicate.node}"${suggestionHint(predicate.node, planIndexOf(plan).nodeNames)}`);
-	const afterUs = predicate.afterUs ?? -1;
+export function eventWatch(plan: Plan, breakpoint: Breakpoint & { readonly kind: "event" }, stop: () => void): EventObserver {
+	const node = breakpoint.node === undefined ? -1 : planIndexOf(plan).nodeNames.indexOf(breakpoint.node);
+	if (breakpoint.node !== undefined && node < 0)
+		throw new QuorateError("usage", `Node not found: "${breakpoint.node}"${suggestionHint(breakpoint.node, planIndexOf(plan).nodeNames)}`);
+	const afterUs = breakpoint.afterUs ?? -1;
 	return {
-		kindIds: new Set([kindId(predicate.event)]),
+		kindIds: new Set([kindId(breakpoint.event)]),
 		onEvent(words, start) {
 			if (node >= 0 && words[start + recordNodeWord] !== node) return;
 			if (readUs(words, start + recordAtWord) > afterUs) stop();
@@ -25,7 +25,7 @@ export function eventWatch(plan: Plan, predicate: Breakpoint & { readonly kind: 
 	};
 }
 
-const factName = offsetOf("factStated", "name");
+const factNameWord = offsetOf("factStated", "name");
 const resetKindIds: ReadonlySet<number> = new Set([kindId("nodeCrashed"), kindId("nodeBooted")]);
 
 /**
@@ -40,10 +40,10 @@ export function leaderWatch(
 	const leaders = new Set<number>();
 	const applyFact = (node: number, name: number, value: FactEntry["value"]): boolean => {
 		const leadership = serviceStanding.leadershipIn(plan.names[name] ?? "", value);
-		const isNew = leadership === "elected" || (leadership === "leads" && !leaders.has(node));
+		const isNewLeader = leadership === "elected" || (leadership === "leads" && !leaders.has(node));
 		if (leadership === "leads") leaders.add(node);
 		if (leadership === "follows") leaders.delete(node);
-		return isNew;
+		return isNewLeader;
 	};
 	for (const { node, name, value } of known) applyFact(node, name, value);
 	return {
@@ -51,7 +51,7 @@ export function leaderWatch(
 		onEvent(words, start) {
 			const node = words[start + recordNodeWord] as number;
 			if (resetKindIds.has(words[start] as number)) leaders.delete(node);
-			else if (applyFact(node, words[start + factName] as number, decodeOrNull(bodyOf(words, start)) as FactEntry["value"])) {
+			else if (applyFact(node, words[start + factNameWord] as number, decodeOrNull(bodyOf(words, start)) as FactEntry["value"])) {
 				if (readUs(words, start + recordAtWord) > afterUs) stop();
 			}
 		},

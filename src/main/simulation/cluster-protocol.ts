@@ -29,7 +29,7 @@ export function sharesThreads({ name }: Pick<ExecutorOptions, "name">): boolean 
 	return name !== "threads";
 }
 
-/** A condition that pauses a run. Evaluated after every window. */
+/** A condition that pauses a run. Evaluated after every simulation window (the kernel's time step). */
 export type Breakpoint =
 	| { readonly kind: "checkFails" }
 	/** A node that was not a leader publishes that it is. */
@@ -82,7 +82,7 @@ export interface RunTask {
 	/** Wall time between status reports. With 0, only the final outcome is reported. */
 	readonly statusEveryMs: number;
 	readonly reportsLines: boolean;
-	/** Also track the state that only a window needs: latest facts and in-flight messages. Off by default. */
+	/** Whether a UI window shows this run. If so, the driver also tracks the latest facts and in-flight messages. Off by default. */
 	readonly forWindow?: boolean;
 }
 
@@ -125,13 +125,13 @@ export interface RunStatus {
 	/** Current check results, in plan order. */
 	readonly checks: readonly CheckVerdict[];
 	readonly committedEvents: number;
-	/** Present only with `forWindow`. */
+	/** Present only with `tracksLiveState`. */
 	readonly renderState?: RenderState;
 }
 
-/** State that only a window draws. */
+/** State that only the UI draws. */
 export interface RenderState {
-	/** Each node's wall clock reading, in plan order. */
+	/** Each node's simulated wall clock reading, in plan order. */
 	readonly wallsUs: readonly number[];
 	/** In-flight messages, in arrival order. */
 	readonly flights: readonly InFlightSummary[];

@@ -11,7 +11,7 @@ import { commandOrigins } from "../../shared/event-schema.ts";
 import type { ScheduledCommand } from "../../shared/plan.ts";
 import type { RecordedCommand } from "../../shared/session.ts";
 
-const refusedId = kindId("commandRefused");
+const refusedKindId = kindId("commandRefused");
 const sequenceWord = offsetOf("commandApplied", "commandSequence");
 const originWord = offsetOf("commandApplied", "origin");
 
@@ -23,7 +23,7 @@ export interface CommandSource {
 }
 
 export class CommandRecorder implements EventObserver {
-	readonly kindIds: ReadonlySet<number> = new Set([kindId("commandApplied"), refusedId]);
+	readonly kindIds: ReadonlySet<number> = new Set([kindId("commandApplied"), refusedKindId]);
 	readonly #source: CommandSource;
 	readonly #onCommand: (command: RecordedCommand, rejectionReason: string) => void;
 
@@ -38,12 +38,12 @@ export class CommandRecorder implements EventObserver {
 		const origin = commandOrigins[words[start + originWord] as number];
 		const body = decode(bodyOf(words, start));
 		assert(origin !== undefined && typeof body === "string", "a command event lacks its origin or line");
-		const line = words[start] === refusedId ? this.#rejectedLine(body, atUs, origin === "lab") : body;
+		const line = words[start] === refusedKindId ? this.#findRejectedLine(body, atUs, origin === "lab") : body;
 		this.#onCommand({ sequence: words[start + sequenceWord] as number, atUs, origin, line }, body.slice(line.length + 2));
 	}
 
 	/** A rejection's body is `line: reason`. The line may itself contain `: `, so it is matched against the submitted commands. */
-	#rejectedLine(body: string, atUs: number, isScenario: boolean): string {
+	#findRejectedLine(body: string, atUs: number, isScenario: boolean): string {
 		const submitted = isScenario ? this.#source.story : this.#source.commands;
 		let longest = "";
 		for (const command of submitted) {

@@ -12,19 +12,27 @@ import type { EventLine } from "./cluster-protocol.ts";
 
 const linesMax = 200;
 
-const repairs: ReadonlySet<EventKind> = new Set<EventKind>(["nodeBooted", "nodeRestarting", "nodeResumed", "linkHealed", "networkHealed", "asked", "answered"]);
-const kinds = eventKinds.filter((kind) => eventSchema[kind].class === "control" || kind === "logLine" || kind === "diskFailed" || kind === "answered");
+const nonFaultKinds: ReadonlySet<EventKind> = new Set<EventKind>([
+	"nodeBooted",
+	"nodeRestarting",
+	"nodeResumed",
+	"linkHealed",
+	"networkHealed",
+	"asked",
+	"answered",
+]);
+const reportedKinds = eventKinds.filter((kind) => eventSchema[kind].class === "control" || kind === "logLine" || kind === "diskFailed" || kind === "answered");
 
-/** Whether the command's effect has no event of its own. */
-function isSilent(line: unknown): boolean {
+/** Whether the command's effect is not logged as a separate event. */
+function hasNoEffectEvent(line: unknown): boolean {
 	return typeof line === "string" && /^(drop|delay) /.test(line);
 }
 
 /** @returns undefined if another event covers this one or it is not worth a line */
-function toneOf(event: DecodedEvent): EventLine["tone"] | undefined {
+function classifyTone(event: DecodedEvent): EventLine["tone"] | undefined {
 	switch (event.kind) {
 		case "commandApplied":
-			return isSilent(decodeOrNull(event.body)) ? "note" : undefined;
+			return hasNoEffectEvent(decodeOrNull(event.body)) ? "note" : undefined;
 		case "commandRefused":
 		case "diskFailed":
 		case "diskLost":
@@ -37,12 +45,12 @@ function toneOf(event: DecodedEvent): EventLine["tone"] | undefined {
 			if (event.fields.level === "debug") return undefined;
 			return event.fields.level === "info" ? "note" : "warning";
 		default:
-			return repairs.has(event.kind) ? "note" : "fault";
+			return nonFaultKinds.has(event.kind) ? "note" : "fault";
 	}
 }
 
 export class EventLines implements EventObserver {
-	readonly kindIds: ReadonlySet<number> = new Set(kinds.map((kind) => eventSchema[kind].id));
+	readonly kindIds: ReadonlySet<number> = new Set(reportedKinds.map((kind) => eventSchema[kind].id));
 	readonly #plan: Plan;
 	readonly #from: { readonly index: number; readonly atUs: number };
 	#lines: EventLine[] = [];
@@ -58,7 +66,7 @@ export class EventLines implements EventObserver {
 		if (index < this.#from.index || readUs(words, start + recordAtWord) < this.#from.atUs) return;
 		const event = decodeRecord(words, start);
 		if (typeof event === "string") return;
-		const tone = toneOf(event);
+		const tone = classifyTone(event);
 		if (tone === undefined) return;
 		if (this.#lines.length >= linesMax) this.#omitted++;
 		else this.#lines.push({ index, atUs: event.atUs, tone, text: eventText(event, this.#plan) });
@@ -70,9 +78,9 @@ export class EventLines implements EventObserver {
 
 	/** Returns and clears the buffered lines. */
 	take(): { readonly lines: readonly EventLine[]; readonly omitted: number } {
-		const taken = { lines: this.#lines, omitted: this.#omitted };
+		const batch = { lines: this.#lines, omitted: this.#omitted };
 		this.#lines = [];
 		this.#omitted = 0;
-		return taken;
+		return batch;
 	}
 }

@@ -11,13 +11,13 @@ describe("the inline watchdog", () => {
 	function startWatchdog(bytes: () => number = () => 1_000_000) {
 		const progress = new HandlerProgress();
 		const failures: [RunningHandler, HandlerFailure][] = [];
-		const end = watchInlineHandlers({ progress, memoryBytes: async () => bytes() }, limits, (handler, failure) => failures.push([handler, failure]));
-		return { board: progress, verdicts: failures, end };
+		const stop = watchInlineHandlers({ progress, memoryBytes: async () => bytes() }, limits, (handler, failure) => failures.push([handler, failure]));
+		return { progress, failures, stop };
 	}
 
 	test("reports a handler that exceeds the time limit, once", async () => {
-		const { board, verdicts: failures } = startWatchdog();
-		board.enter(3, 2, 77, 6_000_000);
+		const { progress, failures } = startWatchdog();
+		progress.enter(3, 2, 77, 6_000_000);
 		await vi.advanceTimersByTimeAsync(4_500);
 		expect(failures).toEqual([]);
 		await vi.advanceTimersByTimeAsync(60_000);
@@ -27,42 +27,42 @@ describe("the inline watchdog", () => {
 	});
 
 	test("ignores a long sequence of short handlers", async () => {
-		const { board, verdicts: failures } = startWatchdog();
+		const { progress, failures } = startWatchdog();
 		for (let step = 1; step <= 100; step++) {
-			board.enter(0, 1, step, step);
+			progress.enter(0, 1, step, step);
 			await vi.advanceTimersByTimeAsync(1_000);
 		}
 		expect(failures).toEqual([]);
 	});
 
 	test("reports nothing while no handler runs", async () => {
-		const { board, verdicts: failures } = startWatchdog();
-		board.enter(0, 1, 1, 0);
-		board.leave();
+		const { progress, failures } = startWatchdog();
+		progress.enter(0, 1, 1, 0);
+		progress.leave();
 		await vi.advanceTimersByTimeAsync(60_000);
 		expect(failures).toEqual([]);
 	});
 
 	test("distinguishes a handler that keeps allocating from one that only hangs", async () => {
 		let bytes = 50_000_000;
-		const { board, verdicts: failures } = startWatchdog(() => (bytes += 8_000_000));
-		board.enter(1, 1, 9, 0);
+		const { progress, failures } = startWatchdog(() => (bytes += 8_000_000));
+		progress.enter(1, 1, 9, 0);
 		await vi.advanceTimersByTimeAsync(60_000);
 		expect(failures.map(([, failure]) => failure)).toEqual(["outOfMemory"]);
 	});
 
 	test("reports exceeding the memory limit before the timeout", async () => {
 		let bytes = 50_000_000;
-		const { board, verdicts: failures } = startWatchdog(() => (bytes += 200_000_000));
-		board.enter(1, 1, 9, 0);
+		const { progress, failures } = startWatchdog(() => (bytes += 200_000_000));
+		progress.enter(1, 1, 9, 0);
 		await vi.advanceTimersByTimeAsync(1_500);
 		expect(failures.map(([, failure]) => failure)).toEqual(["outOfMemory"]);
 	});
 
 	test("reports nothing after it is stopped", async () => {
-		const { board, verdicts: failures, end } = startWatchdog();
-		board.enter(1, 1, 9, 0);
-		end();
+		const { progress, failures, stop } = startWatchdog();
+		progress.enter(1, 1, 9, 0);
+		stop();
 		await vi.advanceTimersByTimeAsync(60_000);
 		expect(failures).toEqual([]);
 	});

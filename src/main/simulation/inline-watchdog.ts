@@ -29,11 +29,11 @@ class Watchdog {
 	readonly #limits: WatchLimits;
 	readonly #onFailure: (handler: RunningHandler, failure: HandlerFailure) => void;
 	readonly #timer: NodeJS.Timeout;
-	readonly #pollsMax: number;
-	#polls = 0;
-	#lastCount = -1;
-	#firstBytes = 0;
-	#bytes = 0;
+	readonly #stalledPollsMax: number;
+	#stalledPolls = 0;
+	#lastHandlerCount = -1;
+	#baselineBytes = 0;
+	#latestBytes = 0;
 	#isStopped = false;
 
 	constructor(thread: WatchedThread, limits: WatchLimits, onFailure: (handler: RunningHandler, failure: HandlerFailure) => void) {
@@ -41,7 +41,7 @@ class Watchdog {
 		this.#limits = limits;
 		this.#onFailure = onFailure;
 		const periodMs = Math.max(1, Math.min(periodMsMax, Math.floor(limits.handlerMs / pollsMin)));
-		this.#pollsMax = Math.ceil(limits.handlerMs / periodMs);
+		this.#stalledPollsMax = Math.ceil(limits.handlerMs / periodMs);
 		this.#timer = setInterval(() => this.#poll(), periodMs);
 		this.#timer.unref();
 	}
@@ -53,23 +53,24 @@ class Watchdog {
 
 	#poll(): void {
 		const handler = this.#thread.progress.read();
-		if (handler === null || handler.count !== this.#lastCount) {
-			this.#lastCount = handler?.count ?? -1;
-			this.#polls = 0;
-			this.#firstBytes = 0;
+		if (handler === null || handler.count !== this.#lastHandlerCount) {
+			this.#lastHandlerCount = handler?.count ?? -1;
+			this.#stalledPolls = 0;
+			this.#baselineBytes = 0;
 			return;
 		}
-		this.#polls++;
-		if (this.#polls >= this.#pollsMax) this.#report(handler, this.#bytes - this.#firstBytes > runawayGrowthBytes ? "outOfMemory" : "hung");
+		this.#stalledPolls++;
+		if (this.#stalledPolls >= this.#stalledPollsMax)
+			this.#report(handler, this.#latestBytes - this.#baselineBytes > runawayGrowthBytes ? "outOfMemory" : "hung");
 		else this.#checkMemory(handler);
 	}
 
 	#checkMemory(handler: RunningHandler): void {
 		this.#thread.memoryBytes().then(
 			(bytes) => {
-				if (this.#isStopped || this.#lastCount !== handler.count) return;
-				if (this.#firstBytes === 0) this.#firstBytes = bytes;
-				this.#bytes = bytes;
+				if (this.#isStopped || this.#lastHandlerCount !== handler.count) return;
+				if (this.#baselineBytes === 0) this.#baselineBytes = bytes;
+				this.#latestBytes = bytes;
 				if (bytes > this.#limits.memoryBytes && this.#thread.progress.read()?.count === handler.count) this.#report(handler, "outOfMemory");
 			},
 			() => {}, // the thread has exited, which is reported elsewhere

@@ -1,6 +1,6 @@
 /**
- * Run state that only a window needs: in-flight and lost messages, node clocks, latest facts and node contents. Headless runs skip
- * it. Read-only; runs on the cluster thread.
+ * Run state that only the UI needs: in-flight and lost messages, node clocks, latest facts and node contents. Headless runs skip it.
+ * Read-only; runs on the cluster thread.
  */
 import type { Kernel } from "../../core/kernel.ts";
 import type { InFlightSummary } from "../../core/network/network.ts";
@@ -10,7 +10,7 @@ import { RecentLosses } from "./recent-losses.ts";
 
 const reportedFlightsMax = 2_000;
 /** Wall time for which a lost message stays visible. */
-const lossShownMs = 700;
+const lossVisibleMs = 700;
 const reportedInboxMax = 1_000;
 
 const emptyContents: NodeContents = { services: null, disks: null, atUs: 0, wallUs: 0, timers: [], timersOmitted: 0, inbox: [], inboxOmitted: 0 };
@@ -32,15 +32,18 @@ export class LiveState {
 	/** @param paceRatio simulated seconds per wall second */
 	renderState(paceRatio: number): RenderState {
 		const { nowUs, plan } = this.#kernel;
-		const lost = this.#losses.since(nowUs - lossShownMs * 1_000 * paceRatio, this.#flights);
+		const lost = this.#losses.since(nowUs - lossVisibleMs * 1_000 * paceRatio, this.#flights);
 		this.#flights = this.#kernel.inFlight(reportedFlightsMax);
 		const wallsUs = plan.nodes.map((_, node) => this.#kernel.wallUs(node));
 		return { wallsUs, flights: this.#flights, omitted: this.#kernel.inFlightCount - this.#flights.length, lost };
 	}
 
-	/** @param names indices into the plan's names */
-	board(names: readonly number[]): FactQueryResult {
-		return this.#facts.query(new Set(names));
+	/**
+	 * The latest published facts with the given names.
+	 * @param nameIndices indices into the plan's names
+	 */
+	board(nameIndices: readonly number[]): FactQueryResult {
+		return this.#facts.query(new Set(nameIndices));
 	}
 }
 

@@ -12,13 +12,13 @@ describe("commands", () => {
 				{ when: past(700_000), act: send({ kind: "command", id: 8, line: "restart b", atUs: 1_500_000 }) },
 			),
 		});
-		const taken = driving.of("commandAccepted");
-		expect(taken.map(({ id, command }) => [id, command.line])).toEqual([
+		const accepted = driving.of("commandAccepted");
+		expect(accepted.map(({ id, command }) => [id, command.line])).toEqual([
 			[7, "crash b"],
 			[8, "restart b"],
 		]);
-		expect(taken[1]?.command.atUs).toBe(1_500_000);
-		expect(outcome.commands).toEqual(taken.map(({ command }) => command));
+		expect(accepted[1]?.command.atUs).toBe(1_500_000);
+		expect(outcome.commands).toEqual(accepted.map(({ command }) => command));
 		expect(outcome.digest).toBe(referenceDigest(outcome.commands));
 		expect(outcome.digest).not.toBe(referenceDigest());
 	});
@@ -56,7 +56,7 @@ describe("commands", () => {
 		]);
 	});
 
-	test("can inspect a node", async () => {
+	test("an inspect request returns a node's state, or null for an unknown node", async () => {
 		const { driving } = await runDriver({
 			task: { speed: 10 },
 			onSleep: script({ when: past(100_000), act: send({ kind: "inspect", id: 3, node: 1 }, { kind: "inspect", id: 4, node: 99 }) }),
@@ -73,7 +73,7 @@ describe("a command to a paused run", () => {
 	const command = (id: number, line: string): ToCluster => ({ kind: "command", id, line, atUs: 0 });
 
 	test("shows immediately in the status, lines and file, and gives the same run as without the pause", async () => {
-		let seen: { readonly status: unknown; readonly recorded: number; readonly events: number; readonly lines: readonly string[] } | null = null;
+		let whilePaused: { readonly status: unknown; readonly recorded: number; readonly events: number; readonly lines: readonly string[] } | null = null;
 		const { driving, outcome } = await runDriver({
 			task: { speed: 1, statusEveryMs: 10, reportsLines: true, recording },
 			onSleep: script(
@@ -86,16 +86,16 @@ describe("a command to a paused run", () => {
 							readonly status: { readonly view: { readonly nodes: readonly { readonly status: string }[]; readonly events: number } };
 						};
 						const lines = driving.of("lines").flatMap(({ lines: batch }) => batch.map(({ text }) => text));
-						seen = { status: status.view.nodes[1]?.status, recorded: driving.recorder?.committedEvents ?? 0, events: status.view.events, lines };
+						whilePaused = { status: status.view.nodes[1]?.status, recorded: driving.recorder?.committedEvents ?? 0, events: status.view.events, lines };
 						driving.send({ kind: "resume" });
 					},
 				},
 			),
 		});
-		const taken = driving.of("commandAccepted").map(({ command: { atUs } }) => atUs);
-		expect(taken[0]).toBe(taken[1]);
-		expect(seen).toMatchObject({ status: "down", lines: ["b crashed", "command without effect: crash b: b is already down (user)"] });
-		expect((seen as unknown as { recorded: number }).recorded).toBe((seen as unknown as { events: number }).events);
+		const acceptedAtUs = driving.of("commandAccepted").map(({ command: { atUs } }) => atUs);
+		expect(acceptedAtUs[0]).toBe(acceptedAtUs[1]);
+		expect(whilePaused).toMatchObject({ status: "down", lines: ["b crashed", "command without effect: crash b: b is already down (user)"] });
+		expect((whilePaused as unknown as { recorded: number }).recorded).toBe((whilePaused as unknown as { events: number }).events);
 		expect(outcome.digest).toBe(referenceDigest(outcome.commands));
 		expect(driving.of("paused")).toHaveLength(1);
 	});

@@ -7,7 +7,7 @@ import { RecentLosses } from "./recent-losses.ts";
 const plan = frontPlan();
 const firstLink = plan.links[0] as (typeof plan.links)[number];
 
-function lossesOf(build: (log: LogBuilder) => void): RecentLosses {
+function collectLosses(build: (log: LogBuilder) => void): RecentLosses {
 	const log = new LogBuilder();
 	build(log);
 	const losses = new RecentLosses(plan);
@@ -15,9 +15,9 @@ function lossesOf(build: (log: LogBuilder) => void): RecentLosses {
 	return losses;
 }
 
-const drop = (log: LogBuilder, atUs: number, overrides: { readonly [field: string]: number } = {}, node = firstLink.a): number =>
+const logDrop = (log: LogBuilder, atUs: number, overrides: { readonly [field: string]: number } = {}, node = firstLink.a): number =>
 	log.add("messageDropped", { atUs, node }, { sequence: 7, copy: 0, to: firstLink.b, name: 1, link: 0, reason: "cut", ...overrides });
-const flightOf = (overrides: Partial<InFlightSummary> = {}): InFlightSummary => ({
+const makeFlight = (overrides: Partial<InFlightSummary> = {}): InFlightSummary => ({
 	from: firstLink.a,
 	to: firstLink.b,
 	link: 0,
@@ -33,39 +33,39 @@ const flightOf = (overrides: Partial<InFlightSummary> = {}): InFlightSummary => 
 
 describe("a recently lost message", () => {
 	test("keeps its last seen flight times, or uses the loss time if it was never seen", () => {
-		expect(lossesOf((log) => drop(log, 200)).since(0, [flightOf()])).toMatchObject([{ enteredUs: 100, arrivesUs: 300, lostUs: 200, link: 0 }]);
-		expect(lossesOf((log) => drop(log, 200)).since(0, [])).toMatchObject([{ enteredUs: 200, arrivesUs: 200, lostUs: 200 }]);
+		expect(collectLosses((log) => logDrop(log, 200)).since(0, [makeFlight()])).toMatchObject([{ enteredUs: 100, arrivesUs: 300, lostUs: 200, link: 0 }]);
+		expect(collectLosses((log) => logDrop(log, 200)).since(0, [])).toMatchObject([{ enteredUs: 200, arrivesUs: 200, lostUs: 200 }]);
 		// A different copy, message and link.
-		const others = [flightOf({ copy: 1 }), flightOf({ sequence: 8 }), flightOf({ link: 1 })];
-		expect(lossesOf((log) => drop(log, 200)).since(0, others)).toMatchObject([{ enteredUs: 200, arrivesUs: 200 }]);
+		const others = [makeFlight({ copy: 1 }), makeFlight({ sequence: 8 }), makeFlight({ link: 1 })];
+		expect(collectLosses((log) => logDrop(log, 200)).since(0, others)).toMatchObject([{ enteredUs: 200, arrivesUs: 200 }]);
 	});
 
-	test("that was held on a link has a direction but no arrival time", () => {
-		const [lost] = lossesOf((log) => drop(log, 200, { to: firstLink.a }, firstLink.b)).since(0, [
-			flightOf({ from: firstLink.b, to: firstLink.a, direction: "backward", arrivesUs: Number.POSITIVE_INFINITY }),
+	test("that was held on a link keeps its direction and uses the loss time as its arrival time", () => {
+		const [lost] = collectLosses((log) => logDrop(log, 200, { to: firstLink.a }, firstLink.b)).since(0, [
+			makeFlight({ from: firstLink.b, to: firstLink.a, direction: "backward", arrivesUs: Number.POSITIVE_INFINITY }),
 		]);
 		expect(lost).toMatchObject({ enteredUs: 100, arrivesUs: 200, lostUs: 200, direction: "backward" });
 	});
 
 	test("disappears when its link, or the whole network, is healed", () => {
-		const lostAfter = (heal: (log: LogBuilder) => void): readonly number[] =>
-			lossesOf((log) => {
-				drop(log, 1);
-				drop(log, 2, { link: 1 });
+		const lossTimesAfter = (heal: (log: LogBuilder) => void): readonly number[] =>
+			collectLosses((log) => {
+				logDrop(log, 1);
+				logDrop(log, 2, { link: 1 });
 				heal(log);
-				drop(log, 4, { link: 1 });
+				logDrop(log, 4, { link: 1 });
 			})
 				.since(0, [])
 				.map(({ lostUs }) => lostUs);
-		expect(lostAfter((log) => log.add("linkHealed", { atUs: 3 }, { link: 0, direction: "both" }))).toEqual([2, 4]);
-		expect(lostAfter((log) => log.add("networkHealed", { atUs: 3 }, {}))).toEqual([4]);
+		expect(lossTimesAfter((log) => log.add("linkHealed", { atUs: 3 }, { link: 0, direction: "both" }))).toEqual([2, 4]);
+		expect(lossTimesAfter((log) => log.add("networkHealed", { atUs: 3 }, {}))).toEqual([4]);
 	});
 
 	test("gets its direction from the link's ends, if it has a link", () => {
-		const losses = lossesOf((log) => {
-			drop(log, 1);
-			drop(log, 2, { to: firstLink.a }, firstLink.b);
-			drop(log, 3, { link: -1 });
+		const losses = collectLosses((log) => {
+			logDrop(log, 1);
+			logDrop(log, 2, { to: firstLink.a }, firstLink.b);
+			logDrop(log, 3, { link: -1 });
 		}).since(0, []);
 		expect(losses.map(({ link, direction }) => [link, direction])).toEqual([
 			[0, "forward"],
@@ -74,21 +74,21 @@ describe("a recently lost message", () => {
 		]);
 	});
 
-	test("expires, and the oldest are evicted first above the limit", () => {
-		const losses = lossesOf((log) => {
-			for (let i = 0; i < 1_000; i++) drop(log, i, { sequence: i });
+	test("is pruned for good once it is too old, and only the latest 64 are retained", () => {
+		const losses = collectLosses((log) => {
+			for (let i = 0; i < 1_000; i++) logDrop(log, i, { sequence: i });
 		});
 		expect(losses.since(990, []).map(({ sequence }) => sequence)).toEqual([990, 991, 992, 993, 994, 995, 996, 997, 998, 999]);
 		expect(losses.since(0, [])).toHaveLength(10);
-		const many = lossesOf((log) => {
-			for (let i = 0; i < 1_000; i++) drop(log, i, { sequence: i });
+		const cappedLosses = collectLosses((log) => {
+			for (let i = 0; i < 1_000; i++) logDrop(log, i, { sequence: i });
 		}).since(0, []);
-		expect([many.length, many.at(-1)?.sequence]).toEqual([64, 999]);
+		expect([cappedLosses.length, cappedLosses.at(-1)?.sequence]).toEqual([64, 999]);
 	});
 
 	test("is matched with a flight only once", () => {
-		const losses = lossesOf((log) => drop(log, 200));
-		const first = losses.since(0, [flightOf()]);
-		expect(losses.since(0, [flightOf({ enteredUs: 1 })])).toEqual(first);
+		const losses = collectLosses((log) => logDrop(log, 200));
+		const first = losses.since(0, [makeFlight()]);
+		expect(losses.since(0, [makeFlight({ enteredUs: 1 })])).toEqual(first);
 	});
 });

@@ -1,13 +1,13 @@
 /**
- * Log observer that retains the latest lost messages, so that a window can show where they were lost. The log does not record how
- * far a message got, so that is taken from the previous in-flight report. Runs on the cluster thread.
+ * Log observer that retains the latest lost messages, so that the UI can show where they were lost. The log does not record how far
+ * a message got, so that is taken from the previous in-flight report. Runs on the cluster thread.
  */
 import type { InFlightSummary } from "../../core/network/network.ts";
 import { kindId, offsetOf, readUs, recordAtWord, recordKindWord, recordNodeWord } from "../../shared/event-record.ts";
 import type { Plan } from "../../shared/plan.ts";
 
 export interface LostMessage extends InFlightSummary {
-	/** Between `enteredUs` and `arrivesUs`, the time at which it would have reached the end of its link. */
+	/** When the message was lost: between `enteredUs` and `arrivesUs`, its expected arrival at the end of the link. */
 	readonly lostUs: number;
 }
 
@@ -19,9 +19,9 @@ interface Loss {
 
 const retainedMax = 64;
 
-const linkHealed = kindId("linkHealed");
-const networkHealed = kindId("networkHealed");
-const healedWord = offsetOf("linkHealed", "link");
+const linkHealedId = kindId("linkHealed");
+const networkHealedId = kindId("networkHealed");
+const healedLinkWord = offsetOf("linkHealed", "link");
 const sequenceWord = offsetOf("messageDropped", "sequence");
 const copyWord = offsetOf("messageDropped", "copy");
 const toWord = offsetOf("messageDropped", "to");
@@ -31,9 +31,9 @@ const linkWord = offsetOf("messageDropped", "link");
 const keyOf = ({ from, sequence, copy }: { readonly from: number; readonly sequence: number; readonly copy: number }): string => `${from}:${sequence}:${copy}`;
 
 export class RecentLosses {
-	readonly kindIds: ReadonlySet<number> = new Set([kindId("messageDropped"), linkHealed, networkHealed]);
+	readonly kindIds: ReadonlySet<number> = new Set([kindId("messageDropped"), linkHealedId, networkHealedId]);
 	readonly #plan: Plan;
-	#lost: Loss[] = [];
+	#losses: Loss[] = [];
 	/** Number of latest losses that were not yet matched with in-flight messages. */
 	#unmatchedCount = 0;
 
@@ -43,15 +43,15 @@ export class RecentLosses {
 
 	onEvent(words: Int32Array, start: number): void {
 		const kind = words[start + recordKindWord];
-		if (kind === networkHealed) this.#remove(() => true);
-		else if (kind === linkHealed) this.#remove(({ link }) => link === words[start + healedWord]);
+		if (kind === networkHealedId) this.#remove(() => true);
+		else if (kind === linkHealedId) this.#remove(({ link }) => link === words[start + healedLinkWord]);
 		else this.#add(words, start);
 	}
 
 	/** Losses are hidden once their fault is healed. */
 	#remove(isHealed: (loss: Loss) => boolean): void {
-		this.#lost = this.#lost.filter((loss) => !isHealed(loss));
-		this.#unmatchedCount = Math.min(this.#unmatchedCount, this.#lost.length);
+		this.#losses = this.#losses.filter((loss) => !isHealed(loss));
+		this.#unmatchedCount = Math.min(this.#unmatchedCount, this.#losses.length);
 	}
 
 	#add(words: Int32Array, start: number): void {
@@ -60,7 +60,7 @@ export class RecentLosses {
 		const link = words[start + linkWord] as number;
 		const lostUs = readUs(words, start + recordAtWord);
 		const flight: LostMessage = {
-			...this.#crossing({ from, to, link }),
+			...this.#inferDirection({ from, to, link }),
 			from,
 			to,
 			sequence: words[start + sequenceWord] as number,
@@ -71,35 +71,38 @@ export class RecentLosses {
 			arrivesUs: lostUs,
 			lostUs,
 		};
-		this.#lost.push({ flight, link });
+		this.#losses.push({ flight, link });
 		this.#unmatchedCount++;
-		if (this.#lost.length >= 2 * retainedMax) this.#lost = this.#lost.slice(-retainedMax);
+		if (this.#losses.length >= 2 * retainedMax) this.#losses = this.#losses.slice(-retainedMax);
 	}
 
-	/** @param inFlight the in-flight messages at the previous call */
+	/**
+	 * Discards losses before `fromUs` and returns the rest.
+	 * @param inFlight the in-flight messages at the previous call
+	 */
 	since(fromUs: number, inFlight: readonly InFlightSummary[]): readonly LostMessage[] {
-		this.#lost = this.#lost.filter(({ flight: { lostUs } }) => lostUs >= fromUs).slice(-retainedMax);
-		const first = Math.max(0, this.#lost.length - this.#unmatchedCount);
+		this.#losses = this.#losses.filter(({ flight: { lostUs } }) => lostUs >= fromUs).slice(-retainedMax);
+		const firstIndex = Math.max(0, this.#losses.length - this.#unmatchedCount);
 		this.#unmatchedCount = 0;
-		if (first < this.#lost.length && inFlight.length > 0) this.#matchFlights(first, inFlight);
-		return this.#lost.map(({ flight }) => flight);
+		if (firstIndex < this.#losses.length && inFlight.length > 0) this.#matchFlights(firstIndex, inFlight);
+		return this.#losses.map(({ flight }) => flight);
 	}
 
-	#matchFlights(first: number, inFlight: readonly InFlightSummary[]): void {
+	#matchFlights(firstIndex: number, inFlight: readonly InFlightSummary[]): void {
 		const flightsByKey = new Map(inFlight.map((flight) => [keyOf(flight), flight]));
-		for (let i = first; i < this.#lost.length; i++) {
-			const { flight, link } = this.#lost[i] as Loss;
+		for (let i = firstIndex; i < this.#losses.length; i++) {
+			const { flight, link } = this.#losses[i] as Loss;
 			const lastSeen = flightsByKey.get(keyOf(flight));
 			// A message that has moved to another link is no longer where it was seen.
 			if (lastSeen === undefined || lastSeen.link !== link) continue;
 			const { direction, enteredUs, isReply } = lastSeen;
 			const arrivesUs = Number.isFinite(lastSeen.arrivesUs) ? Math.max(lastSeen.arrivesUs, flight.lostUs) : flight.lostUs;
-			this.#lost[i] = { link, flight: { ...flight, link, direction, enteredUs, arrivesUs, isReply } };
+			this.#losses[i] = { link, flight: { ...flight, link, direction, enteredUs, arrivesUs, isReply } };
 		}
 	}
 
 	/** Infers the direction from the link's ends. Gives link -1 for a link between two switches. */
-	#crossing({ from, to, link }: { readonly from: number; readonly to: number; readonly link: number }): Pick<InFlightSummary, "link" | "direction"> {
+	#inferDirection({ from, to, link }: { readonly from: number; readonly to: number; readonly link: number }): Pick<InFlightSummary, "link" | "direction"> {
 		const ends = this.#plan.links[link];
 		if (ends === undefined) return { link: -1, direction: "forward" };
 		if (ends.a === from || ends.b === to) return { link, direction: "forward" };

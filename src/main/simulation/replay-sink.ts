@@ -9,7 +9,7 @@ import type { ForkPoint } from "./cluster-protocol.ts";
 
 export class ReplaySink implements LogSink {
 	readonly #expected: ForkPoint["expected"];
-	#reached: Uint8Array | null = null;
+	#replayedDigest: Uint8Array | null = null;
 	#target: LogSink | null = null;
 
 	constructor({ expected }: ForkPoint) {
@@ -17,14 +17,14 @@ export class ReplaySink implements LogSink {
 	}
 
 	onBlock(block: LogBlock): void {
-		if (block.complete && block.block === this.#expected?.block) this.#reached = block.digest.slice();
+		if (block.complete && block.block === this.#expected?.block) this.#replayedDigest = block.digest.slice();
 		this.#target?.onBlock(block);
 	}
 
 	/** @throws QuorateError `verify-differs` if the replay differs from the recording */
 	check(): void {
 		if (this.#expected === null) return;
-		if (this.#reached !== null && sameBytes(this.#reached, this.#expected.digest)) return;
+		if (this.#replayedDigest !== null && sameBytes(this.#replayedDigest, this.#expected.digest)) return;
 		throw new QuorateError("verify-differs", "The session cannot be continued: when repeated, its events differ", {
 			kept: "The file was not changed.",
 			advice: "It was saved by another version of Quorate. `quorate verify` shows the first difference.",

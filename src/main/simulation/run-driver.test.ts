@@ -3,8 +3,8 @@ import { type DriverHarness, paused, referenceDigest, runDriver, script, send } 
 import type { RecordedCommand } from "../../core/kernel.ts";
 import type { ToCluster } from "./cluster-protocol.ts";
 
-describe("a driven run", () => {
-	test("has the same digest at any speed", async () => {
+describe("RunDriver", () => {
+	test("produces the same digest at any speed", async () => {
 		const digests = await Promise.all((["max", 0.5, 100] as const).map(async (speed) => (await runDriver({ task: { speed } })).outcome.digest));
 		expect(digests).toEqual([referenceDigest(), referenceDigest(), referenceDigest()]);
 	});
@@ -21,11 +21,11 @@ describe("a driven run", () => {
 		expect(driving.sleepCount).toBeLessThan(outcome.wallMs / 4);
 	});
 
-	test("sleeps in proportion to its CPU share", async () => {
-		const alone = await runDriver();
-		const shared = await runDriver({ onSleep: script({ when: () => true, act: send({ kind: "share", ratio: 0.001 }) }) });
-		expect(shared.outcome.digest).toBe(referenceDigest());
-		expect(shared.outcome.wallMs).toBeGreaterThan(alone.outcome.wallMs * 20);
+	test("takes much longer with a small CPU share, and produces the same digest", async () => {
+		const fullShare = await runDriver();
+		const smallShare = await runDriver({ onSleep: script({ when: () => true, act: send({ kind: "share", ratio: 0.001 }) }) });
+		expect(smallShare.outcome.digest).toBe(referenceDigest());
+		expect(smallShare.outcome.wallMs).toBeGreaterThan(fullShare.outcome.wallMs * 20);
 	});
 
 	test("finishes with check results, view and digest", async () => {
@@ -38,29 +38,29 @@ describe("a driven run", () => {
 
 	test("reports its status at the requested interval and at the end", async () => {
 		const { driving } = await runDriver({ task: { speed: 1, statusEveryMs: 100 } });
-		const states = driving.of("status").map(({ status }) => status);
-		expect(states.length).toBeGreaterThan(17);
-		expect(states.length).toBeLessThan(24);
-		expect(states.at(-1)).toMatchObject({ mode: "ended", virtualUs: 2_000_000 });
-		expect(states.at(10)?.paceRatio).toBeCloseTo(1, 1);
+		const statuses = driving.of("status").map(({ status }) => status);
+		expect(statuses.length).toBeGreaterThan(17);
+		expect(statuses.length).toBeLessThan(24);
+		expect(statuses.at(-1)).toMatchObject({ mode: "ended", virtualUs: 2_000_000 });
+		expect(statuses.at(10)?.paceRatio).toBeCloseTo(1, 1);
 	});
 
-	test("reports in-flight and lost messages only for a window", async () => {
-		const loss = { atUs: 1_000_000, line: "set link a b lossRatio 1" };
-		const { driving } = await runDriver({ task: { speed: 0.1, statusEveryMs: 1, forWindow: true, initialCommands: [loss] } });
-		const states = driving.of("status").map(({ status }) => status);
-		const withFlights = states.filter(({ renderState: messages }) => (messages?.flights.length ?? 0) > 0);
+	test("reports in-flight and lost messages only if the task tracks live state", async () => {
+		const lossCommand = { atUs: 1_000_000, line: "set link a b lossRatio 1" };
+		const { driving } = await runDriver({ task: { speed: 0.1, statusEveryMs: 1, forWindow: true, initialCommands: [lossCommand] } });
+		const statuses = driving.of("status").map(({ status }) => status);
+		const withFlights = statuses.filter(({ renderState }) => (renderState?.flights.length ?? 0) > 0);
 		expect(withFlights.length).toBeGreaterThan(10);
-		for (const { virtualUs, renderState: messages, view } of states) {
+		for (const { virtualUs, renderState, view } of statuses) {
 			const { sent, delivered, dropped } = view.messages;
-			expect(messages?.wallsUs).toEqual([virtualUs, virtualUs]);
-			expect(messages?.flights).toHaveLength(sent - delivered - (dropped.loss ?? 0));
-			for (const { enteredUs, arrivesUs } of messages?.flights ?? []) expect([enteredUs < virtualUs, arrivesUs >= virtualUs]).toEqual([true, true]);
-			for (const { lostUs } of messages?.lost ?? []) expect([lostUs < virtualUs, lostUs >= virtualUs - 70_000]).toEqual([true, true]);
-			expect((messages?.lost.length ?? 0) > 0).toBe(virtualUs > loss.atUs);
+			expect(renderState?.wallsUs).toEqual([virtualUs, virtualUs]);
+			expect(renderState?.flights).toHaveLength(sent - delivered - (dropped.loss ?? 0));
+			for (const { enteredUs, arrivesUs } of renderState?.flights ?? []) expect([enteredUs < virtualUs, arrivesUs >= virtualUs]).toEqual([true, true]);
+			for (const { lostUs } of renderState?.lost ?? []) expect([lostUs < virtualUs, lostUs >= virtualUs - 70_000]).toEqual([true, true]);
+			expect((renderState?.lost.length ?? 0) > 0).toBe(virtualUs > lossCommand.atUs);
 		}
-		const plain = await runDriver({ task: { speed: 0.1, statusEveryMs: 1 } });
-		expect(plain.driving.of("status").every(({ status }) => status.renderState === undefined)).toBe(true);
+		const headless = await runDriver({ task: { speed: 0.1, statusEveryMs: 1 } });
+		expect(headless.driving.of("status").every(({ status }) => status.renderState === undefined)).toBe(true);
 	});
 
 	test("stops on request with an unfinished outcome", async () => {
@@ -72,7 +72,7 @@ describe("a driven run", () => {
 		expect(driving.of("ended")).toEqual([]); // the cluster thread posts `ended`, not the driver
 	});
 
-	test("that continues a file does not stop before reaching the file's end", async () => {
+	test("when continuing a file, does not stop before reaching the file's end", async () => {
 		const { outcome } = await runDriver({ task: { speed: 1, catchUpUs: 1_500_000 }, onSleep: script({ when: () => true, act: send({ kind: "stop" }) }) });
 		expect(outcome).toMatchObject({ finished: false, virtualUs: 1_500_000 });
 	});
@@ -112,7 +112,7 @@ describe("pausing", () => {
 		expect(outcome.digest).toBe(referenceDigest());
 	});
 
-	test("happens only when a check starts to fail", async () => {
+	test("happens once, when a check starts to fail", async () => {
 		const { driving } = await runDriver({
 			task: { pauseWhen: { kind: "checkFails" }, initialCommands: [{ atUs: 500_000, line: "crash b" }] },
 			onSleep: script({ when: paused(1), act: send({ kind: "resume" }) }),
@@ -137,13 +137,13 @@ describe("a run that is replayed after a hang", () => {
 	});
 
 	test("reports no line twice", async () => {
-		const lines = async (linesFromIndex: number) => {
+		const reportedLines = async (linesFromIndex: number) => {
 			const { driving } = await runDriver({ task: { linesFromIndex, reportsLines: true, commands } });
 			return driving.of("lines").flatMap(({ lines: batch }) => batch);
 		};
-		const all = await lines(0);
-		const haltIndex = all.findIndex(({ text }) => text === "b was stopped because its program did not respond");
+		const allLines = await reportedLines(0);
+		const haltIndex = allLines.findIndex(({ text }) => text === "b was stopped because its program did not respond");
 		expect(haltIndex).toBeGreaterThanOrEqual(0);
-		expect(await lines((all[haltIndex]?.index ?? 0) + 1)).toEqual(all.slice(haltIndex + 1));
+		expect(await reportedLines((allLines[haltIndex]?.index ?? 0) + 1)).toEqual(allLines.slice(haltIndex + 1));
 	});
 });

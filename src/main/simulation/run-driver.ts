@@ -1,7 +1,7 @@
 /**
- * Drives one run on the cluster thread. Advances the kernel in short slices, and between them handles requests, paces the run,
- * reports status and flushes the recording. Wall time is not used below this layer, and here it affects only when the run is
- * observed, never its events.
+ * Drives one run on the cluster thread. Advances the kernel in short slices of simulation windows (its time steps), and between
+ * slices handles requests, paces the run, reports status and flushes the recording. Wall time is not used below this layer, and here
+ * it affects only when the run is observed, never its events.
  */
 import { CheckSet } from "../../core/checks/check-set.ts";
 import type { Executor } from "../../core/executor.ts";
@@ -39,7 +39,7 @@ export interface RunDriverDependencies {
 /** Target duration of a slice. Requests are handled between slices. */
 const sliceMsMin = 4;
 const sliceMsMax = 12;
-const windowsMaxLimit = 1_048_576;
+const windowsPerSliceMax = 1_048_576;
 /** Longest sleep while waiting for the next event to be due. */
 const sleepMsMax = 20;
 /** Shortest sleep of a run that keeps its pace. Waking for every event would keep a core busy. */
@@ -48,13 +48,13 @@ const sleepMsMin = 4;
 const pausedSleepMs = 250;
 /** Polling interval while a commit is pending. */
 const commitPollMs = 5;
-const paceWindowMs = 1_000;
+const paceSampleMs = 1_000;
 
 export class RunDriver {
 	readonly #dependencies: RunDriverDependencies;
 	readonly #task: RunTask;
 	readonly #kernel: Kernel;
-	readonly #view: Projection;
+	readonly #projection: Projection;
 	readonly #checks: CheckSet;
 	/** Null for a headless run. */
 	readonly #liveState: LiveState | null;
@@ -67,12 +67,14 @@ export class RunDriver {
 	#requests: ToCluster[] = [];
 	#mode: RunMode = "running";
 	#isStopped = false;
+	/** Time at which the run next pauses or ends. */
 	#goalUs: number;
 	/** Id of the latest pause, resume or step request; see `ToCluster`. */
-	#sequence = 0;
-	#windowsMax = 64;
+	#requestSequence = 0;
+	/** Simulation windows per slice; adapts to the target slice duration. */
+	#windowsPerSlice = 64;
 	/** Largest fraction of wall time that this run may use. */
-	#shareRatio = 1;
+	#cpuShareRatio = 1;
 	#statusDueMs = 0;
 	/** `committedEvents` of the last status report. */
 	#reportedCommittedEvents = 0;
@@ -88,10 +90,10 @@ export class RunDriver {
 		this.#recording = new RunRecording(dependencies);
 		this.#kernel = this.#makeKernel(executor);
 		this.#pendingCommands = new PendingCommands(this.#kernel, task.untilUs, (message) => dependencies.post(message));
-		this.#view = new Projection(task.plan);
+		this.#projection = new Projection(task.plan);
 		this.#lines = new EventLines(task.plan, { index: task.linesFromIndex, atUs: task.fork?.atUs ?? 0 });
 		const { log } = this.#kernel;
-		log.observe({ onEvent: (words, start) => this.#view.apply(words, start) });
+		log.observe({ onEvent: (words, start) => this.#projection.apply(words, start) });
 		log.observe(new CommandRecorder(this.#kernel, (command, rejectionReason) => this.#onCommand(command, rejectionReason)));
 		if (task.reportsLines) log.observe(this.#lines);
 		this.#checks = new CheckSet(task.plan, dependencies.services);
@@ -197,17 +199,17 @@ export class RunDriver {
 		const endMs = this.#dependencies.nowMs();
 		const isOnPace = this.#pacer.speed !== "max" && this.#kernel.nowUs >= targetUs;
 		const dueMs = Math.max(isOnPace ? sleepMsMin : 0, this.#pacer.msUntil(nextUs, endMs));
-		return Math.max((endMs - nowMs) * (1 / this.#shareRatio - 1), Math.min(sleepMsMax, dueMs));
+		return Math.max((endMs - nowMs) * (1 / this.#cpuShareRatio - 1), Math.min(sleepMsMax, dueMs));
 	}
 
 	/** Advances by a number of windows that adapts to the target slice duration. */
 	#advance(untilUs: number): void {
 		const startMs = this.#dependencies.nowMs();
 		const isTimeUp = (): boolean => this.#dependencies.nowMs() - startMs > sliceMsMin;
-		const outcome = this.#breakpoints.advance({ untilUs, windowsMax: this.#windowsMax, isTimeUp });
-		const tookMs = this.#dependencies.nowMs() - startMs;
-		if (outcome === "windows" && tookMs < sliceMsMin) this.#windowsMax = Math.min(windowsMaxLimit, this.#windowsMax * 2);
-		else if (tookMs > sliceMsMax) this.#windowsMax = Math.max(1, this.#windowsMax >>> 1);
+		const outcome = this.#breakpoints.advance({ untilUs, windowsMax: this.#windowsPerSlice, isTimeUp });
+		const elapsedMs = this.#dependencies.nowMs() - startMs;
+		if (outcome === "windows" && elapsedMs < sliceMsMin) this.#windowsPerSlice = Math.min(windowsPerSliceMax, this.#windowsPerSlice * 2);
+		else if (elapsedMs > sliceMsMax) this.#windowsPerSlice = Math.max(1, this.#windowsPerSlice >>> 1);
 	}
 
 	#handleRequests(): void {
@@ -223,7 +225,7 @@ export class RunDriver {
 				this.#isStopped = true;
 				return;
 			case "pause":
-				this.#sequence = request.sequence ?? 0;
+				this.#requestSequence = request.sequence ?? 0;
 				this.#pause("asked");
 				return;
 			case "resume":
@@ -233,7 +235,7 @@ export class RunDriver {
 				this.#resume(Math.min(request.untilUs, this.#task.untilUs), request);
 				return;
 			case "step":
-				this.#sequence = request.sequence ?? 0;
+				this.#requestSequence = request.sequence ?? 0;
 				if (this.#kernel.nextUs < this.#task.untilUs) this.#kernel.step();
 				this.#pause("step");
 				return;
@@ -241,7 +243,7 @@ export class RunDriver {
 				this.#pacer.anchor(this.#dependencies.nowMs(), this.#kernel.nowUs, request.speed);
 				return;
 			case "share":
-				this.#shareRatio = request.ratio;
+				this.#cpuShareRatio = request.ratio;
 				return;
 			case "pauseWhen":
 				this.#setBreakpoint(request.predicate);
@@ -271,7 +273,7 @@ export class RunDriver {
 		this.#breakpoints.isHit = false;
 		this.#mode = "paused";
 		this.#syncState();
-		this.#dependencies.post({ kind: "paused", virtualUs: this.#kernel.nowUs, reason, sequence: this.#sequence });
+		this.#dependencies.post({ kind: "paused", virtualUs: this.#kernel.nowUs, reason, sequence: this.#requestSequence });
 	}
 
 	/** Applies commands that are due now even though the run is paused. Nothing is applied at the run's end. */
@@ -294,16 +296,16 @@ export class RunDriver {
 	}
 
 	#resume(goalUs: number, { sequence = 0 }: { readonly sequence?: number }): void {
-		this.#sequence = sequence;
+		this.#requestSequence = sequence;
 		this.#goalUs = goalUs;
 		this.#mode = "running";
 		this.#pacer.anchor(this.#dependencies.nowMs(), this.#kernel.nowUs);
 		this.#statusDueMs = 0;
 	}
 
-	#setBreakpoint(predicate: Breakpoint | null): void {
-		const known = predicate?.kind === "leader" ? this.#liveState?.board(serviceStanding.namesIn(this.#task.plan)).entries : undefined;
-		this.#breakpoints.watch(predicate, known ?? []);
+	#setBreakpoint(breakpoint: Breakpoint | null): void {
+		const knownFacts = breakpoint?.kind === "leader" ? this.#liveState?.board(serviceStanding.namesIn(this.#task.plan)).entries : undefined;
+		this.#breakpoints.watch(breakpoint, knownFacts ?? []);
 	}
 
 	#submitCommand(request: ToCluster & { readonly kind: "command" }): void {
@@ -314,8 +316,8 @@ export class RunDriver {
 	}
 
 	#reportFacts(id: number, names: readonly number[]): void {
-		const part = this.#liveState?.board(names) ?? { entries: [], omitted: 0 };
-		this.#dependencies.post({ kind: "facts", id, atUs: this.#kernel.nowUs, ...part });
+		const result = this.#liveState?.board(names) ?? { entries: [], omitted: 0 };
+		this.#dependencies.post({ kind: "facts", id, atUs: this.#kernel.nowUs, ...result });
 	}
 
 	#moveFile(id: number, path: string): void {
@@ -349,7 +351,7 @@ export class RunDriver {
 	}
 
 	#reportStatus(nowMs: number): void {
-		this.#view.advanceTo(this.#kernel.nowUs);
+		this.#projection.advanceTo(this.#kernel.nowUs);
 		this.#reportedCommittedEvents = this.#recording.committedEvents;
 		this.#dependencies.post({
 			kind: "status",
@@ -360,7 +362,7 @@ export class RunDriver {
 				wallMs: nowMs - this.#startMs,
 				paceRatio: this.#pace.ratio,
 				speed: this.#pacer.speed,
-				view: this.#view.snapshot(),
+				view: this.#projection.snapshot(),
 				checks: this.#checks.verdicts(this.#kernel.nowUs),
 				committedEvents: this.#reportedCommittedEvents,
 				...(this.#liveState === null ? {} : { renderState: this.#liveState.renderState(this.#viewerPaceRatio) }),
@@ -376,7 +378,7 @@ export class RunDriver {
 	#measurePace(nowMs: number): void {
 		const { fromMs, fromUs } = this.#pace;
 		const { nowUs } = this.#kernel;
-		if (nowMs - fromMs < paceWindowMs && this.#pace.ratio > 0) return;
+		if (nowMs - fromMs < paceSampleMs && this.#pace.ratio > 0) return;
 		if (nowMs > fromMs) this.#pace = { fromMs: nowMs, fromUs: nowUs, ratio: (nowUs - fromUs) / 1_000 / (nowMs - fromMs) };
 	}
 
@@ -384,7 +386,7 @@ export class RunDriver {
 		this.#mode = "ended";
 		const { log, commands, nowUs } = this.#kernel;
 		const finished = !this.#isStopped && nowUs >= this.#task.untilUs && this.#recording.failure === null;
-		this.#view.advanceTo(nowUs);
+		this.#projection.advanceTo(nowUs);
 		const verdicts = this.#checks.verdicts(nowUs);
 		const wallMs = this.#dependencies.nowMs() - this.#startMs;
 		this.#kernel.flush();
@@ -399,7 +401,7 @@ export class RunDriver {
 			wallMs,
 			events: log.eventCount,
 			digest: log.digest(),
-			view: this.#view.snapshot(),
+			view: this.#projection.snapshot(),
 			verdicts,
 			commands,
 			committedEvents: this.#recording.committedEvents,

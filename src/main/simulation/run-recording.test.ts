@@ -78,7 +78,7 @@ describe("a flush request", () => {
 
 	test("is acknowledged only after its events are committed, and concurrent requests share one commit", async () => {
 		const eventsAtRequest = new Map<number, number>();
-		const commits: number[] = [];
+		const commitCounts: number[] = [];
 		const requestFlush =
 			(...ids: readonly number[]) =>
 			(driving: DriverHarness): void => {
@@ -92,49 +92,49 @@ describe("a flush request", () => {
 			onSleep: script(
 				{
 					when: past(300_000),
-					act: (current) => {
-						if (current.recorder !== null) current.recorder.isStuck = true;
-						requestFlush(1)(current);
+					act: (harness) => {
+						if (harness.recorder !== null) harness.recorder.isStuck = true;
+						requestFlush(1)(harness);
 					},
 				},
 				{ when: past(305_000), act: requestFlush(2, 3, 4) },
 				{
 					when: past(310_000),
-					act: (current) => {
-						expect(current.of("flushed")).toEqual([]);
-						if (current.recorder !== null) current.recorder.isStuck = false;
-						commits.push(current.recorder?.commits ?? 0);
+					act: (harness) => {
+						expect(harness.of("flushed")).toEqual([]);
+						if (harness.recorder !== null) harness.recorder.isStuck = false;
+						commitCounts.push(harness.recorder?.commits ?? 0);
 					},
 				},
 				{
 					when: ({ posted }) => posted.filter(({ kind }) => kind === "flushed").length === 4,
-					act: (current) => void commits.push(current.recorder?.commits ?? 0),
+					act: (harness) => void commitCounts.push(harness.recorder?.commits ?? 0),
 				},
 			),
 		});
 		const replies = driving.of("flushed");
 		expect(replies.map(({ id }) => id)).toEqual([1, 2, 3, 4]);
 		for (const { id, committedEvents } of replies) expect(committedEvents).toBeGreaterThanOrEqual(eventsAtRequest.get(id) ?? Number.POSITIVE_INFINITY);
-		expect((commits[1] ?? 0) - (commits[0] ?? 0)).toBe(1);
+		expect((commitCounts[1] ?? 0) - (commitCounts[0] ?? 0)).toBe(1);
 	});
 
 	test("covers the effects of earlier requests, including steps", async () => {
-		let events = 0;
+		let eventsAtFlush = 0;
 		const { driving } = await runDriver({
 			task: { recording, startPaused: true },
 			onSleep: script(
 				{ when: ({ sleepCount }) => sleepCount >= 5, act: send({ kind: "step" }, { kind: "step" }, { kind: "step" }, flushRequest(7)) },
 				{
 					when: ({ posted }) => posted.some(({ kind }) => kind === "flushed"),
-					act: (current) => {
-						events = current.driver.events;
-						current.send({ kind: "resume" });
+					act: (harness) => {
+						eventsAtFlush = harness.driver.events;
+						harness.send({ kind: "resume" });
 					},
 				},
 			),
 		});
-		expect(events).toBeGreaterThanOrEqual(3);
-		expect(driving.of("flushed")).toEqual([{ kind: "flushed", id: 7, committedEvents: events }]);
+		expect(eventsAtFlush).toBeGreaterThanOrEqual(3);
+		expect(driving.of("flushed")).toEqual([{ kind: "flushed", id: 7, committedEvents: eventsAtFlush }]);
 	});
 
 	test("is acknowledged immediately if the run is not recorded", async () => {
@@ -144,9 +144,9 @@ describe("a flush request", () => {
 });
 
 describe("a branch", () => {
-	const earlier: readonly RecordedCommand[] = [{ atUs: 300_000, line: "pause b", origin: "user" }];
+	const parentCommands: readonly RecordedCommand[] = [{ atUs: 300_000, line: "pause b", origin: "user" }];
 	const fork: Partial<RunTask> = {
-		commands: earlier,
+		commands: parentCommands,
 		fork: { atUs: 1_000_000, expected: null },
 		initialCommands: [{ atUs: 1_200_000, line: "resume b" }],
 		recording: { kind: "from-fork", path: "memory", parent: 0, name: "mine" },
@@ -154,20 +154,20 @@ describe("a branch", () => {
 
 	test("replays its parent unpaced, then diverges at the branch point", async () => {
 		const { outcome, driving } = await runDriver({ task: { ...fork, speed: 1 } });
-		expect(outcome.digest).toBe(referenceDigest([...earlier, { atUs: 1_200_000, line: "resume b", origin: "user" }]));
+		expect(outcome.digest).toBe(referenceDigest([...parentCommands, { atUs: 1_200_000, line: "resume b", origin: "user" }]));
 		expect(outcome.wallMs).toBeGreaterThan(990);
 		expect(outcome.wallMs).toBeLessThan(1_100);
 		expect(driving.of("initialCommandsAccepted")[0]?.commands).toEqual([{ atUs: 1_200_000, line: "resume b", origin: "user" }]);
 	});
 
 	test("records from the branch point, including earlier commands", async () => {
-		const before = new Kernel({ plan: driverPlan, seed: 1, executor: new InlineExecutor(driverRegistry), commands: earlier });
-		before.advance({ untilUs: 1_000_000 });
+		const parentKernel = new Kernel({ plan: driverPlan, seed: 1, executor: new InlineExecutor(driverRegistry), commands: parentCommands });
+		parentKernel.advance({ untilUs: 1_000_000 });
 		const { driving } = await runDriver({ task: fork });
 		expect(driving.recorder?.target).toEqual({
 			kind: "fork",
 			path: "memory",
-			branch: { parent: 0, forkIndex: before.log.eventCount, forkUs: 1_000_000, name: "mine" },
+			branch: { parent: 0, forkIndex: parentKernel.log.eventCount, forkUs: 1_000_000, name: "mine" },
 		});
 		expect(driving.recorder?.commands.map(({ line }) => line)).toEqual(["pause b", "resume b"]);
 	});

@@ -1,6 +1,6 @@
 /**
- * Connects a run to its recorder: from the first event, from the branch point, or not at all. Keeps the file close behind the run,
- * and level with it while paused. Runs on the cluster thread; the recorder does the writing.
+ * Connects a run to its recorder: from the first event, from the branch point, or not at all. Flushes periodically while running,
+ * and completely on a pause. Runs on the cluster thread; the recorder does the writing.
  */
 import type { Kernel } from "../../core/kernel.ts";
 import { QuorateError } from "../../shared/errors.ts";
@@ -90,7 +90,7 @@ export class RunRecording {
 		return this.#flushRequests.length > 0;
 	}
 
-	/** Posts `flush` once all events so far are committed. */
+	/** Posts `flushed` once all events so far are committed. */
 	requestFlush(id: number, kernel: Kernel, nowMs: number): void {
 		this.#flushRequests.push({ id, events: kernel.log.eventCount });
 		this.serveFlushRequests(kernel, nowMs);

@@ -33,19 +33,19 @@ export class HandlerProgress {
 		this.#words = new Int32Array(memory, slot * slotWords * 4, slotWords);
 	}
 
-	static memoryFor(threads: number): SharedArrayBuffer {
-		return new SharedArrayBuffer(threads * slotWords * 4);
+	static memoryFor(threadCount: number): SharedArrayBuffer {
+		return new SharedArrayBuffer(threadCount * slotWords * 4);
 	}
 
 	enter(node: number, incarnation: number, step: number, atUs: number): void {
-		const memory = this.#words;
-		memory[nodeWord] = node;
-		memory[incarnationWord] = incarnation;
-		memory[stepWord] = step;
-		writeUs(memory, atWord, atUs);
-		memory[insideWord] = 1;
+		const words = this.#words;
+		words[nodeWord] = node;
+		words[incarnationWord] = incarnation;
+		words[stepWord] = step;
+		writeUs(words, atWord, atUs);
+		words[insideWord] = 1;
 		// Published last, so a reader that sees a stable count also sees the fields above.
-		Atomics.store(memory, countWord, ((memory[countWord] as number) + 1) | 0);
+		Atomics.store(words, countWord, ((words[countWord] as number) + 1) | 0);
 	}
 
 	leave(): void {
@@ -63,14 +63,14 @@ export class HandlerProgress {
 
 	/** The running handler, or null. */
 	read(): RunningHandler | null {
-		const memory = this.#words;
-		const count = Atomics.load(memory, countWord);
-		if (Atomics.load(memory, insideWord) === 0) return null;
+		const words = this.#words;
+		const count = Atomics.load(words, countWord);
+		if (Atomics.load(words, insideWord) === 0) return null;
 		return {
-			node: memory[nodeWord] as number,
-			incarnation: memory[incarnationWord] as number,
-			step: memory[stepWord] as number,
-			atUs: readUs(memory, atWord),
+			node: words[nodeWord] as number,
+			incarnation: words[incarnationWord] as number,
+			step: words[stepWord] as number,
+			atUs: readUs(words, atWord),
 			count,
 		};
 	}

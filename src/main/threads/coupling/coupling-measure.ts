@@ -27,7 +27,7 @@ export interface CouplingOptions {
 }
 
 /** Reports one step of progress. */
-type Tick = () => void;
+type ReportProgress = () => void;
 
 const workerTimeoutMs = 60_000;
 const rounds = 10;
@@ -78,32 +78,32 @@ async function request<Reply>(worker: Worker, task: CouplingTask): Promise<Reply
 	return ((await reply) as [Reply])[0];
 }
 
-async function measureCounter(group: WorkerGroup, { times, roundTrips }: CouplingOptions, tick: Tick): Promise<CouplingReport["counter"]> {
+async function measureCounter(group: WorkerGroup, { times, roundTrips }: CouplingOptions, reportProgress: ReportProgress): Promise<CouplingReport["counter"]> {
 	const totalIncrements = times * group.workers.length * rounds;
 	// Use several rounds: on a busy computer, the threads of one round may run sequentially and lose no update.
-	const count = (atomic: boolean, length: number) => {
-		const results = Array.from({ length }, () => {
-			tick();
+	const runRounds = (atomic: boolean, roundCount: number) => {
+		const results = Array.from({ length: roundCount }, () => {
+			reportProgress();
 			return group.runShared((_, memory) => ({ kind: "count", memory, times, atomic }));
 		});
 		return { ms: results.reduce((sum, { ms }) => sum + ms, 0), number: results.reduce((sum, { number }) => sum + number, 0) };
 	};
-	count(true, 1);
-	count(false, 1);
-	const atomic = count(true, rounds);
-	const plain = count(false, rounds);
-	tick();
-	const [first] = group.workers as readonly [Worker, ...Worker[]];
-	for (let i = 0; i < 200; i++) await request(first, { kind: "echo", value: i });
+	runRounds(true, 1);
+	runRounds(false, 1);
+	const atomic = runRounds(true, rounds);
+	const plain = runRounds(false, rounds);
+	reportProgress();
+	const [echoWorker] = group.workers as readonly [Worker, ...Worker[]];
+	for (let i = 0; i < 200; i++) await request(echoWorker, { kind: "echo", value: i });
 	const startedMs = performance.now();
-	for (let i = 0; i < roundTrips; i++) await request(first, { kind: "echo", value: i });
-	const tripsMs = performance.now() - startedMs;
+	for (let i = 0; i < roundTrips; i++) await request(echoWorker, { kind: "echo", value: i });
+	const roundTripsMs = performance.now() - startedMs;
 	const nanosecondsPer = (ms: number, count: number): number => (ms * 1e6) / count;
 	return {
 		times: totalIncrements,
 		atomic: { counted: atomic.number, nanosecondsEach: nanosecondsPer(atomic.ms, totalIncrements) },
 		plain: { counted: plain.number, lostRatio: 1 - plain.number / totalIncrements, nanosecondsEach: nanosecondsPer(plain.ms, totalIncrements) },
-		roundTrip: { times: roundTrips, nanosecondsEach: nanosecondsPer(tripsMs, roundTrips) },
+		roundTrip: { times: roundTrips, nanosecondsEach: nanosecondsPer(roundTripsMs, roundTrips) },
 	};
 }
 
@@ -122,7 +122,7 @@ async function measureSum(group: WorkerGroup, { items }: CouplingOptions): Promi
 	await runWithMessages();
 	const shared = runShared();
 	const sent = await runWithMessages();
-	const isRight = shared.number === expected && sent.answers.reduce((sum, share) => (sum + share) | 0, 0) === expected;
+	const isRight = shared.number === expected && sent.answers.reduce((sum, partialSum) => (sum + partialSum) | 0, 0) === expected;
 	return { items, isRight, sharedMs: shared.ms, sentMs: sent.ms };
 }
 
@@ -166,14 +166,14 @@ async function measureDeath({ entry, lockMs }: CouplingOptions): Promise<Couplin
 export async function measureCoupling(options: CouplingOptions): Promise<CouplingReport> {
 	const group = new WorkerGroup(options.entry, options.threads);
 	let done = 0;
-	const tick = (): void => options.onProgress?.(done++, progressSteps);
+	const reportProgress = (): void => options.onProgress?.(done++, progressSteps);
 	try {
-		const counter = await measureCounter(group, options, tick);
-		tick();
+		const counter = await measureCounter(group, options, reportProgress);
+		reportProgress();
 		const sum = await measureSum(group, options);
-		tick();
+		reportProgress();
 		const matrix = await measureMatrix(group, options);
-		tick();
+		reportProgress();
 		return { threads: options.threads, cores: availableParallelism(), counter, sum, matrix, death: await measureDeath(options) };
 	} finally {
 		await group.close();

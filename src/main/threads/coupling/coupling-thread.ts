@@ -32,12 +32,12 @@ export const wordOffsets = { number: 0, ready: 16, start: 32, done: 48, lock: 64
 const rendezvousMsMax = 20;
 
 /** Multiplies rows by a square matrix. The shared-memory and message-passing variants both use this loop. */
-export function multiplyRows(rows: Float64Array, by: Float64Array, order: number, out: Float64Array): void {
-	const count = rows.length / order;
-	for (let row = 0; row < count; row++) {
+export function multiplyRows(rows: Float64Array, matrix: Float64Array, order: number, out: Float64Array): void {
+	const rowCount = rows.length / order;
+	for (let row = 0; row < rowCount; row++) {
 		for (let column = 0; column < order; column++) {
 			let cell = 0;
-			for (let k = 0; k < order; k++) cell += (rows[row * order + k] as number) * (by[k * order + column] as number);
+			for (let k = 0; k < order; k++) cell += (rows[row * order + k] as number) * (matrix[k * order + column] as number);
 			out[row * order + column] = cell;
 		}
 	}
@@ -63,12 +63,12 @@ function runSynchronised(memory: SharedArrayBuffer, work: (shared: Int32Array) =
 	Atomics.notify(shared, wordOffsets.done);
 }
 
-function count(shared: Int32Array, times: number, atomic: boolean): void {
+function incrementCounter(shared: Int32Array, times: number, atomic: boolean): void {
 	if (atomic) for (let i = 0; i < times; i++) Atomics.add(shared, wordOffsets.number, 1);
 	else for (let i = 0; i < times; i++) shared[wordOffsets.number] = (shared[wordOffsets.number] as number) + 1;
 }
 
-function sumOf(numbers: Int32Array, from: number, to: number): number {
+function sumRange(numbers: Int32Array, from: number, to: number): number {
 	let sum = 0;
 	for (let i = from; i < to; i++) sum = (sum + (numbers[i] as number)) | 0;
 	return sum;
@@ -77,10 +77,10 @@ function sumOf(numbers: Int32Array, from: number, to: number): number {
 function handleTask(task: CouplingTask): void {
 	switch (task.kind) {
 		case "count":
-			runSynchronised(task.memory, (shared) => count(shared, task.times, task.atomic));
+			runSynchronised(task.memory, (shared) => incrementCounter(shared, task.times, task.atomic));
 			return;
 		case "sumShared":
-			runSynchronised(task.memory, (shared) => void Atomics.add(shared, wordOffsets.number, sumOf(new Int32Array(task.numbers), task.from, task.to)));
+			runSynchronised(task.memory, (shared) => void Atomics.add(shared, wordOffsets.number, sumRange(new Int32Array(task.numbers), task.from, task.to)));
 			return;
 		case "rowsShared":
 			runSynchronised(task.memory, () => {
@@ -94,7 +94,7 @@ function handleTask(task: CouplingTask): void {
 			parentPort?.postMessage(task.value);
 			return;
 		case "sumSent":
-			parentPort?.postMessage(sumOf(task.numbers, 0, task.numbers.length));
+			parentPort?.postMessage(sumRange(task.numbers, 0, task.numbers.length));
 			return;
 		case "rowsSent": {
 			const out = new Float64Array(task.rows.length);

@@ -38,7 +38,7 @@ export interface GroupThreadData {
 }
 
 /** Spin iterations before sleeping on a ring; the next window usually follows soon. */
-const spins = 2_000;
+const spinCount = 2_000;
 
 class GroupLoop {
 	readonly #inbox: RingReceiver;
@@ -56,7 +56,7 @@ class GroupLoop {
 	/** Never returns; the kernel's thread terminates this one. */
 	run(): void {
 		for (let node = -1; ; ) {
-			while (!this.#inbox.receive()) this.#inbox.waitForFrame(spins, Number.POSITIVE_INFINITY);
+			while (!this.#inbox.receive()) this.#inbox.waitForFrame(spinCount, Number.POSITIVE_INFINITY);
 			if (this.#inbox.words[this.#inbox.start] === messageTags.node) node = readNode(this.#inbox);
 			else this.#handleMessage(node);
 		}
@@ -112,7 +112,7 @@ class GroupLoop {
 	#flush(): void {
 		this.#outbox.flush();
 		while (this.#outbox.hasBacklog) {
-			this.#outbox.waitForRoom(spins, Number.POSITIVE_INFINITY);
+			this.#outbox.waitForRoom(spinCount, Number.POSITIVE_INFINITY);
 			this.#outbox.flush();
 		}
 	}

@@ -46,10 +46,10 @@ export interface GroupsExecutorOptions {
 
 const ringBytesDefault = 1_048_576;
 /** A busy computer may need some seconds to start a thread. */
-const silentMsDefault = 60_000;
+const responseTimeoutMsDefault = 60_000;
 const youngHeapMb = 32;
 /** Spin iterations before sleeping on a ring; the groups finish a window at about the same time. */
-const spins = 2_000;
+const spinCount = 2_000;
 /** Polling interval for ring space while the inbox has a backlog. */
 const backlogPollMs = 1;
 
@@ -72,18 +72,18 @@ class RemoteGroup {
 	readonly #outbox: RingReceiver;
 	readonly #outputs = new Map<number, NodeOutput>();
 	readonly #progress: HandlerProgress;
-	readonly #silentMsMax: number;
+	readonly #responseTimeoutMs: number;
 	/** The node addressed by the last message. */
 	#node = -1;
 	#hasPendingRequest = false;
 	#inspection: NodeInspection | null = null;
 
 	constructor(
-		{ thread, heapMb, ringBytes = ringBytesDefault, silentMsMax = silentMsDefault }: GroupsExecutorOptions,
+		{ thread, heapMb, ringBytes = ringBytesDefault, silentMsMax = responseTimeoutMsDefault }: GroupsExecutorOptions,
 		data: Omit<GroupThreadData, "inbox" | "outbox">,
 	) {
 		this.#progress = new HandlerProgress(data.progressMemory, data.slot);
-		this.#silentMsMax = silentMsMax;
+		this.#responseTimeoutMs = silentMsMax;
 		const createRegion = (): RingRegion => ({ memory: new SharedArrayBuffer(ringFootprintBytes(ringBytes)), offsetBytes: 0, dataBytes: ringBytes });
 		const rings = { inbox: createRegion(), outbox: createRegion() };
 		this.#inbox = new RingSender(rings.inbox);
@@ -131,8 +131,8 @@ class RemoteGroup {
 		for (let output: NodeOutput | null = null; this.#hasPendingRequest; ) {
 			if (!outbox.receive()) {
 				this.#inbox.flush();
-				if (this.#inbox.hasBacklog) outbox.waitForFrame(spins, backlogPollMs);
-				else if (!outbox.waitForFrame(spins, this.#silentMsMax) && this.#progress.read() === null)
+				if (this.#inbox.hasBacklog) outbox.waitForFrame(spinCount, backlogPollMs);
+				else if (!outbox.waitForFrame(spinCount, this.#responseTimeoutMs) && this.#progress.read() === null)
 					throw new QuorateError("internal", "A thread of the simulation has ended", { advice: "Run with --executor inline." });
 				continue;
 			}
@@ -167,7 +167,7 @@ export class GroupsExecutor implements Executor {
 	readonly name = "groups";
 	readonly #options: GroupsExecutorOptions;
 	#groups: readonly RemoteGroup[] = [];
-	readonly #running = new Set<number>();
+	readonly #runningNodes = new Set<number>();
 
 	constructor(options: GroupsExecutorOptions) {
 		this.#options = options;
@@ -175,20 +175,20 @@ export class GroupsExecutor implements Executor {
 
 	open(plan: Plan, seed: number): void {
 		const { localExecutor, groupsMax, progressMemory } = this.#options;
-		const count = Math.min(groupsMax, plan.nodes.length);
-		this.#groups = Array.from({ length: count - 1 }, (_, index) => new RemoteGroup(this.#options, { plan, seed, progressMemory, slot: index + 1 }));
+		const groupCount = Math.min(groupsMax, plan.nodes.length);
+		this.#groups = Array.from({ length: groupCount - 1 }, (_, index) => new RemoteGroup(this.#options, { plan, seed, progressMemory, slot: index + 1 }));
 		localExecutor.open(plan, seed);
 	}
 
 	boot(input: BootInput): void {
-		this.#running.add(input.node);
+		this.#runningNodes.add(input.node);
 		const group = this.#groupOf(input.node);
 		if (group === null) this.#options.localExecutor.boot(input);
 		else encodeBoot(group.inboxOf(input.node), input);
 	}
 
 	stop(node: number): void {
-		this.#running.delete(node);
+		this.#runningNodes.delete(node);
 		const group = this.#groupOf(node);
 		if (group === null) this.#options.localExecutor.stop(node);
 		else encodeTag(group.inboxOf(node), messageTags.stop);
@@ -227,7 +227,7 @@ export class GroupsExecutor implements Executor {
 	}
 
 	inspect(node: number): NodeInspection | null {
-		if (!this.#running.has(node)) return null;
+		if (!this.#runningNodes.has(node)) return null;
 		const group = this.#groupOf(node);
 		return group === null ? this.#options.localExecutor.inspect(node) : group.inspect(node);
 	}
@@ -239,7 +239,7 @@ export class GroupsExecutor implements Executor {
 
 	/** Null for the local group. Assigned round-robin, because adjacent nodes in a plan often have similar load. */
 	#groupOf(node: number): RemoteGroup | null {
-		const count = this.#groups.length + 1;
-		return this.#groups[(node % count) - 1] ?? null;
+		const groupCount = this.#groups.length + 1;
+		return this.#groups[(node % groupCount) - 1] ?? null;
 	}
 }

@@ -34,13 +34,13 @@ const bootstrapSource = `
 
 /** A minimal CommonJS loader around the parts. Each part is evaluated on first use; for a service, that is when a node boots it. */
 const loader = {
-	head: "(function (outside) { const parts = {",
+	head: "(function (hostRequire) { const parts = {",
 	tail: `};
-		const made = {};
+		const exportsByPart = {};
 		function load(name) {
-			if (!Object.hasOwn(parts, name)) return outside(name);
-			if (!Object.hasOwn(made, name)) parts[name](load, (made[name] = {}));
-			return made[name];
+			if (!Object.hasOwn(parts, name)) return hostRequire(name);
+			if (!Object.hasOwn(exportsByPart, name)) parts[name](load, (exportsByPart[name] = {}));
+			return exportsByPart[name];
 		}`,
 } as const;
 
@@ -66,18 +66,18 @@ export class NodeProgram {
 /** Generates the script: a function that takes `require` and returns the main part and a service lookup. */
 export function programText(location: URL, services: readonly string[]): string {
 	const { readFileSync } = process.getBuiltinModule("node:fs");
-	const parts = JSON.parse(readFileSync(location, "utf8")) as PartsManifest;
-	const used = services.map((service) => {
-		const entry = parts.services[service];
+	const manifest = JSON.parse(readFileSync(location, "utf8")) as PartsManifest;
+	const usedServices = services.map((service) => {
+		const entry = manifest.services[service];
 		assert(entry !== undefined, `the service ${service} is part of the program`);
 		return { service, ...entry };
 	});
-	const files = dependencyClosure([mainPart, ...used.map(({ part }) => part)], parts.needs);
+	const files = dependencyClosure([mainPart, ...usedServices.map(({ part }) => part)], manifest.needs);
 	return [
 		loader.head,
 		...files.map((file) => `${JSON.stringify(`./${file}`)}: function (require, exports) {${readFileSync(new URL(file, location), "utf8")}\n},`),
 		loader.tail,
-		`const services = { ${used.map(({ service, part, name }) => `${JSON.stringify(service)}: () => load(${JSON.stringify(`./${part}`)}).${name}`).join(", ")} };`,
+		`const services = { ${usedServices.map(({ service, part, name }) => `${JSON.stringify(service)}: () => load(${JSON.stringify(`./${part}`)}).${name}`).join(", ")} };`,
 		`return { main: load("./${mainPart}"), services: { get: (service) => Object.hasOwn(services, service) ? services[service]() : undefined } };`,
 		"})",
 	].join("\n");

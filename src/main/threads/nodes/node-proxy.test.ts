@@ -25,7 +25,7 @@ const boot: BootInput = {
 };
 
 /** A proxy in the middle of a window, with helpers that play the node's thread. */
-function inWindow() {
+function setUpMidWindow() {
 	const memory = ThreadMemory.create({ inboxBytes: 1_024, outboxBytes: 4_096 });
 	const proxy = new NodeProxy(0);
 	proxy.attach(new NodeThread(1, 0, memory), boot);
@@ -35,9 +35,9 @@ function inWindow() {
 	const outbox = new RingSender(memory.outbox);
 	let progress: number = idle;
 	const moveTo = (next: number): boolean => {
-		const moved = memory.moveProgress(progress, next);
+		const didMove = memory.moveProgress(progress, next);
 		progress = next;
-		return moved;
+		return didMove;
 	};
 	return {
 		proxy,
@@ -60,7 +60,7 @@ function inWindow() {
 	};
 }
 
-function lamportsOf({ words, length }: RecordBuffer): number[] {
+function readLamports({ words, length }: RecordBuffer): number[] {
 	const stamps: number[] = [];
 	for (let start = 0; start < length; start += words[start + 1] as number) {
 		expect(words[start]).toBe(kindId("nodePaused"));
@@ -71,12 +71,12 @@ function lamportsOf({ words, length }: RecordBuffer): number[] {
 
 describe("abandoning a node", () => {
 	test("keeps the records of completed handlers and reports the failed one", () => {
-		const node = inWindow();
+		const node = setUpMidWindow();
 		node.start(11, 600);
 		node.sendRecords(11, 41, 42);
 		node.start(12, 700);
 		expect(node.proxy.abandon("hung")).toBe(true);
-		expect(lamportsOf(node.proxy.records)).toEqual([41, 42]);
+		expect(readLamports(node.proxy.records)).toEqual([41, 42]);
 		expect(node.proxy.result).toEqual({
 			nextUs: Number.POSITIVE_INFINITY,
 			handlers: 2,
@@ -87,20 +87,20 @@ describe("abandoning a node", () => {
 	});
 
 	test("discards the records of a handler whose thread died while sending them", () => {
-		const node = inWindow();
+		const node = setUpMidWindow();
 		node.start(11, 600);
 		node.sendRecords(11, 41);
 		node.start(12, 700);
 		node.moveTo(reporting(12));
 		node.sendRecords(12, 43);
 		expect(node.proxy.abandon("outOfMemory")).toBe(true);
-		expect(lamportsOf(node.proxy.records)).toEqual([41]);
+		expect(readLamports(node.proxy.records)).toEqual([41]);
 		expect(node.proxy.result.failure).toEqual({ reason: "outOfMemory", atUs: 700, step: 12, detail: "" });
 		expect(node.proxy.result.lamport).toBe(41);
 	});
 
-	test("seals the progress word, so that the thread cannot continue", () => {
-		const node = inWindow();
+	test("seals the progress word, so that the thread can no longer update it", () => {
+		const node = setUpMidWindow();
 		node.start(11, 600);
 		node.proxy.abandon("hung");
 		expect(node.memory.progress).toBe(sealed);
@@ -108,7 +108,7 @@ describe("abandoning a node", () => {
 	});
 
 	test("between handlers fails the next step at the time of the earliest staged input", () => {
-		const node = inWindow();
+		const node = setUpMidWindow();
 		node.proxy.noteInput(480);
 		node.proxy.noteInput(520);
 		node.proxy.abandon("outOfMemory");
@@ -119,7 +119,7 @@ describe("abandoning a node", () => {
 });
 
 test("a node that dies after a resume fails no earlier than the resume", () => {
-	const node = inWindow();
+	const node = setUpMidWindow();
 	node.proxy.resume(800);
 	node.proxy.noteInput(520);
 	node.proxy.abandon("outOfMemory");
@@ -127,7 +127,7 @@ test("a node that dies after a resume fails no earlier than the resume", () => {
 });
 
 test("a request is complete only when the node has sent its result and marked it as done", () => {
-	const node = inWindow();
+	const node = setUpMidWindow();
 	node.sendResult();
 	expect(node.proxy.exchange()).toBe(false);
 	expect(node.proxy.result).toMatchObject({ nextUs: 900, handlers: 1, lamport: 77 });

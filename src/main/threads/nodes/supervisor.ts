@@ -54,8 +54,7 @@ const exitTimeoutMs = 1_000;
  */
 const youngHeapMb = 6;
 
-/** The distinct services of a plan. */
-function servicesOf({ nodes }: ProgramPlan): readonly string[] {
+function distinctServices({ nodes }: ProgramPlan): readonly string[] {
 	return [...new Set(nodes.flatMap(({ services }) => services.map(({ service }) => service)))];
 }
 
@@ -73,7 +72,7 @@ export class ThreadSupervisor {
 	constructor(data: SupervisorData, barrier: WindowBarrier) {
 		this.#data = data;
 		this.#barrier = barrier;
-		this.#program = new NodeProgram(new URL(data.program), servicesOf(data.plan));
+		this.#program = new NodeProgram(new URL(data.program), distinctServices(data.plan));
 	}
 
 	handle(command: SupervisorCommand): void {

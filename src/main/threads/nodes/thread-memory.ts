@@ -1,9 +1,9 @@
 /**
- * Memory shared between one node thread and the kernel's thread: two rings and a header of status words. It is never reused, so an
- * abandoned thread cannot do harm even if it continues later.
+ * Memory shared between one node thread and the kernel's thread: two ring buffers and a header of status words. It is never reused,
+ * so an abandoned thread cannot do harm even if it continues later.
  *
- * Both sides write only the progress word, by compare-and-exchange. Either the node advances past a handler, or the kernel seals the
- * word at that step and ignores everything that follows.
+ * The progress word is the only word that both sides write, by compare-and-exchange. Either the node advances past a handler, or the
+ * kernel seals the word at that step and ignores everything that follows.
  */
 
 import type { NodeSequences } from "../../../core/executor.ts";

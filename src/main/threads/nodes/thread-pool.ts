@@ -57,7 +57,7 @@ export class ThreadPool {
 	readonly #freeSlots: number[];
 	/** Spare threads, oldest first. */
 	readonly #spares: NodeThread[] = [];
-	readonly #used = new Set<NodeThread>();
+	readonly #activeThreads = new Set<NodeThread>();
 	#lastId = 0;
 
 	constructor(options: ThreadPoolOptions) {
@@ -103,7 +103,7 @@ export class ThreadPool {
 	take(): NodeThread {
 		if (this.#spares.length === 0) this.addSpare();
 		const thread = this.#spares.shift() as NodeThread;
-		this.#used.add(thread);
+		this.#activeThreads.add(thread);
 		return thread;
 	}
 
@@ -132,18 +132,18 @@ export class ThreadPool {
 	}
 
 	close(): void {
-		for (const thread of [...this.#used, ...this.#spares]) {
+		for (const thread of [...this.#activeThreads, ...this.#spares]) {
 			thread.memory.requestExit();
 			this.#options.barrier.wake(thread.slot);
 		}
-		this.#used.clear();
+		this.#activeThreads.clear();
 		this.#spares.length = 0;
 		this.#reports.close();
 		this.#send({ order: "close" });
 	}
 
 	#release(thread: NodeThread): void {
-		this.#used.delete(thread);
+		this.#activeThreads.delete(thread);
 		this.#freeSlots.push(thread.slot);
 	}
 

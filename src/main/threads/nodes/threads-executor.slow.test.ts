@@ -22,22 +22,22 @@ const longTimeout = { handlerMsMax: 60_000 } as const;
 /** For services that are meant to hang. */
 const shortTimeout = { handlerMsMax: 1_000 } as const;
 
-const opened: ThreadsExecutor[] = [];
+const openExecutors: ThreadsExecutor[] = [];
 afterEach(async () => {
-	for (const executor of opened.splice(0)) {
+	for (const executor of openExecutors.splice(0)) {
 		executor.close();
 		await executor.closed;
 	}
 });
 
-function threads(options: Partial<ThreadsExecutorOptions> = {}): ThreadsExecutor {
+function threadsExecutor(options: Partial<ThreadsExecutorOptions> = {}): ThreadsExecutor {
 	const executor = new ThreadsExecutor({ files: threadFilesFor(bundle.entry), ...longTimeout, ...options });
-	opened.push(executor);
+	openExecutors.push(executor);
 	return executor;
 }
 
-function run(tiny: TinyPlan, executor: ThreadsExecutor | InlineExecutor, commands: readonly RecordedCommand[] = []) {
-	const plan = tinyPlan(tiny, faultyRegistry);
+function startRun(planSpec: TinyPlan, executor: ThreadsExecutor | InlineExecutor, commands: readonly RecordedCommand[] = []) {
+	const plan = tinyPlan(planSpec, faultyRegistry);
 	const kernel = new Kernel({ plan, seed: 5, executor, commands });
 	const list = new EventList(plan);
 	kernel.log.observe(list);
@@ -51,53 +51,53 @@ function run(tiny: TinyPlan, executor: ThreadsExecutor | InlineExecutor, command
 	};
 }
 
-function lines(list: EventList, node: string): unknown[] {
+function logLines(list: EventList, node: string): unknown[] {
 	return list.of("logLine", node).flatMap(({ body, fields }) => (fields.level === "debug" ? [] : [body]));
 }
 
-const inline = (): InlineExecutor => new InlineExecutor(faultyRegistry);
+const inlineExecutor = (): InlineExecutor => new InlineExecutor(faultyRegistry);
 const node = (service: string, config: number | string = 0) => ({ services: [{ service, config }] });
 
 describe("one thread per node", () => {
 	test("produces the same log as the inline executor, even with minimal rings", () => {
-		const tiny: TinyPlan = { nodes: { a: node("twoMemories"), b: node("ticker", -1), c: node("shouter", 5_000) }, physics: { lossRatio: 0.1 } };
-		const expected = run(tiny, inline()).until(60_000);
-		expect(run(tiny, threads()).until(60_000)).toBe(expected);
-		expect(run(tiny, threads({ inboxBytes: 128, outboxBytes: 128 })).until(60_000)).toBe(expected);
+		const planSpec: TinyPlan = { nodes: { a: node("twoMemories"), b: node("ticker", -1), c: node("shouter", 5_000) }, physics: { lossRatio: 0.1 } };
+		const expected = startRun(planSpec, inlineExecutor()).until(60_000);
+		expect(startRun(planSpec, threadsExecutor()).until(60_000)).toBe(expected);
+		expect(startRun(planSpec, threadsExecutor({ inboxBytes: 128, outboxBytes: 128 })).until(60_000)).toBe(expected);
 	});
 
 	test("carries messages of almost 1 MiB through 4 KiB rings", () => {
-		const tiny: TinyPlan = { nodes: { a: node("shouter", 1_048_000), b: node("shouter", 1_000_000) } };
-		const threaded = run(tiny, threads({ inboxBytes: 4_096, outboxBytes: 4_096 }));
-		expect(threaded.until(35_000)).toBe(run(tiny, inline()).until(35_000));
-		expect(lines(threaded.list, "b")).toEqual(Array.from({ length: 3 }, () => expect.stringMatching(/^1048000 bytes/)));
+		const planSpec: TinyPlan = { nodes: { a: node("shouter", 1_048_000), b: node("shouter", 1_000_000) } };
+		const threaded = startRun(planSpec, threadsExecutor({ inboxBytes: 4_096, outboxBytes: 4_096 }));
+		expect(threaded.until(35_000)).toBe(startRun(planSpec, inlineExecutor()).until(35_000));
+		expect(logLines(threaded.list, "b")).toEqual(Array.from({ length: 3 }, () => expect.stringMatching(/^1048000 bytes/)));
 	});
 
 	test("loses a node's memory in a crash but keeps its disk", () => {
-		const tiny: TinyPlan = {
+		const planSpec: TinyPlan = {
 			nodes: { a: node("twoMemories"), b: node("ticker") },
 			story: [
 				[23_500, "crash a"],
 				[24_000, "restart a"],
 			],
 		};
-		const threaded = run(tiny, threads());
-		const inlineRun = run(tiny, inline());
+		const threaded = startRun(planSpec, threadsExecutor());
+		const inlineRun = startRun(planSpec, inlineExecutor());
 		expect(threaded.until(50_000)).toBe(inlineRun.until(50_000));
 		expect(threaded.kernel.inspectNode(0)).toEqual(inlineRun.kernel.inspectNode(0));
 		expect(threaded.kernel.inspectNode(0)?.timers).toHaveLength(1);
-		expect(lines(threaded.list, "a")).toEqual(["ram 1, disk 1", "ram 2, disk 2", "ram 3, disk 3", "ram 4, disk 4", "ram 1, disk 5", "ram 2, disk 6"]);
+		expect(logLines(threaded.list, "a")).toEqual(["ram 1, disk 1", "ram 2, disk 2", "ram 3, disk 3", "ram 4, disk 4", "ram 1, disk 5", "ram 2, disk 6"]);
 		expect(threaded.kernel.inspect(0)).toEqual({ twoMemories: { inRam: 3 } });
 	});
 
 	test("matches the inline executor over forty restarts", () => {
 		const story = Array.from({ length: 40 }, (_, index) => [index * 20_000 + 15_000, "restart a"] as const);
-		const tiny: TinyPlan = { nodes: { a: node("ticker", -1), b: node("ticker", -1) }, story };
-		expect(run(tiny, threads()).until(800_000)).toBe(run(tiny, inline()).until(800_000));
+		const planSpec: TinyPlan = { nodes: { a: node("ticker", -1), b: node("ticker", -1) }, story };
+		expect(startRun(planSpec, threadsExecutor()).until(800_000)).toBe(startRun(planSpec, inlineExecutor()).until(800_000));
 	});
 
 	test("returns no inspection for a crashed node", () => {
-		const { kernel, until } = run({ nodes: { a: node("ticker") }, story: [[5_000, "crash a"]] }, threads());
+		const { kernel, until } = startRun({ nodes: { a: node("ticker") }, story: [[5_000, "crash a"]] }, threadsExecutor());
 		until(4_000);
 		expect(kernel.inspect(0)).toEqual({ ticker: { tick: 3 } });
 		until(6_000);
@@ -105,11 +105,11 @@ describe("one thread per node", () => {
 	});
 
 	test("reports an error thrown by an inspection and continues", () => {
-		const { kernel, until, list } = run({ nodes: { a: node("shy", "throw") } }, threads());
+		const { kernel, until, list } = startRun({ nodes: { a: node("shy", "throw") } }, threadsExecutor());
 		until(3_500);
 		expect(kernel.inspect(0)).toEqual({ error: { thrown: "Error: do not look" } });
 		until(5_500);
-		expect(lines(list, "a")).toHaveLength(5);
+		expect(logLines(list, "a")).toHaveLength(5);
 	});
 });
 
@@ -122,57 +122,57 @@ describe("a handler that never returns", () => {
 	const optionsByService = { looper: shortTimeout, hoarder: { ...longTimeout, heapMbMax: 24 } } as const;
 
 	test.each(faults)("($service) crashes only its node, keeps earlier records, and replays identically inline and on threads", ({ service, reason }) => {
-		const tiny: TinyPlan = { nodes: { a: node(service, 7), b: node("ticker", -1) }, story: [[12_000, "restart a"]] };
-		const live = run(tiny, threads(optionsByService[service]));
+		const planSpec: TinyPlan = { nodes: { a: node(service, 7), b: node("ticker", -1) }, story: [[12_000, "restart a"]] };
+		const live = startRun(planSpec, threadsExecutor(optionsByService[service]));
 		const digest = live.until(40_000);
-		expect(lines(live.list, "a").slice(0, 7)).toEqual([1, 2, 3, 4, 5, 6, 1].map((tick) => `tick ${tick}`));
-		expect(lines(live.list, "b")).toHaveLength(39);
+		expect(logLines(live.list, "a").slice(0, 7)).toEqual([1, 2, 3, 4, 5, 6, 1].map((tick) => `tick ${tick}`));
+		expect(logLines(live.list, "b")).toHaveLength(39);
 		expect(live.list.of("nodeCrashed").map(({ atUs, node, fields }) => [atUs, node, fields.reason])).toEqual([[7_000, "a", reason]]);
 		expect(live.kernel.commands.map(({ origin }) => origin)).toEqual(["watchdog"]);
-		expect(run(tiny, inline(), live.kernel.commands).until(40_000)).toBe(digest);
-		expect(run(tiny, threads(), live.kernel.commands).until(40_000)).toBe(digest);
+		expect(startRun(planSpec, inlineExecutor(), live.kernel.commands).until(40_000)).toBe(digest);
+		expect(startRun(planSpec, threadsExecutor(), live.kernel.commands).until(40_000)).toBe(digest);
 	});
 
 	test.each(faults)("($service) is also detected in the first handler", ({ service }) => {
-		const tiny: TinyPlan = { nodes: { a: node(service, 0), b: node("ticker", -1) } };
-		const live = run(tiny, threads(optionsByService[service]));
+		const planSpec: TinyPlan = { nodes: { a: node(service, 0), b: node("ticker", -1) } };
+		const live = startRun(planSpec, threadsExecutor(optionsByService[service]));
 		const digest = live.until(5_000);
 		expect(live.list.of("nodeCrashed", "a")).toHaveLength(1);
-		expect(run(tiny, inline(), live.kernel.commands).until(5_000)).toBe(digest);
+		expect(startRun(planSpec, inlineExecutor(), live.kernel.commands).until(5_000)).toBe(digest);
 	});
 
 	test("loses no records of earlier handlers, even if they exceeded the ring size", () => {
-		const tiny: TinyPlan = { nodes: { a: node("talker", 50), b: node("talker", 1) } };
-		const live = run(tiny, threads({ ...shortTimeout, outboxBytes: 512 }));
+		const planSpec: TinyPlan = { nodes: { a: node("talker", 50), b: node("talker", 1) } };
+		const live = startRun(planSpec, threadsExecutor({ ...shortTimeout, outboxBytes: 512 }));
 		const digest = live.until(20_000);
-		expect(lines(live.list, "a")).toHaveLength(500);
-		expect(lines(live.list, "b")).toHaveLength(10);
-		expect(run(tiny, inline(), live.kernel.commands).until(20_000)).toBe(digest);
+		expect(logLines(live.list, "a")).toHaveLength(500);
+		expect(logLines(live.list, "b")).toHaveLength(10);
+		expect(startRun(planSpec, inlineExecutor(), live.kernel.commands).until(20_000)).toBe(digest);
 	});
 
 	test("is distinguished from one that throws, which records no halt", () => {
-		const tiny: TinyPlan = { nodes: { a: node("thrower", 3), b: node("ticker", -1) } };
-		const live = run(tiny, threads());
-		expect(live.until(9_000)).toBe(run(tiny, inline()).until(9_000));
+		const planSpec: TinyPlan = { nodes: { a: node("thrower", 3), b: node("ticker", -1) } };
+		const live = startRun(planSpec, threadsExecutor());
+		expect(live.until(9_000)).toBe(startRun(planSpec, inlineExecutor()).until(9_000));
 		expect(live.kernel.commands).toEqual([]);
 	});
 
 	test("has no effect if it returns after being abandoned", () => {
-		const tiny: TinyPlan = { nodes: { a: node("slow", 3_000), b: node("ticker", -1) } };
-		const live = run(tiny, threads(shortTimeout));
+		const planSpec: TinyPlan = { nodes: { a: node("slow", 3_000), b: node("ticker", -1) } };
+		const live = startRun(planSpec, threadsExecutor(shortTimeout));
 		const digest = live.until(30_000);
-		expect(lines(live.list, "a")).toEqual(["tick", "tick"]);
-		expect(run(tiny, inline(), live.kernel.commands).until(30_000)).toBe(digest);
+		expect(logLines(live.list, "a")).toEqual(["tick", "tick"]);
+		expect(startRun(planSpec, inlineExecutor(), live.kernel.commands).until(30_000)).toBe(digest);
 	});
 
 	test("in an inspection crashes the node at its next event", () => {
-		const tiny: TinyPlan = { nodes: { a: node("shy", "hang"), b: node("ticker", -1) } };
-		const live = run(tiny, threads(shortTimeout));
+		const planSpec: TinyPlan = { nodes: { a: node("shy", "hang"), b: node("ticker", -1) } };
+		const live = startRun(planSpec, threadsExecutor(shortTimeout));
 		live.until(3_500);
 		expect(live.kernel.inspect(0)).toBeNull();
 		const digest = live.until(9_000);
 		expect(live.list.of("nodeCrashed").map(({ atUs, node, fields }) => [atUs, node, fields.reason])).toEqual([[4_000, "a", "hung"]]);
-		expect(run(tiny, inline(), live.kernel.commands).until(9_000)).toBe(digest);
+		expect(startRun(planSpec, inlineExecutor(), live.kernel.commands).until(9_000)).toBe(digest);
 	});
 });
 
@@ -185,11 +185,11 @@ describe("the executor", () => {
 
 	test("throws if a thread's entry file is missing", () => {
 		const executor = new ThreadsExecutor({ files: threadFilesFor(new URL("./no-such-thread.js", bundle.entry)) });
-		expect(() => run({ nodes: { a: node("ticker") } }, executor)).toThrow(/no-such-thread.js/);
+		expect(() => startRun({ nodes: { a: node("ticker") } }, executor)).toThrow(/no-such-thread.js/);
 	});
 
 	test("fails the run and names the node if a thread exits unexpectedly", () => {
-		const { until } = run({ nodes: { a: node("ticker"), b: node("quitter") } }, threads());
+		const { until } = startRun({ nodes: { a: node("ticker"), b: node("quitter") } }, threadsExecutor());
 		expect(() => until(5_000)).toThrow(/the thread of node 1 failed/);
 	});
 });

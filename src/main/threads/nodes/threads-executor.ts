@@ -32,7 +32,7 @@ export interface ThreadsExecutorOptions {
 }
 
 /** Spare threads to keep after the first crash, so that restarts need not wait. */
-const spareThreads = 2;
+const spareThreadCount = 2;
 /** Spin for about 50 us before sleeping: with a free core, that is cheaper than a wake-up. */
 const gateSpins = 2_000;
 
@@ -58,7 +58,7 @@ export class ThreadsExecutor implements Executor {
 			if (!existsSync(file)) throw new QuorateError("internal", `a program of the threads, ${file.pathname}, does not exist`);
 		}
 		const sizes: RingSizes = { inboxBytes, outboxBytes };
-		this.#barrier = WindowBarrier.create(plan.nodes.length + spareThreads);
+		this.#barrier = WindowBarrier.create(plan.nodes.length + spareThreadCount);
 		this.#pool = new ThreadPool({ files, plan, seed, barrier: this.#barrier, sizes, heapMbMax });
 		this.#proxies = plan.nodes.map((_, node) => new NodeProxy(node));
 		for (let node = 0; node < plan.nodes.length; node++) this.#pool.addSpare();
@@ -76,7 +76,7 @@ export class ThreadsExecutor implements Executor {
 			else pool.terminate(thread);
 		}
 		// Start a spare, so that the restart need not wait for a thread to load.
-		if (pool.spareCount < spareThreads) pool.addSpare();
+		if (pool.spareCount < spareThreadCount) pool.addSpare();
 	}
 
 	deliver(node: number, delivery: Delivery): void {
@@ -141,17 +141,17 @@ export class ThreadsExecutor implements Executor {
 		return proxy;
 	}
 
-	#requireOpen(): { readonly board: WindowBarrier; readonly pool: ThreadPool } {
+	#requireOpen(): { readonly barrier: WindowBarrier; readonly pool: ThreadPool } {
 		assert(this.#barrier !== null && this.#pool !== null, "the executor is open");
-		return { board: this.#barrier, pool: this.#pool };
+		return { barrier: this.#barrier, pool: this.#pool };
 	}
 
 	// --- broadcasting a request and awaiting all responses
 
 	#request(proxies: readonly NodeProxy[]): void {
-		const { board } = this.#requireOpen();
-		const seen = board.gate;
-		board.prepareWindow(
+		const { barrier } = this.#requireOpen();
+		const seenGate = barrier.gate;
+		barrier.prepareWindow(
 			proxies.map(({ thread }) => thread.slot),
 			Math.min(proxies.length, this.#cores + 1),
 		);
@@ -160,22 +160,22 @@ export class ThreadsExecutor implements Executor {
 			proxy.thread.inbox.flush();
 			proxy.thread.memory.addRequest();
 		}
-		board.wakeFirst();
-		this.#await(proxies, seen);
+		barrier.wakeFirst();
+		this.#awaitResponses(proxies, seenGate);
 	}
 
-	/** @param seen the gate's value before the requests were issued */
-	#await(proxies: readonly NodeProxy[], seen: number): void {
-		const { board } = this.#requireOpen();
+	/** @param seenGate the barrier's signal counter before the requests were issued */
+	#awaitResponses(proxies: readonly NodeProxy[], seenGate: number): void {
+		const { barrier } = this.#requireOpen();
 		const spins = proxies.length < this.#cores ? gateSpins : 0;
 		for (let waiting = proxies; ; ) {
-			const wasSignalled = board.waitForSignal(seen, spins, this.#watchdog.sliceMs);
-			seen = board.gate; // read before polling, so that no later signal is missed
+			const wasSignalled = barrier.waitForSignal(seenGate, spins, this.#watchdog.sliceMs);
+			seenGate = barrier.gate; // read before polling, so that no later signal is missed
 			waiting = waiting.filter((proxy) => !proxy.exchange());
 			if (waiting.length === 0) break;
 			if (wasSignalled) this.#watchdog.reset();
 			// After a timeout, wake all waiting nodes: a spurious wake-up is harmless, a lost one would deadlock.
-			else for (const { thread } of waiting) board.wake(thread.slot);
+			else for (const { thread } of waiting) barrier.wake(thread.slot);
 			if (!wasSignalled && this.#watchdog.poll(waiting.map(({ thread }) => thread.memory))) this.#abandonHung(waiting);
 			this.#reapExited(waiting);
 			waiting = waiting.filter(({ failureReason }) => failureReason === null);
@@ -185,7 +185,7 @@ export class ThreadsExecutor implements Executor {
 	}
 
 	#abandonHung(waiting: readonly NodeProxy[]): void {
-		for (const proxy of waiting) if (isInServiceCode(proxy.thread.memory) && proxy.abandon("hung")) this.#remove(proxy, waiting);
+		for (const proxy of waiting) if (isInServiceCode(proxy.thread.memory) && proxy.abandon("hung")) this.#terminateAbandoned(proxy, waiting);
 	}
 
 	/** Handles threads that have exited; only heap exhaustion is expected. */
@@ -194,16 +194,16 @@ export class ThreadsExecutor implements Executor {
 			if (proxy.failureReason !== null || !proxy.thread.hasExited) continue;
 			const { memory } = proxy.thread;
 			assert(memory.state === threadStates.outOfMemory, `the thread of node ${proxy.node} failed: ${this.#requireOpen().pool.errorReport(proxy.thread)}`);
-			if (proxy.abandon("outOfMemory")) this.#remove(proxy, waiting);
+			if (proxy.abandon("outOfMemory")) this.#terminateAbandoned(proxy, waiting);
 		}
 	}
 
 	/** Terminates an abandoned thread and finishes the window on its behalf. */
-	#remove(proxy: NodeProxy, waiting: readonly NodeProxy[]): void {
-		const { board, pool } = this.#requireOpen();
+	#terminateAbandoned(proxy: NodeProxy, waiting: readonly NodeProxy[]): void {
+		const { barrier, pool } = this.#requireOpen();
 		pool.terminate(proxy.thread);
-		board.finish();
-		// It will never pass its turn on, so wake all remaining nodes.
-		for (const other of waiting) if (other.failureReason === null) board.wake(other.thread.slot);
+		barrier.finish();
+		// A terminated thread cannot wake the next node in the list, so wake all remaining nodes.
+		for (const other of waiting) if (other.failureReason === null) barrier.wake(other.thread.slot);
 	}
 }

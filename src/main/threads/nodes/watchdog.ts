@@ -49,8 +49,8 @@ export class Watchdog {
 		this.#stalledMs += this.sliceMs;
 		if (waiting.some(isInServiceCode)) return this.#stalledMs >= this.#timeouts.handlerMsMax;
 		if (this.#stalledMs < this.#timeouts.startMsMax) return false;
-		const starting = waiting.filter(({ state }) => state === threadStates.starting).length;
-		throw new QuorateError("internal", `${waiting.length} node threads do not answer, ${starting} of them have never started`);
+		const startingCount = waiting.filter(({ state }) => state === threadStates.starting).length;
+		throw new QuorateError("internal", `${waiting.length} node threads do not answer, ${startingCount} of them have never started`);
 	}
 }
 

@@ -66,10 +66,11 @@ export class WindowBarrier {
 	 */
 	wakeFirst(): void {
 		const words = this.#words;
-		const turns = Math.min(Atomics.load(words, nextWord), words[countWord] as number);
-		for (let turn = 0; turn < turns; turn++) this.wake(words[listWord + turn] as number);
+		const wakeUpCount = Math.min(Atomics.load(words, nextWord), words[countWord] as number);
+		for (let listIndex = 0; listIndex < wakeUpCount; listIndex++) this.wake(words[listWord + listIndex] as number);
 	}
 
+	/** The signal counter; read it before checking for work and pass it to `waitForSignal`. */
 	get gate(): number {
 		return Atomics.load(this.#words, gateWord);
 	}
@@ -119,13 +120,13 @@ export class WindowBarrier {
 	}
 
 	/**
-	 * Wakes the next node in the list. Call before completing the request: afterwards the kernel may write a new list, and a turn
-	 * taken from that one would be lost.
+	 * Wakes the next node in the list. Call before completing the request: afterwards the kernel may write a new list, and claiming an
+	 * index of that list would lose a wake-up.
 	 */
 	wakeNext(): void {
 		const words = this.#words;
-		const turn = Atomics.add(words, nextWord, 1);
-		if (turn < (words[countWord] as number)) this.wake(words[listWord + turn] as number);
+		const listIndex = Atomics.add(words, nextWord, 1);
+		if (listIndex < (words[countWord] as number)) this.wake(words[listWord + listIndex] as number);
 	}
 
 	/** Counts a node as finished, and signals the kernel if it was the last. Safe to call late, because the counter is cumulative. */
