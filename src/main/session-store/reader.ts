@@ -223,7 +223,7 @@ export class Session {
 		const fromIndex = Math.max(query.fromIndex ?? 0, fromUs > 0 ? this.#findBlockByTime(branch, readable, fromUs) * blockEvents : 0);
 		const toIndex = Math.min(query.toIndex ?? readable - 1, readable - 1);
 		for (let block = Math.floor(fromIndex / blockEvents); block * blockEvents <= toIndex; block++) {
-			const { owner: ownerBranch, row } = this.#block(branch, block);
+			const { ownerBranch, row } = this.#block(branch, block);
 			if (row.fromUs > toUs) return;
 			for (const part of row.parts.keys()) {
 				for (const event of this.#partEvents(ownerBranch, row, part)) {
@@ -293,14 +293,14 @@ export class Session {
 	}
 
 	/** Resolves a block of a branch to the ancestor that stores it. */
-	#block(branch: number, block: number): { readonly owner: number; readonly row: BlockRow } {
+	#block(branch: number, block: number): { readonly ownerBranch: number; readonly row: BlockRow } {
 		let view = this.#branch(branch);
 		while (block < view.checked.firstBlock) view = this.#branch(view.parent);
 		const { lastBlock } = view.checked;
-		if (lastBlock?.block === block) return { owner: view.branch, row: lastBlock };
+		if (lastBlock?.block === block) return { ownerBranch: view.branch, row: lastBlock };
 		const row = this.#read(() => blockRow(this.#database, storedBranch(this.run, view.branch), block));
 		if (typeof row !== "object") throw this.#damagedError(row ?? `block ${block} is missing`);
-		return { owner: view.branch, row };
+		return { ownerBranch: view.branch, row };
 	}
 
 	/** Binary search for the first block that ends at or after `atUs`. */
