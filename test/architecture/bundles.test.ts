@@ -10,7 +10,7 @@ import { importsOf } from "./imports.ts";
 const outDirectory = join(rootDirectory, "out");
 const kilobyte = 1024;
 
-function specifiersOf(path: string): (string | undefined)[] {
+function readImportSpecifiers(path: string): (string | undefined)[] {
 	return importsOf(path, readFileSync(join(outDirectory, path), "utf8")).map(({ specifier }) => specifier);
 }
 
@@ -31,16 +31,16 @@ describe("the build output", () => {
 	});
 
 	test("the supervisor bundle is small and imports only Node built-ins", () => {
-		for (const specifier of specifiersOf("main/supervisor-thread.js")) expect(specifier).toMatch(/^node:/);
+		for (const specifier of readImportSpecifiers("main/supervisor-thread.js")) expect(specifier).toMatch(/^node:/);
 		expect(statSync(join(outDirectory, "main/supervisor-thread.js")).size).toBeLessThan(48 * kilobyte);
 	});
 
 	test("node program chunks import only Node built-ins and other chunks", () => {
-		const parts = readdirSync(join(outDirectory, "main/node-program")).filter((name) => name.endsWith(".cjs"));
-		for (const part of parts) {
-			for (const specifier of specifiersOf(`main/node-program/${part}`)) {
-				if (specifier?.startsWith("./") === true) expect(parts, part).toContain(specifier.slice(2));
-				else expect(specifier, part).toMatch(/^node:/);
+		const chunks = readdirSync(join(outDirectory, "main/node-program")).filter((name) => name.endsWith(".cjs"));
+		for (const chunk of chunks) {
+			for (const specifier of readImportSpecifiers(`main/node-program/${chunk}`)) {
+				if (specifier?.startsWith("./") === true) expect(chunks, chunk).toContain(specifier.slice(2));
+				else expect(specifier, chunk).toMatch(/^node:/);
 			}
 		}
 	});
@@ -65,7 +65,7 @@ describe("the build output", () => {
 
 	test("the preload script is one CommonJS file that imports only Electron", () => {
 		expect(readdirSync(join(outDirectory, "preload"))).toEqual(["index.cjs"]);
-		expect(specifiersOf("preload/index.cjs")).toEqual(["electron"]);
+		expect(readImportSpecifiers("preload/index.cjs")).toEqual(["electron"]);
 	});
 
 	test("the page's CSP forbids inline scripts, eval and other hosts", () => {

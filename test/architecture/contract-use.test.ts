@@ -1,4 +1,4 @@
-/** Finds unused parts of the contract: the window must make every call, and every push must be sent and handled. */
+/** Finds unused parts of the contract between window and lab service: every call must be made, and every push sent and handled. */
 import { describe, expect, test } from "vitest";
 import { callNames } from "../../src/shared/contract/calls.ts";
 import { pushes } from "../../src/shared/contract/pushes.ts";
@@ -17,12 +17,12 @@ const isUsedIn = (text: string, prefixes: readonly string[], name: string): bool
 	prefixes.some((prefix) => new RegExp(`${prefix}"${name.replace(".", "\\.")}"`).test(text));
 
 describe("the contract", () => {
-	test("has no call that the window never makes", () => {
+	test("the window makes every call", () => {
 		expect(callNames.length).toBeGreaterThan(50);
 		expect(callNames.filter((name) => !isUsedIn(rendererSource, ["\\b(?:call|queryLog)\\(\\s*"], name))).toEqual([]);
 	});
 
-	test("has no push that the lab service never sends or the window never handles", () => {
+	test("the lab service sends every push, and the window handles it", () => {
 		const names = Object.keys(pushes);
 		expect(
 			names.filter(

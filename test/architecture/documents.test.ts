@@ -9,7 +9,7 @@ import { readTree, rootDirectory } from "./files.ts";
 const documents = readTree(rootDirectory, ["."], [".md"]);
 
 /** Heading anchors as GitHub generates them. */
-const anchorsOf = (text: string): readonly string[] =>
+const headingAnchors = (text: string): readonly string[] =>
 	[...text.matchAll(/^#+ (.+)$/gm)].map(([, heading = ""]) =>
 		heading
 			.toLowerCase()
@@ -18,15 +18,15 @@ const anchorsOf = (text: string): readonly string[] =>
 	);
 
 test.each([...documents.keys()])("links in %s point to existing files and headings", (path) => {
-	const targets = [...(documents.get(path) ?? "").matchAll(/\]\((?!https?:)([^)#\s]*)(?:#([^)\s]+))?\)/g)];
+	const links = [...(documents.get(path) ?? "").matchAll(/\]\((?!https?:)([^)#\s]*)(?:#([^)\s]+))?\)/g)];
 	const isLesson = path.startsWith("resources/lessons/");
-	const broken = targets.filter(([, file = "", anchor]) => {
+	const brokenLinks = links.filter(([, file = "", anchor]) => {
 		// In a lesson, an anchor such as #6s links to a simulation time.
 		if (isLesson && file === "" && timeOfLink(`#${anchor}`) !== undefined) return false;
 		const target = file === "" ? path : join(dirname(path), file);
-		return !existsSync(join(rootDirectory, target)) || (anchor !== undefined && !anchorsOf(documents.get(target) ?? "").includes(anchor));
+		return !existsSync(join(rootDirectory, target)) || (anchor !== undefined && !headingAnchors(documents.get(target) ?? "").includes(anchor));
 	});
-	expect(broken.map(([link]) => link)).toEqual([]);
+	expect(brokenLinks.map(([link]) => link)).toEqual([]);
 });
 
 /** Files that a tutorial tells its reader to create. */

@@ -57,31 +57,31 @@ describe("the Electron download", () => {
 	test.each([
 		["the download never starts", 0, 16_000],
 		["the download stalls", 1, 61_000],
-	])("times out when %s", async (_, chunkCount, quietMs) => {
+	])("times out when %s", async (_, chunkCount, silenceMs) => {
 		vi.useFakeTimers();
 		const download = async (options: DownloadRequest): Promise<string> => {
 			for (let i = 0; i < chunkCount; i++) options.downloadOptions.getProgressCallback({ transferred: i, total: null });
 			return hangingDownload(options);
 		};
 		const result = fetchElectron(packageFolder, { download: download as never, out });
-		await vi.advanceTimersByTimeAsync(quietMs);
+		await vi.advanceTimersByTimeAsync(silenceMs);
 		expect(await result).toBe("nothing arrives from the network");
 	});
 
 	test("is aborted by Ctrl-C", async () => {
-		const interrupted = new AbortController();
-		const result = fetchElectron(packageFolder, { download: hangingDownload as never, out, signal: interrupted.signal });
-		interrupted.abort();
+		const abortController = new AbortController();
+		const result = fetchElectron(packageFolder, { download: hangingDownload as never, out, signal: abortController.signal });
+		abortController.abort();
 		expect(await result).not.toBeNull();
 	});
 
 	test("uses the downloader and cache of Electron's install script, and can be retried after a failure", async () => {
 		const binary = Buffer.alloc(300_000, "Electron");
 		const checksum = createHash("sha256").update(binary).digest("hex");
-		let isBroken = true;
+		let isMirrorDown = true;
 		const mirror = createServer(({ url = "" }, response) => {
 			const name = url.slice(url.lastIndexOf("/") + 1);
-			if (isBroken) response.writeHead(404).end();
+			if (isMirrorDown) response.writeHead(404).end();
 			else if (name === "SHASUMS256.txt") response.end(`${checksum} *${requestedFile}\n`);
 			else {
 				requestedFile = name;
@@ -96,10 +96,10 @@ describe("the Electron download", () => {
 		vi.stubEnv("electron_use_remote_checksums", "1");
 		try {
 			expect(await fetchElectron(packageFolder, { out })).toContain("404");
-			isBroken = false;
+			isMirrorDown = false;
 			expect(await fetchElectron(packageFolder, { out })).toBeNull();
 			expect(output).toMatch(/\(100 %\)\n$/);
-			isBroken = true;
+			isMirrorDown = true;
 			expect(await fetchElectron(packageFolder, { out })).toContain("404"); // Checksums are never cached.
 			expect(requestedFile).toMatch(/^electron-v.*\.zip$/);
 		} finally {
@@ -109,13 +109,13 @@ describe("the Electron download", () => {
 	});
 });
 
-describe("the application is asked to quit", () => {
-	test("by a signal on Linux and macOS", () => {
+describe("asking the application to quit", () => {
+	test("uses a signal on Linux and macOS", () => {
 		expect(desktopLaunchConfig("linux", "electron")).toMatchObject({ options: { stdio: "inherit" } });
 		expect(desktopLaunchConfig("darwin", "electron").requestQuit).toBeUndefined();
 	});
 
-	test.runIf(process.platform === "linux")("by a second instance on Windows, where the console's Ctrl-C does not reach it", async () => {
+	test.runIf(process.platform === "linux")("starts a second instance on Windows, where the console's Ctrl-C does not reach the application", async () => {
 		const folder = mkdtempSync(join(tmpdir(), "quorate-ending-"));
 		const program = join(folder, "electron");
 		const argsFile = join(folder, "words");

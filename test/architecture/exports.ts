@@ -28,7 +28,7 @@ function boundNames(pattern: SyntaxNode): readonly string[] {
 	return asNodes(pattern.elements).flatMap((element) => (element === null ? [] : boundNames(element)));
 }
 
-function exportsOf(statement: SyntaxNode): readonly ExportedName[] {
+function parseExports(statement: SyntaxNode): readonly ExportedName[] {
 	if (statement.type !== "ExportNamedDeclaration") return [];
 	const declaration = statement.declaration as SyntaxNode | null;
 	if (declaration === null) return asNodes(statement.specifiers).map(({ exported, exportKind }) => ({ name: nameOf(exported), isType: exportKind === "type" }));
@@ -55,9 +55,9 @@ function collectImportedNames(programs: ReadonlyMap<string, SyntaxNode>): Import
 			const parsedImport = parseImport(node);
 			if (typeof parsedImport?.source.value !== "string") return;
 			const path = posix.join(posix.dirname(from), parsedImport.source.value);
-			const known = importedNames.get(path) ?? new Set();
-			importedNames.set(path, known);
-			for (const name of parsedImport.names) known.add(name);
+			const moduleNames = importedNames.get(path) ?? new Set();
+			importedNames.set(path, moduleNames);
+			for (const name of parsedImport.names) moduleNames.add(name);
 		});
 	}
 	return importedNames;
@@ -80,7 +80,7 @@ export function findUnusedExports(tree: FileTree, isUsedImplicitly: (path: strin
 		const isUsed = ({ name, isType }: ExportedName): boolean =>
 			names?.has(allNames) || names?.has(name) || isUsedImplicitly(path, name) || (isType && countReferences(tree.get(path) ?? "", name) > 1);
 		return asNodes(program.body)
-			.flatMap(exportsOf)
+			.flatMap(parseExports)
 			.filter((exportedName) => !isUsed(exportedName))
 			.map(({ name }) => `${path} ${name}`);
 	});

@@ -29,8 +29,8 @@ function resolveTarget(from: string, specifier: string | undefined, tree: FileTr
 		const path = posix.join(posix.dirname(from), specifier.replace(/\?.*$/, ""));
 		return { kind: tree.has(path) || assets.has(path) ? "file" : "missing", path };
 	}
-	const bare = specifier.replace(/^node:/, "");
-	if (specifier.startsWith("node:") || builtins.has(bare)) return { kind: "builtin", name: bare };
+	const unprefixed = specifier.replace(/^node:/, "");
+	if (specifier.startsWith("node:") || builtins.has(unprefixed)) return { kind: "builtin", name: unprefixed };
 	const name = specifier
 		.split("/")
 		.slice(0, specifier.startsWith("@") ? 2 : 1)
@@ -80,8 +80,8 @@ function reconstructPath(predecessors: ReadonlyMap<string, string | undefined>, 
 export function findCycles(graph: ImportGraph): readonly (readonly string[])[] {
 	const cycles = new Map<string, readonly string[]>();
 	for (const file of graph.files) {
-		const next = (graph.edgesOf.get(file) ?? []).flatMap((edge) => (edge.to.kind === "file" ? [edge.to.path] : []));
-		const returnChain = findChain(graph, next, (path) => path === file);
+		const importedFiles = (graph.edgesOf.get(file) ?? []).flatMap((edge) => (edge.to.kind === "file" ? [edge.to.path] : []));
+		const returnChain = findChain(graph, importedFiles, (path) => path === file);
 		const cycleKey = [...(returnChain ?? [])].sort().join(" ");
 		if (returnChain && !cycles.has(cycleKey)) cycles.set(cycleKey, [file, ...returnChain]);
 	}

@@ -319,11 +319,11 @@ function checkImport(edge: Edge, manifest: Manifest): Finding | undefined {
 }
 
 function findForbiddenLoads(graph: ImportGraph): Violation[] {
-	const loads = (name: string) => (path: string) =>
+	const importsPackage = (name: string) => (path: string) =>
 		(graph.edgesOf.get(path) ?? []).some(({ to, typeOnly }) => !typeOnly && to.kind === "package" && to.name === name);
 	return forbiddenPackages.flatMap(({ entry, name, reason }) => {
 		if (!graph.edgesOf.has(entry)) return [];
-		const chain = findChain(graph, [entry], loads(name), ({ typeOnly }) => !typeOnly);
+		const chain = findChain(graph, [entry], importsPackage(name), ({ typeOnly }) => !typeOnly);
 		return chain ? [{ chain: [...chain, name], location: entry, problem: `transitively loads ${name}`, reason }] : [];
 	});
 }
@@ -331,7 +331,7 @@ function findForbiddenLoads(graph: ImportGraph): Violation[] {
 /** Returns all rule violations: direct ones in file order, then unlisted folders, forbidden transitive loads and cycles. */
 export function checkImportRules(graph: ImportGraph, manifest: Manifest): readonly Violation[] {
 	const starts = entryPoints.filter((entry) => graph.edgesOf.has(entry));
-	const direct = graph.files.flatMap((file) =>
+	const directViolations = graph.files.flatMap((file) =>
 		(graph.edgesOf.get(file) ?? []).flatMap((edge) => {
 			const finding = checkImport(edge, manifest);
 			if (!finding) return [];
@@ -345,7 +345,7 @@ export function checkImportRules(graph: ImportGraph, manifest: Manifest): readon
 		problem: "is part of an import cycle",
 		reason: "modules in a cycle can only be understood, tested and loaded together",
 	}));
-	return [...direct, ...findUnlistedFolders(graph), ...findForbiddenLoads(graph), ...cycles];
+	return [...directViolations, ...findUnlistedFolders(graph), ...findForbiddenLoads(graph), ...cycles];
 }
 
 export function describeViolation({ chain, location, problem, reason }: Violation): string {

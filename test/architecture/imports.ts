@@ -43,7 +43,7 @@ function literalText(node: unknown): string | undefined {
 	return undefined;
 }
 
-function everySpecifierIsType(node: SyntaxNode, kind: "importKind" | "exportKind"): boolean {
+function isTypeOnly(node: SyntaxNode, kind: "importKind" | "exportKind"): boolean {
 	if (node[kind] === "type") return true;
 	const specifiers = (node.specifiers ?? []) as readonly SyntaxNode[];
 	return specifiers.length > 0 && specifiers.every((specifier) => specifier[kind] === "type");
@@ -52,10 +52,10 @@ function everySpecifierIsType(node: SyntaxNode, kind: "importKind" | "exportKind
 function matchImport(node: SyntaxNode): { readonly source: unknown; readonly typeOnly: boolean } | undefined {
 	switch (node.type) {
 		case "ImportDeclaration":
-			return { source: node.source, typeOnly: everySpecifierIsType(node, "importKind") };
+			return { source: node.source, typeOnly: isTypeOnly(node, "importKind") };
 		case "ExportNamedDeclaration":
 		case "ExportAllDeclaration":
-			return node.source ? { source: node.source, typeOnly: everySpecifierIsType(node, "exportKind") } : undefined;
+			return node.source ? { source: node.source, typeOnly: isTypeOnly(node, "exportKind") } : undefined;
 		case "ImportExpression":
 			return { source: node.source, typeOnly: false };
 		case "TSImportType":

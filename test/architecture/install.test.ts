@@ -25,7 +25,7 @@ function readJson(path: string): unknown {
 describe("npm ci on a fresh machine", () => {
 	const manifest = readJson("package.json") as LockEntry & { readonly allowScripts: Readonly<Record<string, boolean>> };
 	const entries = (readJson("package-lock.json") as { readonly packages: Readonly<Record<string, LockEntry>> }).packages;
-	const locked = Object.entries(entries).filter(([path]) => path !== "");
+	const lockedPackages = Object.entries(entries).filter(([path]) => path !== "");
 
 	test("finds the lock file in sync with package.json", () => {
 		expect(entries[""]?.dependencies).toEqual(manifest.dependencies);
@@ -39,14 +39,14 @@ describe("npm ci on a fresh machine", () => {
 	});
 
 	test("uses the configured registry and verifies package integrity", () => {
-		for (const [path, { resolved, integrity }] of locked) {
+		for (const [path, { resolved, integrity }] of lockedPackages) {
 			expect(resolved, path).toBeUndefined();
 			expect(integrity, path).toMatch(/^sha512-/);
 		}
 	});
 
 	test("finds the optional packages of every platform in the lock file", () => {
-		const names = new Set(locked.map(([path]) => path.slice(path.lastIndexOf("node_modules/") + "node_modules/".length)));
+		const names = new Set(lockedPackages.map(([path]) => path.slice(path.lastIndexOf("node_modules/") + "node_modules/".length)));
 		const optionalNames = Object.values(entries).flatMap(({ optionalDependencies = {} }) => Object.keys(optionalDependencies));
 		expect(optionalNames.filter((name) => !names.has(name))).toEqual([]);
 		expect(optionalNames.length).toBeGreaterThan(20);
@@ -77,8 +77,10 @@ describe("npm ci on a fresh machine", () => {
 	});
 
 	test("runs no install script that allowScripts does not list", () => {
-		const withScripts = locked.filter(([, { hasInstallScript }]) => hasInstallScript === true).map(([path]) => path.replace(/^.*node_modules\//, ""));
-		expect(withScripts.length).toBeGreaterThan(0);
-		for (const name of withScripts) expect(manifest.allowScripts[name], name).toBeTypeOf("boolean");
+		const packagesWithScripts = lockedPackages
+			.filter(([, { hasInstallScript }]) => hasInstallScript === true)
+			.map(([path]) => path.replace(/^.*node_modules\//, ""));
+		expect(packagesWithScripts.length).toBeGreaterThan(0);
+		for (const name of packagesWithScripts) expect(manifest.allowScripts[name], name).toBeTypeOf("boolean");
 	});
 });

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { rootDirectory } from "./files.ts";
 
 /** Snippets that the linter must reject in the deterministic layers, each with the expected diagnostic. */
-const banned: readonly [name: string, snippet: string, diagnostic: RegExp][] = [
+const bannedSnippets: readonly [name: string, snippet: string, diagnostic: RegExp][] = [
 	["Date.now", "export const at = Date.now();", /global variable Date/],
 	["new Date", "export const at = new Date();", /global variable Date/],
 	["Date as a type", "export type At = Date;", /global variable Date/],
@@ -46,11 +46,11 @@ const banned: readonly [name: string, snippet: string, diagnostic: RegExp][] = [
 ];
 
 /** These operations give the same result on every platform, so they are allowed. */
-const allowed = `export const x = (y: number) =>
+const allowedSnippet = `export const x = (y: number) =>
 	Math.abs(y) + Math.ceil(y) + Math.clz32(y) + Math.floor(y) + Math.imul(y, 3) + Math.max(y, 1) + Math.min(y, 1) + Math.round(y) + Math.sign(y) + Math.sqrt(y) + Math.trunc(y) + y * y;
 `;
 
-interface Report {
+interface LintReport {
 	readonly diagnostics: readonly { readonly severity: string; readonly message: string; readonly location: { readonly path: string } }[];
 }
 
@@ -68,18 +68,18 @@ describe("lint in shared, core and os", () => {
 	beforeAll(() => {
 		cpSync(join(rootDirectory, "biome.json"), join(directory, "biome.json"));
 		cpSync(join(rootDirectory, "scripts/lint"), join(directory, "scripts/lint"), { recursive: true });
-		for (const [index, [, snippet]] of banned.entries()) {
+		for (const [index, [, snippet]] of bannedSnippets.entries()) {
 			for (const layer of ["shared", "core", "os", "main"]) write(snippetPath(layer, index), `${snippet}\n`);
 			write(`src/core/ban-${index}.test.ts`, `${snippet}\n`);
 		}
-		write("src/core/allowed.ts", allowed);
+		write("src/core/allowed.ts", allowedSnippet);
 		write("src/core/later.ts", "export const x = Promise.resolve(1);\n");
 		const { stdout } = spawnSync(
 			process.execPath,
 			[join(rootDirectory, "node_modules/@biomejs/biome/bin/biome"), "lint", "--vcs-enabled=false", "--reporter=json", "--max-diagnostics=none", "."],
 			{ cwd: directory, encoding: "utf8", maxBuffer: 64 * 1024 * 1024 },
 		);
-		for (const { severity, message, location } of (JSON.parse(stdout) as Report).diagnostics) {
+		for (const { severity, message, location } of (JSON.parse(stdout) as LintReport).diagnostics) {
 			const path = location.path.replace(/^\.\//, "");
 			if (severity === "error") errorsByFile.set(path, [...(errorsByFile.get(path) ?? []), message]);
 		}
@@ -87,7 +87,7 @@ describe("lint in shared, core and os", () => {
 
 	afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
-	test.each(banned.map(([name, , diagnostic], index) => ({ name, said: diagnostic, index })))("forbids $name", ({ said: diagnostic, index }) => {
+	test.each(bannedSnippets.map(([name, , diagnostic], index) => ({ name, diagnostic, index })))("forbids $name", ({ diagnostic, index }) => {
 		for (const layer of ["shared", "core", "os"]) expect((errorsByFile.get(snippetPath(layer, index)) ?? []).join("\n"), layer).toMatch(diagnostic);
 	});
 
@@ -101,7 +101,7 @@ describe("lint in shared, core and os", () => {
 
 	test("does not apply the bans to main or to tests", () => {
 		const banDiagnostics = /global variable|exact functions|No powers|No locale/;
-		for (const index of banned.keys()) {
+		for (const index of bannedSnippets.keys()) {
 			expect((errorsByFile.get(snippetPath("main", index)) ?? []).join("\n")).not.toMatch(banDiagnostics);
 			expect((errorsByFile.get(`src/core/ban-${index}.test.ts`) ?? []).join("\n")).not.toMatch(banDiagnostics);
 		}

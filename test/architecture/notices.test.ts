@@ -11,7 +11,7 @@ const read = (path: string): string => readFileSync(join(rootDirectory, path), "
 const manifest = JSON.parse(read("package.json")) as { readonly files: readonly string[]; readonly optionalDependencies: Record<string, string> };
 
 test.each(["commander", "workerpool", "msgpackr", "react", "cytoscape", "@fontsource/ibm-plex-mono", "@fontsource-variable/ibm-plex-sans", "better-sqlite3"])(
-	"the notices have the licence text of %s once",
+	"the third-party notices contain the licence text of %s exactly once",
 	(name) => {
 		const sections = read(noticesPath).split(/^={80}\n/m);
 		expect(sections.filter((section) => section.startsWith(`${name} `))).toEqual([expect.stringMatching(/permission/i)]);
@@ -25,7 +25,7 @@ test("the npm package, the desktop application and the portable folder contain t
 	expect(portable.map(({ path }) => path)).toEqual(expect.arrayContaining([`program/${noticesPath}`, "program/NODE-LICENSE.txt"]));
 });
 
-test.each(Object.entries(nodeLicenseSources))("%s has the Node version of %s, whose licence text it ships", (system, source) => {
+test.each(Object.entries(nodeLicenseSources))("the Node for %s has the same version as the Node for %s, whose licence text it reuses", (system, source) => {
 	const versionOf = (name: string): string | undefined => manifest.optionalDependencies[nodePackages[name] ?? ""];
 	expect(versionOf(system)).toBe(versionOf(source));
 });

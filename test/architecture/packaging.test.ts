@@ -6,7 +6,7 @@ import { rootDirectory } from "./files.ts";
 
 const config = readBuilderConfig();
 const outDirectory = join(rootDirectory, "out");
-const packed = packagedFiles(config, "linux", "x64");
+const packagedPaths = packagedFiles(config, "linux", "x64");
 const isUnpacked = (path: string): boolean => config.asarUnpack.some((pattern) => matchesGlob(path, pattern));
 
 describe("the packaged application", () => {
@@ -40,26 +40,26 @@ describe("the packaged application", () => {
 	test("loads only better-sqlite3 from node_modules", () => {
 		const bundles = readdirSync(join(outDirectory, "main"), { recursive: true, encoding: "utf8" }).filter((name) => /\.c?js$/.test(name));
 		const importPattern = /(?:\bfrom ?|\bimport ?|\bimport\(|\brequire\()"([@a-z][\w./@-]*)"/g;
-		const loaded = new Set(
+		const importedPackages = new Set(
 			bundles.flatMap((name) => [...readFileSync(join(outDirectory, "main", name), "utf8").matchAll(importPattern)].map(([, packageName = ""]) => packageName)),
 		);
-		const external = [...loaded].filter((name) => process.getBuiltinModule(name) === undefined && name !== "electron");
+		const external = [...importedPackages].filter((name) => process.getBuiltinModule(name) === undefined && name !== "electron");
 		// The optional native accelerators of `ws` are not shipped.
 		expect(external.filter((name) => !["bufferutil", "utf-8-validate"].includes(name))).toEqual(["better-sqlite3"]);
 	});
 
 	test("contains the build output, the resources and package.json, and nothing unneeded", () => {
-		const built = readdirSync(outDirectory, { recursive: true, encoding: "utf8" }).filter(
+		const builtFiles = readdirSync(outDirectory, { recursive: true, encoding: "utf8" }).filter(
 			(name) => statSync(join(outDirectory, name)).isFile() && !name.endsWith(".map"),
 		);
-		expect(packed).toEqual(expect.arrayContaining(built.map((name) => `out/${name}`)));
+		expect(packagedPaths).toEqual(expect.arrayContaining(builtFiles.map((name) => `out/${name}`)));
 		const { main } = JSON.parse(readFileSync(join(rootDirectory, "package.json"), "utf8")) as { readonly main: string };
-		expect(packed).toEqual(
+		expect(packagedPaths).toEqual(
 			expect.arrayContaining([main, "out/preload/index.cjs", "out/renderer/index.html", "resources/labs/front-door/lab.yaml", "package.json"]),
 		);
-		expect(packed.filter((path) => !/^(out|resources|node_modules\/better-sqlite3)\//.test(path))).toEqual(["package.json"]);
-		expect(packed.filter((path) => path.endsWith(".map"))).toEqual([]);
-		const megabytes = packed.reduce((sum, path) => sum + statSync(join(rootDirectory, path)).size, 0) / 1_000_000;
+		expect(packagedPaths.filter((path) => !/^(out|resources|node_modules\/better-sqlite3)\//.test(path))).toEqual(["package.json"]);
+		expect(packagedPaths.filter((path) => path.endsWith(".map"))).toEqual([]);
+		const megabytes = packagedPaths.reduce((sum, path) => sum + statSync(join(rootDirectory, path)).size, 0) / 1_000_000;
 		expect(megabytes).toBeLessThan(20);
 	});
 
@@ -67,7 +67,7 @@ describe("the packaged application", () => {
 		["linux", "linux"],
 		["mac", "darwin"],
 		["win", "win32"],
-	] as const)("for %s contains only that platform's native code, on both architectures", (system, prefix) => {
+	] as const)("contains only the native code for %s in that platform's build, on both architectures", (system, prefix) => {
 		for (const arch of ["x64", "arm64"]) {
 			const files = packagedFiles(config, system, arch).filter((path) => path.endsWith(".node"));
 			expect(files).toEqual([`node_modules/better-sqlite3/prebuilds/${prefix}-${arch}.node`]);
@@ -76,7 +76,7 @@ describe("the packaged application", () => {
 	});
 
 	test("keeps all code in the integrity-checked asar, and unpacks native modules so that they can load", () => {
-		expect(packed.filter((path) => path.endsWith(".node")).every(isUnpacked)).toBe(true);
-		expect(packed.filter((path) => /\.(c?js|html|css|json)$/.test(path) && !path.startsWith("resources/")).filter(isUnpacked)).toEqual([]);
+		expect(packagedPaths.filter((path) => path.endsWith(".node")).every(isUnpacked)).toBe(true);
+		expect(packagedPaths.filter((path) => /\.(c?js|html|css|json)$/.test(path) && !path.startsWith("resources/")).filter(isUnpacked)).toEqual([]);
 	});
 });

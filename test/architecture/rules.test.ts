@@ -7,9 +7,9 @@ import { describe, expect, test } from "vitest";
 
 const root = new URL("../../", import.meta.url);
 const read = (path: string): string => readFileSync(new URL(path, root), "utf8");
-const files = (pattern: string): readonly string[] => globSync(pattern, { cwd: root.pathname }).sort();
+const findFiles = (pattern: string): readonly string[] => globSync(pattern, { cwd: root.pathname }).sort();
 
-const testSources = [...files("src/os/**/*.test.ts"), ...files("test/**/*.test.ts")].map(read).join("\n");
+const testSources = [...findFiles("src/os/**/*.test.ts"), ...findFiles("test/**/*.test.ts")].map(read).join("\n");
 
 /** Per service, maps the keyword that cites a paper in the source to the prefix of its sections in the table. */
 const papers: readonly { readonly service: string; readonly prefixes: { readonly [keyword: string]: string } }[] = [
@@ -29,32 +29,32 @@ function readRules(service: string): readonly Rule[] {
 	const [, table = ""] = read(`docs/os/${service}.md`).split("## Rules and their tests\n");
 	const rows = table.split("\n").filter((line) => line.startsWith("| "));
 	return rows.slice(2).map((row) => {
-		const [sections = "", name = "", where = ""] = row.slice(2, -2).split(" | ");
-		return { sections: sections.split(", "), name, files: [...where.matchAll(/`([^`]+)`/g)].map(([, file]) => file as string) };
+		const [sections = "", name = "", filesCell = ""] = row.slice(2, -2).split(" | ");
+		return { sections: sections.split(", "), name, files: [...filesCell.matchAll(/`([^`]+)`/g)].map(([, file]) => file as string) };
 	});
 }
 
 /** `thesis 3.4 (elections), 3.6.1, figure 3.7` gives `3.4`, `3.6.1` and `figure 3.7`; `SWIM (DSN 2002), section 4.2` gives `4.2`. */
 function findCitedSections(text: string, keyword: string): Set<string> {
 	const sections = new Set<string>();
-	const flat = text.replace(/\n\s*(\*|\/\/)?\s*/g, " ");
-	for (const { index } of flat.matchAll(new RegExp(`\\b${keyword}\\b`, "gi"))) {
-		const section = /(?: \([^)]*\)| \d{4})?,?(?: sections?)? ((?:figure )?\d{1,2}(?:\.\d+)*)\b(?: \([^)]*\))?(?:,| and)?/y;
-		section.lastIndex = index + keyword.length;
-		for (let match = section.exec(flat); match !== null; match = section.exec(flat)) sections.add(match[1] as string);
+	const unwrappedText = text.replace(/\n\s*(\*|\/\/)?\s*/g, " ");
+	for (const { index } of unwrappedText.matchAll(new RegExp(`\\b${keyword}\\b`, "gi"))) {
+		const sectionPattern = /(?: \([^)]*\)| \d{4})?,?(?: sections?)? ((?:figure )?\d{1,2}(?:\.\d+)*)\b(?: \([^)]*\))?(?:,| and)?/y;
+		sectionPattern.lastIndex = index + keyword.length;
+		for (let match = sectionPattern.exec(unwrappedText); match !== null; match = sectionPattern.exec(unwrappedText)) sections.add(match[1] as string);
 	}
 	return sections;
 }
 
-describe.each(papers.map(({ service, prefixes }) => [service, prefixes] as const))("the rule table of %s", (service, cites) => {
+describe.each(papers.map(({ service, prefixes }) => [service, prefixes] as const))("the rule table of %s", (service, prefixes) => {
 	const rules = readRules(service);
 	const sources = new Map(
-		files(`src/os/${service}/*.ts`)
+		findFiles(`src/os/${service}/*.ts`)
 			.filter((path) => !path.endsWith(".test.ts"))
 			.map((path) => [path.split("/").at(-1) as string, read(path)]),
 	);
 	const citedSections = (text: string): readonly string[] =>
-		Object.entries(cites).flatMap(([keyword, prefix]) => [...findCitedSections(text, keyword)].map((section) => `${prefix}${section}`));
+		Object.entries(prefixes).flatMap(([keyword, prefix]) => [...findCitedSections(text, keyword)].map((section) => `${prefix}${section}`));
 
 	test("every rule has exactly one test with its title", () => {
 		expect(rules.length).toBeGreaterThan(5);
@@ -74,10 +74,10 @@ describe.each(papers.map(({ service, prefixes }) => [service, prefixes] as const
 	});
 
 	test("every section that the source cites has a rule", () => {
-		const listed = new Set(rules.flatMap(({ sections }) => sections));
+		const listedSections = new Set(rules.flatMap(({ sections }) => sections));
 		const missing = [...sources].flatMap(([file, text]) =>
 			citedSections(text)
-				.filter((section) => !listed.has(section))
+				.filter((section) => !listedSections.has(section))
 				.map((section) => `${file} cites ${section}`),
 		);
 		expect(missing).toEqual([]);

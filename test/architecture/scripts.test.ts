@@ -16,10 +16,10 @@ beforeEach(() => {
 afterEach(() => rmSync(directory, { recursive: true, force: true }));
 
 function write(path: string, text: string): string {
-	const full = join(directory, path);
-	mkdirSync(dirname(full), { recursive: true });
-	writeFileSync(full, text);
-	return full;
+	const fullPath = join(directory, path);
+	mkdirSync(dirname(fullPath), { recursive: true });
+	writeFileSync(fullPath, text);
+	return fullPath;
 }
 
 describe("build freshness", () => {
@@ -62,11 +62,11 @@ test.runIf(process.platform !== "win32").each([
 	["v22.21.9", true],
 ])("with system Node %s, the npm-installed Node is kept: %s", (version, isKept) => {
 	cpSync(join(rootDirectory, "scripts"), join(directory, "scripts"), { recursive: true });
-	const installed = write("node_modules/.bin/node", "");
+	const npmNode = write("node_modules/.bin/node", "");
 	const systemNode = write("node", `#!/bin/sh\necho ${version}\n`);
 	chmodSync(systemNode, 0o755);
 	spawnSync(process.execPath, [join(directory, "scripts/prefer-own-node.mjs")], { env: { ...process.env, npm_node_execpath: systemNode } });
-	expect(existsSync(installed)).toBe(isKept);
+	expect(existsSync(npmNode)).toBe(isKept);
 });
 
 test.each(["quorate", "start", "dev", "build", "check"])("%s.mjs suggests npm ci when packages are missing", (name) => {

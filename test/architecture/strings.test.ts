@@ -42,7 +42,7 @@ describe("UI strings", () => {
 		"<p>No session yet</p>",
 		"<p>\n\tPick one to run\n</p>",
 		'app.tell("note", "The run has ended here");',
-	])("are detected in %j", (text) => {
+	])("are detected as hard-coded in %j", (text) => {
 		expect(findHardCodedText(text)).not.toEqual([]);
 	});
 
@@ -53,16 +53,16 @@ describe("UI strings", () => {
 		"/** The run has ended here */",
 		'throw new Error("The store has no place");',
 		'const line = "set link a b lossRatio 0.1";',
-	])("are not falsely detected in %j", (text) => {
+	])("are not detected in %j, which has no UI text", (text) => {
 		expect(findHardCodedText(text)).toEqual([]);
 	});
 
 	test("are all used", () => {
 		// Some keys are looked up by values from the contract (formats, topics) or by states that services publish.
-		const shared = readTree(rootDirectory, ["src/shared", "src/os"], [".ts"]).values();
-		const allCode = [...sources.map(([, text]) => text), ...shared].map(withoutComments).join("\n");
+		const sharedSources = readTree(rootDirectory, ["src/shared", "src/os"], [".ts"]).values();
+		const allCode = [...sources.map(([, text]) => text), ...sharedSources].map(withoutComments).join("\n");
 		const collectKeys = (value: object): readonly string[] =>
-			Object.entries(value).flatMap(([name, inner]) => [name, ...(typeof inner === "object" && inner !== null ? collectKeys(inner) : [])]);
+			Object.entries(value).flatMap(([name, child]) => [name, ...(typeof child === "object" && child !== null ? collectKeys(child) : [])]);
 		const unusedKeys = [...new Set(collectKeys(strings))].filter(
 			(name) => !new RegExp(`(?:\\.|["'\`]|\\b)${name.replaceAll(/[^\w-]/g, ".")}\\b`).test(allCode),
 		);

@@ -4,7 +4,7 @@ import { isTestFile, readTree, rootDirectory } from "./files.ts";
 
 const withoutComments = (text: string): string => text.replaceAll(/\/\*[\s\S]*?\*\//g, "").replaceAll(/^\s*\/\/.*$/gm, "");
 
-function classesOf(style: string): ReadonlySet<string> {
+function parseClassNames(style: string): ReadonlySet<string> {
 	const selectors = [...withoutComments(style).matchAll(/([^{};]+)\{/g)].map(([, selector = ""]) => selector);
 	return new Set(selectors.flatMap((selector) => [...selector.matchAll(/\.([a-zA-Z][\w-]*)/g)].map(([, name = ""]) => name)));
 }
@@ -17,7 +17,7 @@ function isClassUsed(name: string, code: string): boolean {
 
 function findUnusedClasses(style: string, code: string): readonly string[] {
 	const strippedCode = withoutComments(code);
-	return [...classesOf(style)].filter((name) => !isClassUsed(name, strippedCode));
+	return [...parseClassNames(style)].filter((name) => !isClassUsed(name, strippedCode));
 }
 
 const definedProperties = (text: string): ReadonlySet<string> =>
@@ -40,12 +40,12 @@ describe("the window's style sheets", () => {
 	});
 
 	test("use no undefined custom property", () => {
-		const known = new Set([
+		const definedNames = new Set([
 			...definedProperties(style),
 			...definedProperties(code),
 			...[...withoutComments(code).matchAll(/["'](--[\w-]+)["']/g)].map(([, name = ""]) => name),
 		]);
-		expect([...usedProperties(`${style}\n${code}`)].filter((name) => !known.has(name) && !isRadixProperty(name))).toEqual([]);
+		expect([...usedProperties(`${style}\n${code}`)].filter((name) => !definedNames.has(name) && !isRadixProperty(name))).toEqual([]);
 	});
 
 	test("define no unused custom property", () => {

@@ -33,11 +33,11 @@ const guideSpellings: { readonly [shown: string]: readonly string[] } = {
 
 const uiKeys = [...windowActions, ...listKeys]
 	.flatMap((action) => ("keys" in action ? (action.keys ?? []) : []))
-	.flatMap((shown) => guideSpellings[shown] ?? [shown]);
+	.flatMap((key) => guideSpellings[key] ?? [key]);
 
-const section = guide.slice(guide.indexOf("## Keys, and without a mouse")).split("\n## ")[0] ?? "";
+const keysSection = guide.slice(guide.indexOf("## Keys, and without a mouse")).split("\n## ")[0] ?? "";
 /** Keys in the first column of the guide's table. */
-const guideKeys = [...section.matchAll(/^\| (.+?) \| /gm)].flatMap(([, cell = ""]) => [...cell.matchAll(/`([^`]+)`/g)].map(([, key = ""]) => key));
+const guideKeys = [...keysSection.matchAll(/^\| (.+?) \| /gm)].flatMap(([, cell = ""]) => [...cell.matchAll(/`([^`]+)`/g)].map(([, key = ""]) => key));
 
 test("the guide's key table and the shortcut list have the same keys", () => {
 	expect(uiKeys.length).toBeGreaterThan(35);
@@ -51,15 +51,15 @@ function collectLabels(value: unknown): readonly string[] {
 	return typeof value === "object" && value !== null ? Object.values(value).flatMap(collectLabels) : [];
 }
 
-const bold = [...guide.matchAll(/\*\*([^*]+)\*\*/g)].map(([, name = ""]) => name);
+const boldTexts = [...guide.matchAll(/\*\*([^*]+)\*\*/g)].map(([, name = ""]) => name);
 /** Italics mark terms and emphasis, never UI labels. */
-const italic = [...guide.replaceAll(/\*\*[^*]+\*\*/g, "").matchAll(/\*([^*\n]+)\*/g)].map(([, name = ""]) => name);
+const italicTexts = [...guide.replaceAll(/\*\*[^*]+\*\*/g, "").matchAll(/\*([^*\n]+)\*/g)].map(([, name = ""]) => name);
 
 /** A plan with which to build the context menus in every state that changes their items. */
 const plan = tinyPlan({ nodes: { a: { services: [] }, b: { services: [] } }, links: [{ a: "a", b: "b" }] }, new Map());
-const up = { status: "up", factorMilli: 1_000 } as NodeView;
-const menus = [
-	...[up, { ...up, status: "down" } as const, { ...up, status: "paused" } as const, { ...up, factorMilli: 2_000 }].flatMap((view) => [
+const upNode = { status: "up", factorMilli: 1_000 } as NodeView;
+const menuItems = [
+	...[upNode, { ...upNode, status: "down" } as const, { ...upNode, status: "paused" } as const, { ...upNode, factorMilli: 2_000 }].flatMap((view) => [
 		...nodeActions(plan, 0, view, false),
 		...nodeActions(plan, 0, view, true),
 	]),
@@ -71,36 +71,36 @@ const menus = [
 
 test("bold text in the guide matches UI labels, and no label is in italics", () => {
 	const labels = new Set(collectLabels(strings));
-	expect(bold.length).toBeGreaterThan(60);
-	expect(bold.filter((name) => !labels.has(name))).toEqual([]);
-	expect(italic.filter((name) => labels.has(name))).toEqual([]);
+	expect(boldTexts.length).toBeGreaterThan(60);
+	expect(boldTexts.filter((name) => !labels.has(name))).toEqual([]);
+	expect(italicTexts.filter((name) => labels.has(name))).toEqual([]);
 });
 
 test("the guide lists all views and panels in order, and every action on nodes, links, messages and sessions", () => {
-	const firstColumnOf = (heading: string): readonly string[] => {
+	const readFirstColumn = (heading: string): readonly string[] => {
 		const rows = guide.slice(guide.indexOf(`| ${heading} | shows |`)).split("\n\n")[0] ?? "";
 		return [...rows.matchAll(/^\| \*\*(.+?)\*\* \|/gm)].map(([, name = ""]) => name);
 	};
 	const { label: _, ...panels } = strings.side;
-	expect(firstColumnOf("view")).toEqual(Object.values(strings.stage.names));
-	expect(firstColumnOf("panel")).toEqual(Object.values(panels));
+	expect(readFirstColumn("view")).toEqual(Object.values(strings.stage.names));
+	expect(readFirstColumn("panel")).toEqual(Object.values(panels));
 	const { continue: continueLabel, endRunAction, verify, download, rename, duplicate, trash } = strings.start;
-	const actionLabels = new Set([...menus.map(({ label }) => label), continueLabel, endRunAction, verify, download, rename, duplicate, trash]);
+	const actionLabels = new Set([...menuItems.map(({ label }) => label), continueLabel, endRunAction, verify, download, rename, duplicate, trash]);
 	expect(actionLabels.size).toBeGreaterThan(28);
-	expect([...actionLabels].filter((name) => !bold.includes(name))).toEqual([]);
+	expect([...actionLabels].filter((name) => !boldTexts.includes(name))).toEqual([]);
 });
 
 test("the guide's lab table lists exactly the built-in labs", () => {
 	const table = guide.slice(guide.indexOf("| lab | subject |")).split("\n\n")[0] ?? "";
-	const listed = [...table.matchAll(/^\| `(.+?)` \|/gm)].map(([, lab]) => lab);
+	const listedLabs = [...table.matchAll(/^\| `(.+?)` \|/gm)].map(([, lab]) => lab);
 	const labs = readdirSync(join(rootDirectory, "resources/labs"), { withFileTypes: true }).filter((entry) => entry.isDirectory());
-	expect(listed.sort()).toEqual(labs.map(({ name }) => name).sort());
+	expect(listedLabs.sort()).toEqual(labs.map(({ name }) => name).sort());
 });
 
 test("error messages quoted in the guide exist in the source", () => {
 	const table = guide.slice(guide.indexOf("## Solve problems"));
-	const quoted = [...table.matchAll(/^\| .*?"([^"]+?)(?:: \.\.\.)?".*? \| /gm)].map(([, message = ""]) => message);
-	expect(quoted.length).toBeGreaterThan(3);
+	const quotedMessages = [...table.matchAll(/^\| .*?"([^"]+?)(?:: \.\.\.)?".*? \| /gm)].map(([, message = ""]) => message);
+	expect(quotedMessages.length).toBeGreaterThan(3);
 	const sources = [...readTree(rootDirectory, ["src/main", "src/shared"], [".ts"])].filter(([path]) => !isTestFile(path)).map(([, text]) => text);
-	expect(quoted.filter((message) => !sources.some((text) => text.includes(message)))).toEqual([]);
+	expect(quotedMessages.filter((message) => !sources.some((text) => text.includes(message)))).toEqual([]);
 });

@@ -7,7 +7,7 @@ import { rootDirectory } from "./files.ts";
 
 const read = (path: string): string => readFileSync(join(rootDirectory, path), "utf8");
 
-test("the CI workflow requires the real Electron target by its name", () => {
+test("the CI workflow names the real Electron test target as required", () => {
 	const title = /require-passed\.mjs \S+ (".+")/.exec(read(".github/workflows/ci.yml"))?.[1];
 	expect(read("test/e2e/targets.ts")).toContain(`name: ${title}`);
 });
@@ -16,7 +16,7 @@ test.each([
 	[["passed", "passed"], 0],
 	[["passed", "skipped"], 1],
 	[[], 1],
-])("required tests with the results %j give the exit code %d", (statuses, code) => {
+])("require-passed.mjs maps the test results %j to exit code %d", (statuses, code) => {
 	const folder = mkdtempSync(join(tmpdir(), "quorate-report-"));
 	onTestFinished(() => rmSync(folder, { recursive: true }));
 	const assertionResults = [{ fullName: "in a browser", status: "skipped" }, ...statuses.map((status) => ({ fullName: "in Electron", status }))];

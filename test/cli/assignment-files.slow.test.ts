@@ -7,7 +7,7 @@ import { quorate, TempFolder } from "../support/command-line.ts";
 
 const folder = new TempFolder();
 afterAll(() => folder.remove());
-const run = (line: string) => quorate(["assignment", ...line.split(" ")], { cwd: folder.path });
+const runAssignment = (line: string) => quorate(["assignment", ...line.split(" ")], { cwd: folder.path });
 const read = (name: string): string => readFileSync(folder.file(name), "utf8");
 const newCommand = "new one.md two.md --title Quiz --seeds 1 --points two/who=3 --out term/week";
 const workCommand = "work term/week/quiz.assignment.json --name Ada --answers a.yaml --out mine";
@@ -20,15 +20,15 @@ function readHandIn(name: string) {
 
 test("two lesson files in one folder make an assignment, and the output folder is created", async () => {
 	for (const name of ["one.md", "two.md"]) writeFileSync(folder.file(name), pingLesson);
-	expect(await run(newCommand)).toMatchObject({ code: 0 });
+	expect(await runAssignment(newCommand)).toMatchObject({ code: 0 });
 	expect(JSON.parse(read("term/week/quiz.key.json"))).toMatchObject({ parts: [{ cases: [{ id: "one" }] }, { cases: [{ id: "two" }] }] });
-	expect(await run("new one.md --out two.md")).toMatchObject({ code: 2, err: expect.stringContaining("is not a folder") });
+	expect(await runAssignment("new one.md --out two.md")).toMatchObject({ code: 2, err: expect.stringContaining("is not a folder") });
 });
 
-test("handing in again replaces the file, and keeps the earlier one", async () => {
+test("handing in again replaces the file and backs up the earlier one", async () => {
 	for (const number of [1, 2]) {
 		writeFileSync(folder.file("a.yaml"), `one:\n  why: Reason #${number}: latency\n`);
-		expect(await run(workCommand)).toMatchObject({ code: 0 });
+		expect(await runAssignment(workCommand)).toMatchObject({ code: 0 });
 	}
 	const names = readdirSync(folder.file("mine")).sort();
 	expect(names).toEqual(["Quiz - Ada.quorate", "Quiz - Ada.quorate.backup-1"]);
@@ -38,12 +38,12 @@ test("handing in again replaces the file, and keeps the earlier one", async () =
 	expect(latest?.work).toBe(earlier?.work);
 });
 
-test("--force keeps every earlier key, and a hand-in for an earlier assignment is not replaced", async () => {
+test("--force backs up every earlier key, and a hand-in for an earlier assignment is not replaced", async () => {
 	const keys: string[] = [];
 	while (keys.length < 2) {
 		keys.push(read("term/week/quiz.key.json"));
-		expect(await run(`${newCommand} --force`)).toMatchObject({ code: 0 });
+		expect(await runAssignment(`${newCommand} --force`)).toMatchObject({ code: 0 });
 	}
 	expect([1, 2].map((number) => read(`term/week/quiz.key.backup-${number}.json`))).toEqual(keys);
-	expect(await run(workCommand)).toMatchObject({ code: 2, err: expect.stringContaining("is not your hand-in") });
+	expect(await runAssignment(workCommand)).toMatchObject({ code: 2, err: expect.stringContaining("is not your hand-in") });
 });

@@ -12,8 +12,8 @@ import { parseCsv } from "../support/strict-csv.ts";
 const folder = new TempFolder();
 afterAll(() => folder.remove());
 
-const oddNames = ['=HYPERLINK("http://example.org")', 'Grace "Amazing" Hopper', "Núñez, José Ångström", "+Ada", "李小龍"];
-const names = [...oddNames, ...Array.from({ length: 25 }, (_, index) => `Student ${index + 1}`)];
+const unusualNames = ['=HYPERLINK("http://example.org")', 'Grace "Amazing" Hopper', "Núñez, José Ångström", "+Ada", "李小龍"];
+const names = [...unusualNames, ...Array.from({ length: 25 }, (_, index) => `Student ${index + 1}`)];
 const idOf = (name: string): string => String(1_000 + names.indexOf(name));
 
 /** Moodle's folder name for a student's submission. */
@@ -21,9 +21,9 @@ const folderOf = (name: string): string => `${name.replaceAll(/["/:?*<>|\\]/g, "
 
 let key: AssignmentKey;
 const keyFile = folder.file("one-link.key.json");
-const handIns = folder.file("hand-ins");
-const out = folder.file("marks.csv");
-const mark = (...args: readonly string[]) => quorate(["mark", handIns, "--key", keyFile, "--out", out, ...args]);
+const handInsFolder = folder.file("hand-ins");
+const marksPath = folder.file("marks.csv");
+const mark = (...args: readonly string[]) => quorate(["mark", handInsFolder, "--key", keyFile, "--out", marksPath, ...args]);
 
 /** Defects of the last seven hand-ins, and the remark expected for each. */
 const defects: readonly { readonly name: string; readonly remark: RegExp; make(path: string): Promise<void> | void }[] = [
@@ -36,7 +36,7 @@ const defects: readonly { readonly name: string; readonly remark: RegExp; make(p
 	{
 		name: "Student 21",
 		remark: /commands in the file do not give these events/,
-		make: (path) => forge(path, { commands: (all) => all.filter(({ origin }) => origin !== "user") }),
+		make: (path) => forge(path, { commands: (commands) => commands.filter(({ origin }) => origin !== "user") }),
 	},
 	{ name: "Student 22", remark: /end of the file is missing/, make: (path) => truncateSync(path, 9_000) },
 	{ name: "Student 23", remark: /that of another student/, make: () => {} },
@@ -51,19 +51,20 @@ beforeAll(async () => {
 	const created = await quorate(["assignment", "new", lesson, "--title", "One link", "--seeds", "6", "--out", folder.path]);
 	expect(created).toMatchObject({ code: 0, err: "" });
 	key = readKey(readFileSync(keyFile, "utf8"), "key");
-	const other = await makeTestAssignment({ title: "Two links", seeds: 1 });
+	const otherKey = await makeTestAssignment({ title: "Two links", seeds: 1 });
 	for (const name of names) {
 		const defect = defects.find((candidate) => candidate.name === name);
 		const student = { name, number: "" };
 		const { assignment } = key;
-		const otherCase = names.find((candidate) => casesOf(assignment, { name: candidate, number: "" })[0]?.seed !== casesOf(assignment, student)[0]?.seed) ?? "";
+		const studentWithOtherSeed =
+			names.find((candidate) => casesOf(assignment, { name: candidate, number: "" })[0]?.seed !== casesOf(assignment, student)[0]?.seed) ?? "";
 		const path = createHandIn({
-			folder: handIns,
-			key: name === "Student 24" ? other : key,
+			folder: handInsFolder,
+			key: name === "Student 24" ? otherKey : key,
 			student,
 			answers: name === "Student 20" ? { ...goodAnswers, who: "1" } : goodAnswers,
 			fileName: join(folderOf(name), "One link.quorate"),
-			...(name === "Student 23" ? { casesOfStudent: { name: otherCase, number: "" } } : {}),
+			...(name === "Student 23" ? { casesOfStudent: { name: studentWithOtherSeed, number: "" } } : {}),
 		});
 		await defect?.make(path);
 	}
@@ -89,7 +90,7 @@ describe("thirty hand-ins, seven of them defective,", () => {
 		expect(code).toBe(0);
 		expect(stdout).toContain("30 students (27 marked, 3 unreadable)");
 		expect(stdout.split("\n").filter((line) => line.startsWith("LOOK")).length).toBe(7);
-		const [header = [], ...rows] = parseCsv(readFileSync(out, "utf8").replace("\ufeff", ""));
+		const [header = [], ...rows] = parseCsv(readFileSync(marksPath, "utf8").replace("\ufeff", ""));
 		const columnIndex = (column: string): number => header.indexOf(column);
 		expect(rows.length).toBe(30);
 		const rowOf = (name: string) => rows.find((row) => row[columnIndex("file")]?.replace(/^'/, "").startsWith(folderOf(name)) === true) ?? [];
@@ -98,20 +99,20 @@ describe("thirty hand-ins, seven of them defective,", () => {
 		// An unmarkable hand-in gets an empty cell, not 0.
 		for (const name of ["Student 22", "Student 24", "Student 25"]) expect(rowOf(name)[columnIndex("points")], name).toBe("");
 		// Names are escaped against formula injection.
-		expect(rowOf(oddNames[0] ?? "")[columnIndex("name")]).toBe(`'${oddNames[0]}`);
+		expect(rowOf(unusualNames[0] ?? "")[columnIndex("name")]).toBe(`'${unusualNames[0]}`);
 	});
 
 	test("get the teacher's points for free-text answers, and a feedback page each", async () => {
-		const texts = folder.file("marks/texts.csv");
-		const [header = [], ...rows] = parseCsv(readFileSync(texts, "utf8").replace("\ufeff", ""));
+		const textsPath = folder.file("marks/texts.csv");
+		const [header = [], ...rows] = parseCsv(readFileSync(textsPath, "utf8").replace("\ufeff", ""));
 		expect(rows[0]?.slice(header.indexOf("answer"), header.indexOf("answer") + 2)).toEqual([goodAnswers.why, "Because the answer takes time."]);
-		const [points, comment] = [header.indexOf("points"), header.indexOf("comment")];
+		const [pointsColumn, commentColumn] = [header.indexOf("points"), header.indexOf("comment")];
 		// Spreadsheets in some locales write semicolons and decimal commas.
-		const filled = [header, ...rows.map((row) => row.with(points, "1,5").with(comment, "Good; <b>short</b>"))];
-		writeFileSync(texts, filled.map((row) => row.map((cell) => `"${cell.replaceAll('"', '""')}"`).join(";")).join("\r\n"));
+		const filled = [header, ...rows.map((row) => row.with(pointsColumn, "1,5").with(commentColumn, "Good; <b>short</b>"))];
+		writeFileSync(textsPath, filled.map((row) => row.map((cell) => `"${cell.replaceAll('"', '""')}"`).join(";")).join("\r\n"));
 		expect((await mark()).code).toBe(0);
-		const [columns = [], first = []] = parseCsv(readFileSync(out, "utf8").replace("\ufeff", ""));
-		expect(first[columns.indexOf("points")]).toBe("5.5");
+		const [columns = [], firstRow = []] = parseCsv(readFileSync(marksPath, "utf8").replace("\ufeff", ""));
+		expect(firstRow[columns.indexOf("points")]).toBe("5.5");
 		const page = readFileSync(folder.file(`marks/feedback/${folderOf("Student 1")}/feedback.html`), "utf8");
 		expect(page).toContain("5.5 of 10 points");
 		expect(page).toContain("Good; &lt;b&gt;short&lt;/b&gt;");
@@ -125,33 +126,33 @@ describe("thirty hand-ins, seven of them defective,", () => {
 		const rows = names.map((name) => [`Participant ${idOf(name)}`, name, "", "10.00", "-", ""]);
 		writeFileSync(worksheet, [columns, ...rows].map((row) => `${row.map(quote).join(",")}\r\n`).join(""));
 		expect((await mark("--for", "moodle", "--fill", worksheet)).code).toBe(0);
-		const moodle = readMoodleWorksheet(readFileSync(out, "utf8"));
+		const moodle = readMoodleWorksheet(readFileSync(marksPath, "utf8"));
 		expect([...moodle.values()].map(({ name }) => name)).toEqual(names.map((name) => name.replace(/^[=+]/, "'$&")));
 		for (const name of names.slice(0, 23)) expect(moodle.get(idOf(name))?.points, name).toBe(5.5);
 		expect(moodle.get(idOf("Student 25"))).toEqual({ name: "Student 25", points: null, comment: "" });
 		expect((await mark("--for", "canvas")).err).toContain("Student 1 is left out");
-		expect(readCanvasGradebook(readFileSync(out, "utf8"), "One link").size).toBe(0);
+		expect(readCanvasGradebook(readFileSync(marksPath, "utf8"), "One link").size).toBe(0);
 	});
 
 	test("get the same marks when marked in parts and merged", async () => {
 		expect((await mark()).code).toBe(0);
-		const unsplit = readFileSync(out, "utf8");
-		const merged = folder.file("parted.csv");
-		const args = ["--key", keyFile, "--out", merged];
-		for (const part of [1, 2, 3]) expect((await quorate(["mark", handIns, ...args, "--part", `${part}/3`])).out).toContain("10 hand-ins marked");
+		const singleRunCsv = readFileSync(marksPath, "utf8");
+		const mergedPath = folder.file("parted.csv");
+		const args = ["--key", keyFile, "--out", mergedPath];
+		for (const part of [1, 2, 3]) expect((await quorate(["mark", handInsFolder, ...args, "--part", `${part}/3`])).out).toContain("10 hand-ins marked");
 		mkdirSync(folder.file("parted"), { recursive: true });
 		writeFileSync(folder.file("parted/texts.csv"), readFileSync(folder.file("marks/texts.csv")));
 		expect((await quorate(["mark", "--merge", ...args])).code).toBe(0);
-		expect(readFileSync(merged, "utf8")).toBe(unsplit);
+		expect(readFileSync(mergedPath, "utf8")).toBe(singleRunCsv);
 	});
 });
 
-test("Gradescope gets the results of one hand-in", async () => {
-	const results = folder.file("results.json");
-	const studentFolder = join(handIns, folderOf("Student 1"));
-	expect((await quorate(["mark", studentFolder, "--key", keyFile, "--for", "gradescope", "--out", results])).code).toBe(0);
-	const report = gradescopeSchema.parse(JSON.parse(readFileSync(results, "utf8")));
-	// Includes the teacher's points from above, although --out differs.
+test("--for gradescope writes a results file for one hand-in", async () => {
+	const resultsPath = folder.file("results.json");
+	const studentFolder = join(handInsFolder, folderOf("Student 1"));
+	expect((await quorate(["mark", studentFolder, "--key", keyFile, "--for", "gradescope", "--out", resultsPath])).code).toBe(0);
+	const report = gradescopeSchema.parse(JSON.parse(readFileSync(resultsPath, "utf8")));
+	// The score includes the free-text points from the earlier test, although --out differs.
 	expect(report).toMatchObject({ score: 5.5, tests: [{}, { name: "Who answers?", score: 2, max_score: 2 }, {}, { output: goodAnswers.why }, { score: 2 }] });
-	expect(basename(results)).toBe("results.json");
+	expect(basename(resultsPath)).toBe("results.json");
 });

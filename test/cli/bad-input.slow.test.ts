@@ -83,7 +83,7 @@ describe("an invalid lab is rejected with its line number", () => {
 	])("%s", (name, text, message) => expectRejected(["run", writeLab(`bad-${name.replaceAll(/\W+/g, "-")}.yaml`, text)], message));
 });
 
-describe("valid edge cases run", () => {
+describe("quorate run accepts", () => {
 	test("a custom lab given by path", async () => {
 		const { code, out, err } = await quorate(["run", writeLab("sound.yaml", validLab), "--executor", "inline", "--json"]);
 		expect({ code, err }).toEqual({ code: 0, err: "" });
@@ -112,7 +112,7 @@ describe("valid edge cases run", () => {
 });
 
 describe("help", () => {
-	test("lists the commands, without arguments and with --help", async () => {
+	test("lists the commands, both without arguments and with --help", async () => {
 		const [bare, help] = await Promise.all([quorate([]), quorate(["--help"])]);
 		for (const { code, out } of [bare, help]) {
 			expect(code).toBe(0);

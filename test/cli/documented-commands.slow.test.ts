@@ -1,6 +1,6 @@
 /**
- * Executes the `quorate` examples of the README and the docs. Each page runs top to bottom in its own folder, seeded with the files
- * that its reader is assumed to have. Add further input files in `beforeAll`.
+ * Executes the `quorate` examples of the README and the docs. Each page runs top to bottom in its own folder, which starts with the
+ * input files that its reader is assumed to have. Add further input files in `beforeAll`.
  */
 import { cpSync, globSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -10,18 +10,18 @@ import { recordPing } from "../support/ping-session.ts";
 
 const root = join(import.meta.dirname, "../..");
 const folder = new TempFolder();
-const seedFolder = folder.file("given");
+const inputsFolder = folder.file("given");
 afterAll(() => folder.remove());
 
 const read = (page: string): string => readFileSync(join(root, page), "utf8").replaceAll("\r\n", "\n");
-const firstBlock = (page: string, language: string): string => read(page).split(`\`\`\`${language}\n`)[1]?.split("\n```")[0] ?? "";
+const readFirstCodeBlock = (page: string, language: string): string => read(page).split(`\`\`\`${language}\n`)[1]?.split("\n```")[0] ?? "";
 
 /** Commands in code blocks, and inline code with arguments. Skips synopses with placeholders such as FILE. */
-function examplesIn(page: string): readonly string[] {
+function findExamples(page: string): readonly string[] {
 	const text = read(page).replaceAll(/\\\n\s*/g, "");
 	const examples = [...text.matchAll(/(^[ \t]*|`)(?:\$ |npx |parallel |npm run (?:-s )?)?quorate (?:-- )?([^`\n]+)/gm)].flatMap(([, start, line = ""]) => {
-		const isName = start === "`" && /^(assignment \w+|[a-z]+|--)$/.test(line);
-		return isName || /\b[A-Z]+\b|\.\.\./.test(line.replaceAll(/"[^"]*"|#.*/g, "")) ? [] : [line.replace(/\s+#.*/, "")];
+		const isBareCommandName = start === "`" && /^(assignment \w+|[a-z]+|--)$/.test(line);
+		return isBareCommandName || /\b[A-Z]+\b|\.\.\./.test(line.replaceAll(/"[^"]*"|#.*/g, "")) ? [] : [line.replace(/\s+#.*/, "")];
 	});
 	// Run a GNU parallel example as a single part.
 	return [...new Set(examples)].map((line) => line.replace(/ :::.*/, "").replace(/\{\}\/\d+/, "1/1"));
@@ -37,21 +37,21 @@ async function execute(line: string, cwd: string): Promise<void> {
 	if (!isServer) expect(code, `quorate ${line}\n${out.slice(-1_500)}${err}`).toBe(args.includes("--variant") ? 1 : 0);
 }
 
-function seedFile(name: string): string {
-	mkdirSync(dirname(join(seedFolder, name)), { recursive: true });
-	return join(seedFolder, name);
+function prepareInputPath(name: string): string {
+	mkdirSync(dirname(join(inputsFolder, name)), { recursive: true });
+	return join(inputsFolder, name);
 }
 
 beforeAll(async () => {
-	writeFileSync(seedFile("my-lesson/lesson.md"), firstBlock("docs/assignments.md", "markdown"));
-	writeFileSync(seedFile("ada.yaml"), firstBlock("docs/assignments.md", "yaml"));
-	writeFileSync(seedFile("my-lab/lab.yaml"), firstBlock("docs/lab-format.md", "yaml"));
-	for (const name of ["homework.quorate", "class-3b/ada.quorate"]) recordPing(seedFile(name));
-	await execute('assignment new my-lesson/lesson.md --title "Week 3" --seeds 1', seedFolder);
-	await execute("assignment work week-3.assignment.json --name Ada --answers ada.yaml --out hand-ins", seedFolder);
+	writeFileSync(prepareInputPath("my-lesson/lesson.md"), readFirstCodeBlock("docs/assignments.md", "markdown"));
+	writeFileSync(prepareInputPath("ada.yaml"), readFirstCodeBlock("docs/assignments.md", "yaml"));
+	writeFileSync(prepareInputPath("my-lab/lab.yaml"), readFirstCodeBlock("docs/lab-format.md", "yaml"));
+	for (const name of ["homework.quorate", "class-3b/ada.quorate"]) recordPing(prepareInputPath(name));
+	await execute('assignment new my-lesson/lesson.md --title "Week 3" --seeds 1', inputsFolder);
+	await execute("assignment work week-3.assignment.json --name Ada --answers ada.yaml --out hand-ins", inputsFolder);
 });
 
-const pages = globSync(["README.md", "docs/**/*.md"], { cwd: root }).filter((page) => examplesIn(page).length > 0);
+const pages = globSync(["README.md", "docs/**/*.md"], { cwd: root }).filter((page) => findExamples(page).length > 0);
 
 test("the scan finds examples in fenced blocks, indented blocks and sentences", () => {
 	expect(pages).toEqual(expect.arrayContaining(["README.md", join("docs", "assignments.md"), join("docs", "lab-format.md")]));
@@ -59,6 +59,6 @@ test("the scan finds examples in fenced blocks, indented blocks and sentences", 
 
 test.each(pages)("the examples of %s run", async (page) => {
 	const cwd = folder.file(page);
-	cpSync(seedFolder, cwd, { recursive: true });
-	for (const line of examplesIn(page)) await execute(line, cwd);
+	cpSync(inputsFolder, cwd, { recursive: true });
+	for (const line of findExamples(page)) await execute(line, cwd);
 });

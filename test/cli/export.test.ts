@@ -5,10 +5,10 @@ import { CliProcess, parseLastJson, quorate, type RunJson, TempFolder } from "..
 const folder = new TempFolder();
 afterAll(() => folder.remove());
 const sessionPath = folder.file("run.quorate");
-let events = 0;
+let eventCount = 0;
 beforeAll(async () => {
 	const finished = await quorate(["run", "front-door", "--executor", "inline", "--until", "3s", "--save", sessionPath, "--json"]);
-	events = parseLastJson<RunJson>(finished).events;
+	eventCount = parseLastJson<RunJson>(finished).events;
 });
 
 describe("quorate export", () => {
@@ -22,8 +22,8 @@ describe("quorate export", () => {
 			.trimEnd()
 			.split("\n")
 			.map((line) => JSON.parse(line) as object);
-		expect(lines.length).toBe(events + 1);
-		expect(lines[0]).toMatchObject({ quorate: { lab: "front-door", session: "run", whole: true, sessionEvents: events } });
+		expect(lines.length).toBe(eventCount + 1);
+		expect(lines[0]).toMatchObject({ quorate: { lab: "front-door", session: "run", whole: true, sessionEvents: eventCount } });
 	});
 
 	test.each(["csv", "shiviz", "trace", "otlp", "pcapng", "svg-topology", "svg-timeline", "html"])("writes %s", async (format) => {

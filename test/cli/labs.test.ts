@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { labTopics } from "../../src/shared/lab/topics.ts";
 import { parseLastJson, quorate } from "../support/command-line.ts";
 
-interface LabsObject {
+interface LabsJson {
 	readonly labs: readonly {
 		readonly id: string;
 		readonly title: string;
@@ -18,7 +18,7 @@ describe("quorate labs", () => {
 	test("--json lists every lab with its parameters and variants, each with the check it breaks", async () => {
 		const finished = await quorate(["labs", "--json"]);
 		expect(finished.code).toBe(0);
-		const { labs } = parseLastJson<LabsObject>(finished);
+		const { labs } = parseLastJson<LabsJson>(finished);
 		expect(labs.map(({ id }) => id)).toEqual([...labs.map(({ id }) => id)].sort());
 		expect(labs.map(({ id }) => id)).toEqual(expect.arrayContaining(["front-door", "misbehaving", "ping"]));
 		for (const { id, title, shows, topic, checks, variants } of labs) {

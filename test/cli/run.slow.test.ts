@@ -10,23 +10,23 @@ async function run(...args: string[]): Promise<RunJson & { readonly code: number
 describe("quorate run", () => {
 	test("--json prints the result as one object with every documented field", async () => {
 		const finished = await quorate(["run", "ping", "--json"]);
-		const object = parseLastJson<RunJson>(finished);
+		const report = parseLastJson<RunJson>(finished);
 		expect(finished.code).toBe(0);
 		expect(finished.err).toBe("");
 		expect(finished.out.trimEnd().split("\n")).toHaveLength(1);
-		expect(object).toMatchObject({ lab: "ping", variant: "", seed: 1, executor: "inline", finished: true, virtualUs: 10_000_000, saved: null });
-		expect(object.messages).toMatchObject({ sent: 20, delivered: 20, dropped: {} });
-		expect(object.digest).toMatch(/^[0-9a-f]{64}$/);
-		expect(object.checks.map(({ id, ok }) => [id, ok])).toEqual([
+		expect(report).toMatchObject({ lab: "ping", variant: "", seed: 1, executor: "inline", finished: true, virtualUs: 10_000_000, saved: null });
+		expect(report.messages).toMatchObject({ sent: 20, delivered: 20, dropped: {} });
+		expect(report.digest).toMatch(/^[0-9a-f]{64}$/);
+		expect(report.checks.map(({ id, ok }) => [id, ok])).toEqual([
 			["every-ping-answered", true],
 			["round-trip", true],
 		]);
-		expect(object.nodes.map(({ name, status, incarnation }) => [name, status, incarnation])).toEqual([
+		expect(report.nodes.map(({ name, status, incarnation }) => [name, status, incarnation])).toEqual([
 			["client-1", "up", 1],
 			["server-1", "up", 1],
 		]);
-		expect(object.events).toBeGreaterThan(40);
-		expect(object.wallMs).toBeGreaterThan(0);
+		expect(report.events).toBeGreaterThan(40);
+		expect(report.wallMs).toBeGreaterThan(0);
 	});
 
 	test("runs inline at full speed, and with a thread per node when paced or when programs may hang", async () => {
@@ -35,28 +35,28 @@ describe("quorate run", () => {
 	});
 
 	test("gives the same digest for every executor, speed, detail level and ring size", async () => {
-		const base = ["ping", "--until", "2s"];
+		const baseArgs = ["ping", "--until", "2s"];
 		const digests = await Promise.all([
-			run(...base, "--executor", "threads"),
-			run(...base, "--executor", "inline"),
-			run(...base, "--executor", "inline", "--speed", "20x"),
-			run(...base, "--executor", "threads", "--ring-bytes", "1024"),
-			run(...base, "--executor", "inline", "--detail", "summary"),
-			run(...base, "--executor", "groups", "--ring-bytes", "1024"),
+			run(...baseArgs, "--executor", "threads"),
+			run(...baseArgs, "--executor", "inline"),
+			run(...baseArgs, "--executor", "inline", "--speed", "20x"),
+			run(...baseArgs, "--executor", "threads", "--ring-bytes", "1024"),
+			run(...baseArgs, "--executor", "inline", "--detail", "summary"),
+			run(...baseArgs, "--executor", "groups", "--ring-bytes", "1024"),
 		]).then((runs) => runs.map(({ digest }) => digest));
 		expect(new Set(digests).size).toBe(1);
 	});
 
 	test("gives the same digest for the same seed, and a different one otherwise", async () => {
-		const [seven, again, eight] = await Promise.all(["7", "7", "8"].map((seed) => run("ping", "--executor", "inline", "--seed", seed)));
-		expect(seven?.digest).toBe(again?.digest);
-		expect(seven?.digest).not.toBe(eight?.digest);
+		const [seed7, seed7Again, seed8] = await Promise.all(["7", "7", "8"].map((seed) => run("ping", "--executor", "inline", "--seed", seed)));
+		expect(seed7?.digest).toBe(seed7Again?.digest);
+		expect(seed7?.digest).not.toBe(seed8?.digest);
 	});
 
 	test("--seed random picks a seed and reports it", async () => {
 		const randomRun = await run("ping", "--executor", "inline", "--seed", "random");
-		const again = await run("ping", "--executor", "inline", "--seed", String(randomRun.seed));
-		expect(again.digest).toBe(randomRun.digest);
+		const repeatedRun = await run("ping", "--executor", "inline", "--seed", String(randomRun.seed));
+		expect(repeatedRun.digest).toBe(randomRun.digest);
 	});
 
 	test("exits with 1 and gives evidence when a check fails", async () => {
@@ -80,7 +80,7 @@ describe("quorate run", () => {
 	test("exits with 5 on a program error, unless the lab expects it", async () => {
 		const folder = new TempFolder();
 		try {
-			const lab = (checks: string): string => `id: bug
+			const buildLabText = (checks: string): string => `id: bug
 title: Bug
 shows: A program throws.
 duration: 1s
@@ -89,11 +89,11 @@ nodes:
     services: [{ service: misbehaving, config: { habit: throw, after: 100ms } }]
 checks:${checks}
 `;
-			writeFileSync(folder.file("a.yaml"), lab(" []"));
+			writeFileSync(folder.file("a.yaml"), buildLabText(" []"));
 			const unexpected = await run(folder.file("a.yaml"), "--executor", "inline");
 			expect(unexpected.code).toBe(5);
 			expect(unexpected.checks).toMatchObject([{ id: "program errors", result: "failed", evidence: [{ atUs: 100_000 }] }]);
-			writeFileSync(folder.file("b.yaml"), lab("\n  - { id: has-a-bug, expression: programErrors of bad == 1, shows: The program fails. }"));
+			writeFileSync(folder.file("b.yaml"), buildLabText("\n  - { id: has-a-bug, expression: programErrors of bad == 1, shows: The program fails. }"));
 			const expected = await run(folder.file("b.yaml"), "--executor", "inline");
 			expect(expected.code).toBe(0);
 			expect(expected.checks.map(({ id }) => id)).toEqual(["has-a-bug"]);
@@ -162,7 +162,7 @@ describe("a misbehaving node", () => {
 		expect(nodes[2]).toMatchObject({ name: "bad", incarnation: 2, lastError: "exception: Error: this program has a bug" });
 	});
 
-	test("has an oversized message dropped as too large", async () => {
+	test("that sends an oversized message has it dropped as tooLarge", async () => {
 		const { messages, code } = await run("misbehaving", "--set", "habit=oversize", "--executor", "inline");
 		expect(code).toBe(0);
 		expect(messages.dropped).toEqual({ tooLarge: 1 });

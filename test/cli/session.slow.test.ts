@@ -43,17 +43,17 @@ describe("a saved run", () => {
 		}
 	});
 
-	test("is described by info", async () => {
+	test("is summarised by quorate info, as text and as JSON", async () => {
 		const { code, out } = await quorate(["info", sessionPath]);
 		expect(code).toBe(0);
 		expect(out).toMatch(/lab {7}ping \(version 1\): Ping/);
 		expect(out).toMatch(/finished/);
 		expect(out).toMatch(/failed +every-ping-answered/);
 		expect(out).toMatch(/3\.000000s {2}crash server-1 \(lab\)/);
-		const object = parseLastJson<{ branches: { digest: string; commands: unknown[] }[] }>(await quorate(["info", sessionPath, "--json"]));
-		expect(object.branches).toHaveLength(1);
-		expect(object.branches[0]?.digest).toBe(digest);
-		expect(object.branches[0]?.commands).toHaveLength(2);
+		const info = parseLastJson<{ branches: { digest: string; commands: unknown[] }[] }>(await quorate(["info", sessionPath, "--json"]));
+		expect(info.branches).toHaveLength(1);
+		expect(info.branches[0]?.digest).toBe(digest);
+		expect(info.branches[0]?.commands).toHaveLength(2);
 	});
 
 	test("replays in time order, one line per event", async () => {
@@ -71,13 +71,13 @@ describe("a saved run", () => {
 	});
 
 	test("replays only the events that match the filters", async () => {
-		const lines = async (...args: string[]) => (await quorate(["replay", sessionPath, ...args])).out.trimEnd().split("\n");
-		const around = await lines("--from", "3s", "--to", "5s", "--kind", "control", "--node", "server-1");
-		expect(around.map((line) => line.trim().split(/ {2,}/).slice(2).join(" | "))).toEqual([
+		const replayLines = async (...args: string[]) => (await quorate(["replay", sessionPath, ...args])).out.trimEnd().split("\n");
+		const controlLines = await replayLines("--from", "3s", "--to", "5s", "--kind", "control", "--node", "server-1");
+		expect(controlLines.map((line) => line.trim().split(/ {2,}/).slice(2).join(" | "))).toEqual([
 			"nodeCrashed | server-1 crashed",
 			"nodeRestarting | server-1 is starting and will be up at 5.100000s",
 		]);
-		const drops = await lines("--kind", "messageDropped", "--node", "server-*");
+		const drops = await replayLines("--kind", "messageDropped", "--node", "server-*");
 		expect(drops.every((line) => /messageDropped .*client-1#\d+ to server-1 lost: receiver down/.test(line))).toBe(true);
 		expect(drops).toHaveLength(3); // the pings at 3s, 4s and 5s; the last arrives before the node has booted
 	});
@@ -88,13 +88,13 @@ describe("a saved run", () => {
 		[["--from", "soon"], /"soon" is not a duration/],
 		[["--from", "5s", "--to", "3s"], /--to 3s is earlier than --from 5s/],
 		[["--branch", "3"], /Branch not found: "3"/],
-	])("rejects %j with a message", async (args, message) => {
+	])("is not replayed with the invalid options %j", async (args, message) => {
 		const { code, err } = await quorate(["replay", sessionPath, ...args]);
 		expect(code).toBe(2);
 		expect(err).toMatch(message);
 	});
 
-	test("replays into a pipe that closes early", async () => {
+	test("replays without an error when the pipe closes early", async () => {
 		const cli = new CliProcess(["replay", sessionPath]);
 		cli.child.stdout?.once("data", () => cli.child.stdout?.destroy());
 		const { code, err } = await cli.finished;
@@ -103,8 +103,8 @@ describe("a saved run", () => {
 	});
 });
 
-describe("an existing file", () => {
-	test("is overwritten only with --force", async () => {
+describe("saving to an existing file", () => {
+	test("overwrites it only with --force", async () => {
 		const path = folder.file("kept.quorate");
 		copyFileSync(sessionPath, path);
 		const before = readFileSync(path);
@@ -117,7 +117,7 @@ describe("an existing file", () => {
 		expect((await quorate(["info", path])).out).toMatch(/seed {6}9/);
 	});
 
-	test("that is not a session is not replaced, even with --force", async () => {
+	test("never replaces a file that is not a session, even with --force", async () => {
 		const path = folder.file("essay.txt");
 		writeFileSync(path, "two weeks of work");
 		const { code, err } = await quorate(["run", "ping", "--executor", "inline", "--save", path, "--force"]);
@@ -126,17 +126,17 @@ describe("an existing file", () => {
 		expect(readFileSync(path, "utf8")).toBe("two weeks of work");
 	});
 
-	test("that is being written is not replaced, even with --force", async () => {
+	test("never replaces a session that is being recorded, even with --force", async () => {
 		const path = folder.file("busy.quorate");
 		const cli = new CliProcess(["run", "ping", "--executor", "inline", "--speed", "0.1x", "--save", path, "--at", "1ms pause server-1"]);
 		await cli.waitForOutput(/server-1 paused/);
-		const second = await quorate(["run", "ping", "--executor", "inline", "--save", path, "--force"]);
+		const overwrite = await quorate(["run", "ping", "--executor", "inline", "--save", path, "--force"]);
 		const forked = await quorate(["run", "--fork", path, "--from", "0s", "--until", "1s", "--executor", "inline"]);
 		const info = await quorate(["info", path]);
 		cli.child.kill("SIGINT");
 		await cli.finished;
-		expect(second.code).toBe(2);
-		expect(second.err).toMatch(/is being written by another program/);
+		expect(overwrite.code).toBe(2);
+		expect(overwrite.err).toMatch(/is being written by another program/);
 		expect(forked.code).toBe(2);
 		expect(forked.err).toMatch(/is being written by another program/);
 		expect(info.code).toBe(0);
@@ -277,7 +277,7 @@ describe("verify", () => {
 		return path;
 	}
 
-	test("reports the first differing event in both versions, and exits with 3", async () => {
+	test("reports the first differing event as recorded and as re-run, and exits with 3", async () => {
 		const { code, out } = await quorate(["verify", forgeSession("forged.quorate", "full"), "--json"]);
 		expect(code).toBe(3);
 		const { same, branches } = JSON.parse(out) as {

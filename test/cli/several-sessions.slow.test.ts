@@ -11,9 +11,9 @@ import { recordPing } from "../support/ping-session.ts";
 
 const folder = new TempFolder();
 afterAll(() => folder.remove());
-const handIns = folder.file("hands");
-const handInPath = (name: string): string => join(handIns, name);
-const linesOf = (out: string): string[] => out.trimEnd().split("\n");
+const handInsFolder = folder.file("hand-ins");
+const handInPath = (name: string): string => join(handInsFolder, name);
+const splitLines = (out: string): string[] => out.trimEnd().split("\n");
 
 beforeAll(() => {
 	for (const name of ["ada", "bob"]) mkdirSync(handInPath(name), { recursive: true });
@@ -27,11 +27,11 @@ beforeAll(() => {
 	withOtherEcho("different", () => recordPing(handInPath("echo-changed.quorate")));
 });
 
-describe("several sessions", () => {
-	test("are verified with one line each, and the worst result sets the exit code", async () => {
-		const { code, out } = await quorate(["verify", handIns]);
+describe("with several sessions", () => {
+	test("verify prints one line per session, and the worst result sets the exit code", async () => {
+		const { code, out } = await quorate(["verify", handInsFolder]);
 		expect(code).toBe(3);
-		expect(linesOf(out)).toEqual([
+		expect(splitLines(out)).toEqual([
 			expect.stringMatching(/ada.run\.quorate: PASS: [\d,]+ events match in 1 branch$/),
 			expect.stringMatching(/bob.run\.quorate: FAIL: first difference at event [\d,]+$/),
 			expect.stringMatching(/broken\.quorate: ERROR: this file is not a Quorate session file/),
@@ -39,25 +39,25 @@ describe("several sessions", () => {
 		]);
 	});
 
-	test("are verified with one JSON object each", async () => {
-		const { out } = await quorate(["verify", handIns, "--json"]);
-		const results = linesOf(out).map((line) => JSON.parse(line) as { readonly result?: string; readonly error?: { readonly code: string } });
+	test("verify --json prints one object per session", async () => {
+		const { out } = await quorate(["verify", handInsFolder, "--json"]);
+		const results = splitLines(out).map((line) => JSON.parse(line) as { readonly result?: string; readonly error?: { readonly code: string } });
 		expect(results.map(({ result, error }) => result ?? error?.code)).toEqual(["same", "differs", "session-unsupported", "partly"]);
 	});
 
-	test("are described with one line each", async () => {
+	test("info prints one line per session", async () => {
 		const { code, out } = await quorate(["info", handInPath("ada/run.quorate"), handInPath("broken.quorate"), handInPath("bob")]);
 		expect(code).toBe(2);
-		expect(linesOf(out)).toEqual([
+		expect(splitLines(out)).toEqual([
 			expect.stringMatching(/ada.run\.quorate: ping, seed 1, by Ada Lovelace, \d+ events up to 2s, \d of 2 checks passed$/),
 			expect.stringMatching(/broken\.quorate: ERROR: /),
 			expect.stringMatching(/bob.run\.quorate: ping, seed 1, \d+ events up to 2s, \d of 2 checks passed$/),
 		]);
 	});
 
-	test("are exported into a folder under unique names", async () => {
+	test("export writes one uniquely named file per session into a folder", async () => {
 		const out = folder.file("tables");
-		const rejected = await quorate(["export", handIns, "--format", "csv"]);
+		const rejected = await quorate(["export", handInsFolder, "--format", "csv"]);
 		expect([rejected.code, rejected.out]).toEqual([2, expect.stringContaining("Several sessions")]);
 		const { code } = await quorate([
 			"export",
@@ -76,7 +76,7 @@ describe("several sessions", () => {
 		expect(existsSync(join(out, "broken.csv"))).toBe(false);
 	});
 
-	test("in one file are verified in order", async () => {
+	test("verify reports each run of a multi-run file, in order", async () => {
 		const path = folder.file("hand-in.quorate");
 		recordPing(path);
 		const other = openSession(handInPath("bob/run.quorate"));
@@ -84,12 +84,12 @@ describe("several sessions", () => {
 		other.close();
 		const { code, out } = await quorate(["verify", path]);
 		expect(code).toBe(3);
-		expect(linesOf(out)).toEqual([expect.stringMatching(/hand-in\.quorate, run 1: PASS/), expect.stringMatching(/hand-in\.quorate, run 2: FAIL/)]);
+		expect(splitLines(out)).toEqual([expect.stringMatching(/hand-in\.quorate, run 1: PASS/), expect.stringMatching(/hand-in\.quorate, run 2: FAIL/)]);
 	});
 });
 
 describe("a session that cannot be fully re-run", () => {
-	const changed = { serviceVersions: { ping: 1, echo: 99 } };
+	const changedHeader = { serviceVersions: { ping: 1, echo: 99 } };
 	const unverifiable = {
 		"another-kernel": [
 			{ header: { engineVersion: 99 } },
@@ -97,8 +97,8 @@ describe("a session that cannot be fully re-run", () => {
 			/NOT VERIFIED: .*the simulator has changed since; changed since the run: kernel \(version 99/,
 		],
 		empty: [{ isEmpty: true, header: { serviceVersions: { ping: 1, echo: 1 } } }, "nothing", /NOT VERIFIED: the file has no events$/],
-		"few-events": [{ detail: "messages", header: changed }, "nothing", /NOT VERIFIED: .*does not have every event/],
-		service: [{ header: changed }, "partly", /PARTLY VERIFIED: \d+ events match\. .*: server-1;/],
+		"few-events": [{ detail: "messages", header: changedHeader }, "nothing", /NOT VERIFIED: .*does not have every event/],
+		service: [{ header: changedHeader }, "partly", /PARTLY VERIFIED: \d+ events match\. .*: server-1;/],
 	} as const;
 
 	test("is not reported as matching, in text or JSON", async () => {
@@ -106,9 +106,9 @@ describe("a session that cannot be fully re-run", () => {
 		for (const [name, [session]] of Object.entries(unverifiable)) withOtherEcho("different", () => recordPing(folder.file(`unsure/${name}.quorate`), session));
 		const textOutput = await quorate(["verify", folder.file("unsure")]);
 		expect(textOutput.code).toBe(6);
-		expect(linesOf(textOutput.out)).toEqual(Object.values(unverifiable).map(([, , message]) => expect.stringMatching(message)));
+		expect(splitLines(textOutput.out)).toEqual(Object.values(unverifiable).map(([, , message]) => expect.stringMatching(message)));
 		const jsonOutput = await quorate(["verify", folder.file("unsure"), "--json"]);
-		const results = linesOf(jsonOutput.out).map((line) => JSON.parse(line) as object);
+		const results = splitLines(jsonOutput.out).map((line) => JSON.parse(line) as object);
 		expect(results).toMatchObject(Object.values(unverifiable).map(([, result]) => ({ same: false, result })));
 	});
 
@@ -117,7 +117,7 @@ describe("a session that cannot be fully re-run", () => {
 		expect([code, out]).toEqual([6, "NOT VERIFIED: the file has no events\n"]);
 	});
 
-	test("fails if the events of unchanged services were forged", async () => {
+	test("fails verification if the events of unchanged services were forged", async () => {
 		const path = folder.file("half-forged.quorate");
 		recordPing(path, { seedOfEvents: 2, header: { serviceVersions: { ping: 1, echo: 99 } } });
 		expect((await quorate(["verify", path])).code).toBe(3);

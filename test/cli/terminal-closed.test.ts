@@ -1,4 +1,4 @@
-/** Closing a terminal signals a run more than once: both the OS and the shell send a signal. */
+/** When its terminal closes, a run receives several signals, because both the OS and the shell send one. */
 import { readdirSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
 import { openSession } from "../../src/main/session-store/reader.ts";

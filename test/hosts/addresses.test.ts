@@ -29,7 +29,7 @@ async function serve(...flags: readonly string[]): Promise<URL> {
 }
 
 /** Whether the port can be bound: false if a server listens on this address or on all addresses. */
-function isFree(host: string, port: number): Promise<boolean> {
+function isPortFree(host: string, port: number): Promise<boolean> {
 	return new Promise((resolve) => {
 		const server = createServer();
 		server.once("error", () => resolve(false));
@@ -41,18 +41,18 @@ function isFree(host: string, port: number): Promise<boolean> {
 test.runIf(process.platform === "linux")("the host listens only on 127.0.0.1 by default", async () => {
 	const { port, hostname } = await serve();
 	expect(hostname).toBe("127.0.0.1");
-	expect(await isFree(hostname, Number(port))).toBe(false);
-	expect(await isFree("127.0.0.2", Number(port))).toBe(true);
+	expect(await isPortFree(hostname, Number(port))).toBe(false);
+	expect(await isPortFree("127.0.0.2", Number(port))).toBe(true);
 });
 
 test.runIf(process.platform === "linux")("with --address, the host listens only on that address", async () => {
 	const url = await serve("--address", "127.0.0.2");
 	expect(url.hostname).toBe("127.0.0.2");
 	expect((await fetch(url, { redirect: "manual" })).status).toBe(303);
-	expect(await isFree("127.0.0.1", Number(url.port))).toBe(true);
+	expect(await isPortFree("127.0.0.1", Number(url.port))).toBe(true);
 });
 
-test("the wildcard address is rejected with a hint at a usable one", async () => {
+test("--address 0.0.0.0 is rejected, and the error suggests a specific address", async () => {
 	host = undefined;
 	const { code, out, err } = await quorate(["serve", "--no-open", "--library", join(folder, "library"), "--address", "0.0.0.0"], { cwd: folder });
 	expect([code, out]).toEqual([2, ""]);

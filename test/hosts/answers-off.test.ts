@@ -1,4 +1,4 @@
-/** With answers turned off, the lab service and the command line refuse the teacher's tools. */
+/** With `QUORATE_ANSWERS=off`, the lab service and the command line reject the teacher's tools, which would reveal lesson answers. */
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { lessonFormats } from "../../src/shared/lesson/lesson-formats.ts";
 import { quorate } from "../support/command-line.ts";
@@ -17,7 +17,7 @@ afterEach(async () => {
 	await lab.close();
 });
 
-test("the lab service refuses exports, keys and marking, and still serves lessons", async () => {
+test("with answers off, the lab service rejects exports, keys and marking, but still serves lessons", async () => {
 	const client = lab.window();
 	expect((await client.welcome).areAnswersOff).toBe(true);
 	const rejection = { code: "not-here", message: expect.stringContaining("turned off") };
@@ -29,12 +29,12 @@ test("the lab service refuses exports, keys and marking, and still serves lesson
 });
 
 test.each([`lessons ${lesson}`, "lessons --format page", `assignment new ${lesson}`, "mark . --key key.json --out marks.csv"])(
-	"quorate %s is refused",
+	"with answers off, quorate %s is rejected",
 	async (line) => {
 		expect(await quorate(line.split(" "), { cwd: lab.folder })).toMatchObject({ code: 2, out: "", err: expect.stringContaining("turned off") });
 	},
 );
 
-test("quorate lessons still lists the lessons", async () => {
+test("with answers off, quorate lessons still lists the lessons", async () => {
 	expect(await quorate(["lessons"])).toMatchObject({ code: 0, out: expect.stringContaining(lesson) });
 });

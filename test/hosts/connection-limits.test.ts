@@ -7,7 +7,7 @@ import { type LabFrame, readLabFrame, writeFrame } from "../../src/shared/contra
 import { windowFrameBytesMax } from "../../src/shared/contract/limits.ts";
 import { serialiseError } from "../../src/shared/errors.ts";
 
-interface Handled {
+interface HandledCall {
 	readonly call: string;
 	readonly request: unknown;
 }
@@ -20,7 +20,7 @@ function setUpConnection({
 	readonly answer?: () => Promise<unknown>;
 	readonly backlogBytes?: () => number;
 } = {}) {
-	const [received, handled, closed]: [LabFrame[], Handled[], string[]] = [[], [], []];
+	const [received, handled, closed]: [LabFrame[], HandledCall[], string[]] = [[], [], []];
 	const clock = { nowMs: 0 };
 	const connection = new Connection({
 		port: { send: (bytes) => void received.push(readLabFrame(bytes)), backlogBytes, close: (reason) => void closed.push(reason) },
@@ -35,9 +35,9 @@ function setUpConnection({
 	});
 	let id = 0;
 	const send = (call: string, request: unknown): void => connection.receive(encode({ kind: "call", id: ++id, call, request } as PlainValue));
-	const codes = (): readonly string[] => received.flatMap((frame) => (frame.kind === "refusal" ? [frame.error.code] : []));
+	const rejectionCodes = (): readonly string[] => received.flatMap((frame) => (frame.kind === "refusal" ? [frame.error.code] : []));
 	connection.receive(writeFrame({ kind: "hello", contractVersion }));
-	return { connection, received, handled, closed, clock, send, codes };
+	return { connection, received, handled, closed, clock, send, rejectionCodes };
 }
 
 const nextTick = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
@@ -54,29 +54,29 @@ describe("a request", () => {
 		["for an unknown call", "runs.destroy", {}],
 		["for a call named after a prototype property", "constructor", {}],
 	])("%s is rejected before it reaches the handler", (_, call, request) => {
-		const { send, codes, handled } = setUpConnection();
+		const { send, rejectionCodes, handled } = setUpConnection();
 		send(call, request);
-		expect([codes(), handled]).toEqual([["request-invalid"], []]);
+		expect([rejectionCodes(), handled]).toEqual([["request-invalid"], []]);
 	});
 
 	test("that is valid reaches the handler unchanged", () => {
-		const { send, codes, handled } = setUpConnection();
+		const { send, rejectionCodes, handled } = setUpConnection();
 		send("runs.stop", { run: "r1" });
-		expect([codes(), handled]).toEqual([[], [{ call: "runs.stop", request: { run: "r1" } }]]);
+		expect([rejectionCodes(), handled]).toEqual([[], [{ call: "runs.stop", request: { run: "r1" } }]]);
 	});
 
 	test("in an oversized frame is rejected", () => {
-		const { connection, codes, handled } = setUpConnection();
+		const { connection, rejectionCodes, handled } = setUpConnection();
 		connection.receive(
 			encode({ kind: "call", id: 1, call: "files.keep", request: { name: "a", mediaType: "image/png", bytes: new Uint8Array(windowFrameBytesMax) } }),
 		);
-		expect([codes(), handled]).toEqual([["request-invalid"], []]);
+		expect([rejectionCodes(), handled]).toEqual([["request-invalid"], []]);
 	});
 });
 
 describe("a window that sends many calls", () => {
 	test("is limited to a burst of 1,000, then 500 per second", async () => {
-		const { send, codes, handled, clock } = setUpConnection();
+		const { send, rejectionCodes, handled, clock } = setUpConnection();
 		const sendCalls = async (count: number): Promise<void> => {
 			for (let i = 0; i < count; i++) {
 				send("runs.list", {});
@@ -84,7 +84,7 @@ describe("a window that sends many calls", () => {
 			}
 		};
 		await sendCalls(1_100);
-		expect([handled.length, codes().length, new Set(codes())]).toEqual([1_000, 100, new Set(["too-busy"])]);
+		expect([handled.length, rejectionCodes().length, new Set(rejectionCodes())]).toEqual([1_000, 100, new Set(["too-busy"])]);
 		clock.nowMs += 1_000;
 		await sendCalls(600);
 		expect(handled.length).toBe(1_500);
@@ -95,9 +95,9 @@ describe("a window that sends many calls", () => {
 
 	test("is limited to 64 calls in flight", async () => {
 		const pending: (() => void)[] = [];
-		const { send, codes, handled } = setUpConnection({ answer: () => new Promise((resolve) => pending.push(() => resolve({}))) });
+		const { send, rejectionCodes, handled } = setUpConnection({ answer: () => new Promise((resolve) => pending.push(() => resolve({}))) });
 		for (let i = 0; i < 70; i++) send("runs.list", {});
-		expect([handled.length, codes()]).toEqual([64, Array.from({ length: 6 }, () => "too-busy")]);
+		expect([handled.length, rejectionCodes()]).toEqual([64, Array.from({ length: 6 }, () => "too-busy")]);
 		pending.shift()?.();
 		await nextTick();
 		send("runs.list", {});
@@ -111,10 +111,10 @@ describe("a window that sends many calls", () => {
 	});
 });
 
-describe("a window that does not read", () => {
-	test("first loses only status pushes, and is then disconnected", () => {
-		let backlog = 0;
-		const { connection, received, closed } = setUpConnection({ backlogBytes: () => backlog });
+describe("a window that stops reading", () => {
+	test("loses only status pushes at a moderate backlog, and is disconnected at a large one", () => {
+		let queuedBytes = 0;
+		const { connection, received, closed } = setUpConnection({ backlogBytes: () => queuedBytes });
 		const pushCount = (): number => received.filter(({ kind }) => kind === "push").length;
 		const push = (): void => {
 			connection.push("status", {} as never);
@@ -122,10 +122,10 @@ describe("a window that does not read", () => {
 		};
 		push();
 		expect(pushCount()).toBe(2);
-		backlog = 2_000_000;
+		queuedBytes = 2_000_000;
 		push();
 		expect([pushCount(), closed]).toEqual([3, []]);
-		backlog = 300_000_000;
+		queuedBytes = 300_000_000;
 		push();
 		expect([pushCount(), closed.length]).toEqual([3, 1]);
 	});

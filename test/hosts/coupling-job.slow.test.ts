@@ -1,4 +1,4 @@
-/** The "One box or many" benchmark as a job: progress, result and cancellation. */
+/** The coupling benchmark ("One box or many": shared memory against messages) as a background job: progress, result and cancellation. */
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { nextPush, type TestLab, testLab } from "../support/lab-window.ts";
 
@@ -11,7 +11,7 @@ afterEach(() => lab.close());
 test("the benchmark runs in the background, and every window receives its result", async () => {
 	const [client, other] = [lab.window(), lab.window()];
 	await Promise.all([client.welcome, other.welcome]);
-	const halfWay = nextPush(other, "job", ({ job }) => job.kind === "coupling" && job.state === "running" && job.done > 0);
+	const firstProgress = nextPush(other, "job", ({ job }) => job.kind === "coupling" && job.state === "running" && job.done > 0);
 	const finished = nextPush(other, "job", ({ job }) => job.kind === "coupling" && job.state !== "running");
 	const { job: started } = await client.call("jobs.coupling", {});
 	expect(started).toMatchObject({ kind: "coupling", state: "running", coupling: null });
@@ -20,7 +20,7 @@ test("the benchmark runs in the background, and every window receives its result
 	expect(joined.job).toBe(started.job);
 
 	// The job blocks its own thread, not the service's.
-	const { job: running } = await halfWay;
+	const { job: running } = await firstProgress;
 	expect(running.done).toBeLessThan(running.total);
 	expect((await client.call("labs.list", {})).labs.length).toBeGreaterThan(20);
 
@@ -45,7 +45,7 @@ test("a cancelled benchmark reports its state, and another can start", async () 
 	const { job: started } = await client.call("jobs.coupling", {});
 	const { job: ended } = await client.call("jobs.cancel", { job: started.job });
 	expect(ended).toMatchObject({ job: started.job, state: "cancelled", coupling: null });
-	const { job: again } = await client.call("jobs.coupling", {});
-	expect(again.job).not.toBe(started.job);
-	expect(await client.call("jobs.cancel", { job: again.job })).toMatchObject({ job: { state: "cancelled" } });
+	const { job: secondJob } = await client.call("jobs.coupling", {});
+	expect(secondJob.job).not.toBe(started.job);
+	expect(await client.call("jobs.cancel", { job: secondJob.job })).toMatchObject({ job: { state: "cancelled" } });
 });

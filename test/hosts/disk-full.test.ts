@@ -27,8 +27,8 @@ test.runIf(process.platform === "linux")("a full disk ends the recording with an
 	expect(run.committedEvents).toBeGreaterThan(1_000);
 
 	// Every event that was reported as committed is readable.
-	const last = { fromIndex: run.committedEvents - 10, toIndex: run.committedEvents - 1, fromUs: null, toUs: null } as const;
-	const page = await client.call("log.events", { run: run.run, ...last, kinds: null, nodes: null, text: null, limit: 10, backwards: false });
+	const lastTenEvents = { fromIndex: run.committedEvents - 10, toIndex: run.committedEvents - 1, fromUs: null, toUs: null } as const;
+	const page = await client.call("log.events", { run: run.run, ...lastTenEvents, kinds: null, nodes: null, text: null, limit: 10, backwards: false });
 	expect(page.indexes).toHaveLength(10);
 	const { sessions } = await client.call("sessions.list", {});
 	expect(sessions).toMatchObject([{ session: "large", isLive: false, problem: null, content: { finished: false } }]);

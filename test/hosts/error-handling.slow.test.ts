@@ -16,29 +16,30 @@ beforeEach(async () => {
 
 afterEach(() => lab.close());
 
-async function wholeRun(session: string): Promise<string> {
+/** @returns the id of the finished run */
+async function recordRun(session: string): Promise<string> {
 	const ended = nextPush(client, "run", ({ run }) => run.mode === "ended");
 	await client.call("runs.start", startRequest("ping", { session, untilUs: 1_000_000 }));
 	return (await ended).run.run;
 }
 
-const viewOf = (run: string) => client.call("log.view", { run, atUs: 500_000 });
+const queryView = (run: string) => client.call("log.view", { run, atUs: 500_000 });
 
 describe("external changes to session files", () => {
 	test("queries on a removed session fail, and other sessions are unaffected", async () => {
-		const [gone, kept] = [await wholeRun("gone"), await wholeRun("kept")];
+		const [removedRun, intactRun] = [await recordRun("gone"), await recordRun("kept")];
 		rmSync(lab.service.library.pathOf("gone"));
-		await expect(viewOf(gone)).rejects.toMatchObject({ code: "session-not-found" });
-		expect((await viewOf(kept)).view.events).toBeGreaterThan(0);
+		await expect(queryView(removedRun)).rejects.toMatchObject({ code: "session-not-found" });
+		expect((await queryView(intactRun)).view.events).toBeGreaterThan(0);
 		expect((await client.call("sessions.list", {})).sessions.map(({ session }) => session)).toEqual(["kept"]);
 	});
 
 	test("a session replaced by an invalid file is rejected, listed with its problem and left untouched", async () => {
-		const run = await wholeRun("swapped");
+		const run = await recordRun("swapped");
 		const path = lab.service.library.pathOf("swapped");
 		renameSync(path, `${path}.away`);
 		writeFileSync(path, "not a session at all");
-		await expect(viewOf(run)).rejects.toMatchObject({ code: "session-unsupported" });
+		await expect(queryView(run)).rejects.toMatchObject({ code: "session-unsupported" });
 		expect((await client.call("sessions.list", {})).sessions).toMatchObject([{ session: "swapped", content: null, problem: { code: "session-unsupported" } }]);
 		expect(existsSync(path)).toBe(true);
 	});
@@ -46,12 +47,12 @@ describe("external changes to session files", () => {
 	test.runIf(process.platform !== "win32")("moving the file of a live run is reported, and the run can be forked to a new file", async () => {
 		const { run } = await client.call("runs.start", startRequest("front-door", { speed: 1, session: "taken", untilUs: 600_000_000 }));
 		await client.call("runs.watch", { run: run.run });
-		const pushed = nextPush(client, "notice", (notice) => notice.run === run.run);
+		const pendingPush = nextPush(client, "notice", (notice) => notice.run === run.run);
 		await nextPush(client, "status", (status) => status.run.committedEvents > 100);
 		const path = lab.service.library.pathOf("taken");
 		// The service has recorded the file's identity by the first status pushes.
 		renameSync(path, `${path}.away`);
-		expect(await pushed).toMatchObject({ tone: "fault", error: { code: "session-not-found" } });
+		expect(await pendingPush).toMatchObject({ tone: "fault", error: { code: "session-not-found" } });
 		const { run: fork } = await client.call("runs.fork", {
 			run: run.run,
 			atUs: 100_000,
@@ -62,9 +63,9 @@ describe("external changes to session files", () => {
 			startPaused: true,
 		});
 		expect(fork.session).toBe("taken branch");
-		const { run: old } = await client.call("runs.stop", { run: run.run });
-		expect(old).toMatchObject({ mode: "ended", finished: false });
-		await expect(viewOf(run.run)).rejects.toMatchObject({ code: "session-not-found" });
+		const { run: originalRun } = await client.call("runs.stop", { run: run.run });
+		expect(originalRun).toMatchObject({ mode: "ended", finished: false });
+		await expect(queryView(run.run)).rejects.toMatchObject({ code: "session-not-found" });
 	});
 
 	test.runIf(process.platform !== "win32").each<[string, (path: string) => void]>([
@@ -84,52 +85,52 @@ describe("external changes to session files", () => {
 			},
 		],
 	])("a live run whose file is %s reports it once, continues, and leaves the path untouched", async (_, changeFile) => {
-		await wholeRun("other");
+		await recordRun("other");
 		const { run } = await client.call("runs.start", startRequest("front-door", { speed: 1, session: "taken", untilUs: 600_000_000 }));
 		await client.call("runs.watch", { run: run.run });
 		const notices: (string | undefined)[] = [];
 		client.on("notice", ({ error }) => void notices.push(error?.code));
 		await nextPush(client, "status", (status) => status.run.committedEvents > 100);
 		const path = lab.service.library.pathOf("taken");
-		const pushed = nextPush(client, "notice", (notice) => notice.run === run.run);
+		const pendingPush = nextPush(client, "notice", (notice) => notice.run === run.run);
 		changeFile(path);
 		const bytesAtPath = existsSync(path) ? readFileSync(path) : null;
-		await pushed;
+		await pendingPush;
 		const { run: before } = await nextPush(client, "status");
 		await nextPush(client, "status", (status) => status.run.events > before.events && status.run.mode === "running");
 		await client.call("runs.stop", { run: run.run });
 		expect(notices).toEqual(["session-not-found"]);
-		await expect(viewOf(run.run)).rejects.toMatchObject({ code: bytesAtPath?.length === 20 ? "session-unsupported" : "session-not-found" });
+		await expect(queryView(run.run)).rejects.toMatchObject({ code: bytesAtPath?.length === 20 ? "session-unsupported" : "session-not-found" });
 		expect(existsSync(path) ? readFileSync(path) : null).toEqual(bytesAtPath);
 	});
 
 	test("a different session at the same path is not mistaken for the original", async () => {
 		const library = lab.service.library;
-		const [first, second] = [await wholeRun("first"), await wholeRun("second")];
-		await viewOf(first);
+		const [first, second] = [await recordRun("first"), await recordRun("second")];
+		await queryView(first);
 		const { run: live } = await client.call("runs.start", startRequest("ping", { startPaused: true, session: "live" }));
 		for (const name of ["first", "live"]) rmSync(library.pathOf(name));
 		for (const name of ["first", "live", "c1", "c2", "c3", "c4", "c5", "c6"]) copyFileSync(library.pathOf("second"), library.pathOf(name));
 		// The reader caches the old file. Opening six others evicts it, so that the reader opens the new one.
-		for (let i = 1; i <= 6; i++) await viewOf((await client.call("runs.open", { session: `c${i}`, branch: 0, salvage: false })).run.run);
-		for (const run of [first, live.run]) await expect(viewOf(run)).rejects.toMatchObject({ code: "session-not-found" });
-		expect((await viewOf(second)).view.events).toBeGreaterThan(0);
+		for (let i = 1; i <= 6; i++) await queryView((await client.call("runs.open", { session: `c${i}`, branch: 0, salvage: false })).run.run);
+		for (const run of [first, live.run]) await expect(queryView(run)).rejects.toMatchObject({ code: "session-not-found" });
+		expect((await queryView(second)).view.events).toBeGreaterThan(0);
 		const { run: opened } = await client.call("runs.open", { session: "first", branch: 0, salvage: false });
 		expect(opened.run).not.toBe(first);
-		expect((await viewOf(opened.run)).view.events).toBeGreaterThan(0);
+		expect((await queryView(opened.run)).view.events).toBeGreaterThan(0);
 	});
 
 	test("open runs follow a renamed session", async () => {
-		const run = await wholeRun("before");
-		const pushed = nextPush(client, "run", (push) => push.run.session === "after");
+		const run = await recordRun("before");
+		const pendingPush = nextPush(client, "run", (push) => push.run.session === "after");
 		await client.call("sessions.rename", { session: "before", to: "after" });
-		expect((await pushed).run.run).toBe(run);
-		expect((await viewOf(run)).view.events).toBeGreaterThan(0);
+		expect((await pendingPush).run.run).toBe(run);
+		expect((await queryView(run)).view.events).toBeGreaterThan(0);
 		expect((await client.call("runs.open", { session: "after", branch: 0, salvage: false })).run.run).toBe(run);
 	});
 
 	test("a downloaded session is a snapshot that is independent of the original", async () => {
-		await wholeRun("lent");
+		await recordRun("lent");
 		const { ticket, bytes } = await client.call("files.session", { session: "lent" });
 		const { path } = lab.service.files.get(ticket);
 		await client.call("notes.add", { session: "lent", branch: 0, eventIndex: 0, text: "written later" });
@@ -152,16 +153,16 @@ describe("external changes to session files", () => {
 	});
 });
 
-describe("disconnecting windows", () => {
+describe("window connections", () => {
 	test("a reloaded page can watch a running run again", async () => {
 		const { run } = await client.call("runs.start", startRequest("front-door", { speed: 1, untilUs: 60_000_000 }));
 		await client.call("runs.watch", { run: run.run });
 		const before = await nextPush(client, "status");
 		client.close();
-		const again = lab.window();
-		await again.welcome;
-		await again.call("runs.watch", { run: run.run });
-		const after = await nextPush(again, "status", ({ now }) => now.view.virtualUs > before.now.view.virtualUs);
+		const reloadedClient = lab.window();
+		await reloadedClient.welcome;
+		await reloadedClient.call("runs.watch", { run: run.run });
+		const after = await nextPush(reloadedClient, "status", ({ now }) => now.view.virtualUs > before.now.view.virtualUs);
 		expect(after.run).toMatchObject({ run: run.run, mode: "running" });
 	});
 
@@ -176,11 +177,11 @@ describe("disconnecting windows", () => {
 });
 
 test("an internal error is logged with its stack, and the window is given the log's path", async () => {
-	const broken = testLab(undefined, { saveFile: () => Promise.reject(new TypeError("the dialog is undefined")) });
-	const window = broken.window();
+	const brokenLab = testLab(undefined, { saveFile: () => Promise.reject(new TypeError("the dialog is undefined")) });
+	const window = brokenLab.window();
 	const { ticket } = await window.call("files.keep", { name: "a.txt", mediaType: "text/plain", bytes: new Uint8Array(1) });
-	const log = join(broken.folder, "quorate-errors.log");
-	await expect(window.call("files.save", { ticket })).rejects.toMatchObject({ code: "internal", advice: expect.stringContaining(log) });
-	expect(readFileSync(log, "utf8")).toMatch(/TypeError: the dialog is undefined\n {4}at /);
-	await broken.close();
+	const logPath = join(brokenLab.folder, "quorate-errors.log");
+	await expect(window.call("files.save", { ticket })).rejects.toMatchObject({ code: "internal", advice: expect.stringContaining(logPath) });
+	expect(readFileSync(logPath, "utf8")).toMatch(/TypeError: the dialog is undefined\n {4}at /);
+	await brokenLab.close();
 });

@@ -43,7 +43,7 @@ interface RawWindow {
 	send(bytes: Uint8Array): void;
 	close(): Promise<void>;
 }
-type OpenRaw = (onFrame: (frame: LabFrame) => void) => Promise<RawWindow>;
+type OpenRawWindow = (onFrame: (frame: LabFrame) => void) => Promise<RawWindow>;
 
 /** Starts one run for the fuzzer to act on, and one that must stay untouched. @returns the id of the second */
 async function startRuns(client: LabClient): Promise<string> {
@@ -54,7 +54,7 @@ async function startRuns(client: LabClient): Promise<string> {
 	return run.run;
 }
 
-async function expectUnharmed(client: LabClient, service: LabService, run: string): Promise<void> {
+async function expectRunUnaffected(client: LabClient, service: LabService, run: string): Promise<void> {
 	expect((await client.call("runs.describe", { run })).run).toMatchObject({ session: "precious", mode: "paused", error: null });
 	expect((await client.call("notes.list", { session: "precious" })).notes.map(({ text }) => text)).toEqual(["mine"]);
 	await client.call("runs.stop", { run });
@@ -64,13 +64,13 @@ async function expectUnharmed(client: LabClient, service: LabService, run: strin
 	expect(readdirSync(service.library.incomingFolder())).toEqual([]);
 }
 
-const codes: ReadonlySet<string> = new Set(errorCodes);
+const knownErrorCodes: ReadonlySet<string> = new Set(errorCodes);
 
 /** @returns a description of the defect, or "" if the response is valid */
-function defectOf(response: LabFrame, callNamesById: ReadonlyMap<number, string>): string {
+function findDefect(response: LabFrame, callNamesById: ReadonlyMap<number, string>): string {
 	if (response.kind === "refusal") {
 		const { code, message, advice, kept } = response.error;
-		if (!codes.has(code)) return `an unknown code ${code}`;
+		if (!knownErrorCodes.has(code)) return `an unknown code ${code}`;
 		if (code === "internal") return `an internal error: ${callNamesById.get(response.id)}`;
 		return /node_modules|\.ts:\d|\bat \w+ \(/.test(`${message} ${advice} ${kept}`) ? `leaks internal details: ${message}` : "";
 	}
@@ -82,23 +82,23 @@ function defectOf(response: LabFrame, callNamesById: ReadonlyMap<number, string>
 }
 
 /** Sends the frames in batches, each over a new connection, because the rate limit is per connection. */
-async function sendAll(all: readonly HostileFrame[], openRaw: OpenRaw): Promise<{ readonly replies: number; readonly refusals: number }> {
+async function sendAll(frames: readonly HostileFrame[], openWindow: OpenRawWindow): Promise<{ readonly replies: number; readonly refusals: number }> {
 	let [replies, refusals] = [0, 0];
-	for (let from = 0; from < all.length; from += framesPerWindow) {
-		const batch = all.slice(from, from + framesPerWindow);
+	for (let batchStart = 0; batchStart < frames.length; batchStart += framesPerWindow) {
+		const batch = frames.slice(batchStart, batchStart + framesPerWindow);
 		const callNamesById = new Map(batch.flatMap(({ call }) => (call === null ? [] : [[call.id, call.name] as const])));
 		let [responseCount, wake] = [0, (): void => {}];
 		const defects: string[] = [];
-		const window = await openRaw((frame) => {
+		const window = await openWindow((frame) => {
 			if (frame.kind === "push") return;
 			responseCount++;
 			if (frame.kind === "reply") replies++;
 			if (frame.kind === "refusal") refusals++;
-			const defect = defectOf(frame, callNamesById);
+			const defect = findDefect(frame, callNamesById);
 			if (defect !== "") defects.push(defect);
 			wake();
 		});
-		const until = async (count: number): Promise<void> => {
+		const waitForResponses = async (count: number): Promise<void> => {
 			while (responseCount < count)
 				await new Promise<void>((resolve) => {
 					wake = resolve;
@@ -107,9 +107,9 @@ async function sendAll(all: readonly HostileFrame[], openRaw: OpenRaw): Promise<
 		window.send(writeFrame({ kind: "hello", contractVersion }));
 		for (const [i, { bytes }] of batch.entries()) {
 			window.send(bytes);
-			if ((i + 1) % framesInFlight === 0) await until(i + 2);
+			if ((i + 1) % framesInFlight === 0) await waitForResponses(i + 2);
 		}
-		await until(batch.length + 1);
+		await waitForResponses(batch.length + 1);
 		expect([responseCount, defects]).toEqual([batch.length + 1, []]);
 		await window.close();
 	}
@@ -132,7 +132,7 @@ test("the web host survives hostile frames on its socket", async () => {
 		const { origin } = new URL(lab.host.url);
 		const { headers } = await fetch(lab.host.url, { redirect: "manual" });
 		const cookie = String(headers.get("set-cookie")).split(";")[0] ?? "";
-		const sent = await sendAll(hostileFrames({ seed, count: frameCount }), async (onFrame) => {
+		const responseCounts = await sendAll(hostileFrames({ seed, count: frameCount }), async (onFrame) => {
 			const socket = new WebSocket(`${origin.replace("http", "ws")}/lab`, { headers: { cookie, origin } });
 			socket.on("message", (data: Buffer) => onFrame(readLabFrame(data)));
 			await new Promise((resolve, reject) => socket.once("open", resolve).once("error", reject));
@@ -141,8 +141,8 @@ test("the web host survives hostile frames on its socket", async () => {
 				close: () => new Promise((resolve) => socket.once("close", () => resolve()).terminate()),
 			};
 		});
-		expectRepliesAndRejections(sent);
-		await expectUnharmed(client, lab.service, run);
+		expectRepliesAndRejections(responseCounts);
+		await expectRunUnaffected(client, lab.service, run);
 	} finally {
 		await lab.close();
 	}
@@ -189,9 +189,9 @@ test("the Electron host survives hostile IPC messages", async () => {
 		const run = await startRuns(client);
 		const { ElectronWindows } = await import("../../src/main/window/electron-windows.ts");
 		const windows = new ElectronWindows(lab.service, (url) => url === "app://quorate/");
-		let count = 0;
-		const sent = await sendAll(hostileFrames({ seed: seed + 1, count: frameCount }), async (onFrame) => {
-			const contents = new FakeContents(++count, onFrame);
+		let windowCount = 0;
+		const responseCounts = await sendAll(hostileFrames({ seed: seed + 1, count: frameCount }), async (onFrame) => {
+			const contents = new FakeContents(++windowCount, onFrame);
 			windows.add(contents as never);
 			// Messages that are not frames are ignored.
 			for (const content of ["hello", 5, null, { kind: "call" }, [1], new ArrayBuffer(8), Number.NaN]) {
@@ -203,8 +203,8 @@ test("the Electron host survives hostile IPC messages", async () => {
 				close: async () => void contents.emit("destroyed"),
 			};
 		});
-		expectRepliesAndRejections(sent);
-		await expectUnharmed(client, lab.service, run);
+		expectRepliesAndRejections(responseCounts);
+		await expectRunUnaffected(client, lab.service, run);
 	} finally {
 		await lab.close();
 	}
@@ -219,23 +219,23 @@ test("reloading a page in Electron resets its connection and subscriptions", asy
 		const { ElectronWindows } = await import("../../src/main/window/electron-windows.ts");
 		const windows = new ElectronWindows(lab.service, () => true);
 		const received: LabFrame[] = [];
-		let wakeUp = (): void => {};
+		let wake = (): void => {};
 		const contents = new FakeContents(1, (frame) => {
 			received.push(frame);
-			wakeUp();
+			wake();
 		});
-		const next = (): Promise<void> =>
+		const nextFrame = (): Promise<void> =>
 			new Promise((resolve) => {
-				wakeUp = resolve;
+				wake = resolve;
 			});
 		windows.add(contents as never);
 		contents.sendFromPage("quorate:frame", writeFrame({ kind: "hello", contractVersion }));
 		contents.sendFromPage("quorate:frame", writeFrame({ kind: "call", id: 1, call: "runs.watch", request: { run: run.run } }));
-		while (!received.some(({ kind }) => kind === "reply")) await next();
+		while (!received.some(({ kind }) => kind === "reply")) await nextFrame();
 		contents.emit("did-start-navigation", { isMainFrame: true, isSameDocument: false });
 		received.length = 0;
 		contents.sendFromPage("quorate:frame", writeFrame({ kind: "call", id: 2, call: "runs.list", request: {} }));
-		while (received.length === 0) await next();
+		while (received.length === 0) await nextFrame();
 		expect(received).toMatchObject([{ kind: "refusal", id: 2, error: { code: "request-invalid" } }]);
 		await client.call("runs.stepEvent", { run: run.run });
 		await client.call("runs.stepEvent", { run: run.run });

@@ -96,7 +96,7 @@ const plausibleValue: fc.Arbitrary<PlainValue> = fc.oneof(
 const nonStartingCalls = callNames.filter((name) => !["runs.start", "runs.continue", "runs.fork"].includes(name));
 
 /** A call with an arbitrary request, or with the right keys and arbitrary values. */
-const call: fc.Arbitrary<PlainValue> = fc.oneof(
+const callArbitrary: fc.Arbitrary<PlainValue> = fc.oneof(
 	fc.record({
 		kind: fc.constant("call"),
 		id: fc.integer({ min: 1, max: 1_000_000 }),
@@ -118,21 +118,24 @@ const call: fc.Arbitrary<PlainValue> = fc.oneof(
 	}),
 );
 
-const frame: fc.Arbitrary<Uint8Array> = fc.oneof(
-	{ arbitrary: call.map(encode), weight: 8 },
+const frameArbitrary: fc.Arbitrary<Uint8Array> = fc.oneof(
+	{ arbitrary: callArbitrary.map(encode), weight: 8 },
 	{ arbitrary: plainValue.map(encode), weight: 2 },
 	{ arbitrary: fc.uint8Array({ maxLength: 64 }), weight: 2 },
-	{ arbitrary: fc.tuple(call.map(encode), fc.nat(), fc.integer({ min: 0, max: 255 })).map(([bytes, at, byte]) => withByte(bytes, at, byte)), weight: 2 },
+	{
+		arbitrary: fc.tuple(callArbitrary.map(encode), fc.nat(), fc.integer({ min: 0, max: 255 })).map(([bytes, offset, byte]) => withByte(bytes, offset, byte)),
+		weight: 2,
+	},
 );
 
-function withByte(bytes: Uint8Array, at: number, byte: number): Uint8Array {
+function withByte(bytes: Uint8Array, offset: number, byte: number): Uint8Array {
 	const copy = bytes.slice();
-	copy[at % Math.max(1, copy.length)] = byte;
+	copy[offset % Math.max(1, copy.length)] = byte;
 	return copy;
 }
 
 /** The call id in a frame, or 1 if it has none. */
-function idOf(bytes: Uint8Array): number {
+function readCallId(bytes: Uint8Array): number {
 	try {
 		const { id } = decode(bytes) as { readonly id?: unknown };
 		return typeof id === "number" && Number.isSafeInteger(id) && id > 0 ? id : 1;
@@ -154,20 +157,20 @@ describe("hostile frames", () => {
 		await client.call("runs.start", startRequest("ping", { startPaused: true, session: "victim" })); // r1, the id that the frames use
 		const { run } = await client.call("runs.start", startRequest("ping", { startPaused: true, session: "precious" }));
 
-		const all = fc.sample(frame, { seed: 20_26, numRuns: frameCount });
-		const before = lab.service.resourceUsage.transient;
+		const frames = fc.sample(frameArbitrary, { seed: 20_26, numRuns: frameCount });
+		const usageBefore = lab.service.resourceUsage.transient;
 		const weakRefs: WeakRef<object>[] = [];
-		for (let from = 0; from < all.length; from += framesPerWindow) {
+		for (let batchStart = 0; batchStart < frames.length; batchStart += framesPerWindow) {
 			// The rate limit is per connection, so each batch uses a new one.
 			const window = new RawWindow(lab.service);
 			window.connection.receive(writeFrame({ kind: "hello", contractVersion }));
-			for (let at = from; at < from + framesPerWindow; at++) {
-				const sent = (all[at] as Uint8Array).slice();
+			for (let index = batchStart; index < batchStart + framesPerWindow; index++) {
+				const sent = (frames[index] as Uint8Array).slice();
 				weakRefs.push(new WeakRef(sent.buffer));
 				window.connection.receive(sent);
 				// A cancel frame must not change the number of responses, whether or not its call is in flight.
-				if (at % 3 === 0) window.connection.receive(writeFrame({ kind: "cancel", id: idOf(all[at] as Uint8Array) }));
-				if ((at + 1) % framesInFlight === 0) await window.until(() => window.responses.length > at - from + 1);
+				if (index % 3 === 0) window.connection.receive(writeFrame({ kind: "cancel", id: readCallId(frames[index] as Uint8Array) }));
+				if ((index + 1) % framesInFlight === 0) await window.until(() => window.responses.length > index - batchStart + 1);
 			}
 			expect([window.responses.length, window.connection.pendingCallCount]).toEqual([framesPerWindow + 1, 0]);
 			lab.service.disconnect(window.connection);
@@ -176,8 +179,8 @@ describe("hostile frames", () => {
 		// Wait until reader threads and jobs have finished the leftover work.
 		while (lab.service.resourceUsage.transient.pendingRequests + lab.service.resourceUsage.transient.runningJobs > 0) await turn();
 		const { transient, retained } = lab.service.resourceUsage;
-		expect({ ...transient, live: 0 }).toEqual({ ...before, live: 0 });
-		expect(transient.live).toBeLessThanOrEqual(before.live);
+		expect({ ...transient, live: 0 }).toEqual({ ...usageBefore, live: 0 });
+		expect(transient.live).toBeLessThanOrEqual(usageBefore.live);
 		expect(
 			Object.entries({ runs: runsMax, remembered: retained.runs, jobs: retainedJobsMax, files: downloadsMax }).filter(
 				([resource, limit]) => retained[resource as "runs"] > limit,
@@ -194,17 +197,18 @@ describe("hostile frames", () => {
 	test("are rejected with a known error code and their call id, without internal details", { timeout: 300_000 }, async () => {
 		const codes: ReadonlySet<string> = new Set(errorCodes);
 		await fc.assert(
-			fc.asyncProperty(fc.array(call, { minLength: 1, maxLength: 20 }), async (batch) => {
+			fc.asyncProperty(fc.array(callArbitrary, { minLength: 1, maxLength: 20 }), async (batch) => {
 				const window = new RawWindow(lab.service);
 				window.connection.receive(writeFrame({ kind: "hello", contractVersion }));
-				for (const [at, value] of batch.entries()) window.connection.receive(encode({ ...(value as { readonly [key: string]: PlainValue }), id: at + 1 }));
+				for (const [index, value] of batch.entries())
+					window.connection.receive(encode({ ...(value as { readonly [key: string]: PlainValue }), id: index + 1 }));
 				await window.until(() => window.responses.length > batch.length);
-				const numbers = window.responses.map((answer) => (answer.kind === "welcome" ? 0 : answer.id));
-				expect(numbers.sort((a, b) => a - b)).toEqual([0, ...batch.map((_, at) => at + 1)]);
-				for (const answer of window.responses) {
-					if (answer.kind !== "refusal") continue;
-					expect(codes.has(answer.error.code)).toBe(true);
-					expect(`${answer.error.message} ${answer.error.advice}`).not.toMatch(/node_modules|\.ts:\d|at \w+ \(/);
+				const responseIds = window.responses.map((response) => (response.kind === "welcome" ? 0 : response.id));
+				expect(responseIds.sort((a, b) => a - b)).toEqual([0, ...batch.map((_, index) => index + 1)]);
+				for (const response of window.responses) {
+					if (response.kind !== "refusal") continue;
+					expect(codes.has(response.error.code)).toBe(true);
+					expect(`${response.error.message} ${response.error.advice}`).not.toMatch(/node_modules|\.ts:\d|at \w+ \(/);
 				}
 				lab.service.disconnect(window.connection);
 			}),
@@ -217,7 +221,7 @@ describe("hostile frames", () => {
 		window.connection.receive(writeFrame({ kind: "call", id: 1, call: "runs.list", request: {} }));
 		window.connection.receive(writeFrame({ kind: "hello", contractVersion: contractVersion + 1 }));
 		window.connection.receive(writeFrame({ kind: "call", id: 2, call: "runs.list", request: {} }));
-		expect(window.responses.map((answer) => (answer.kind === "refusal" ? answer.error.code : "reply"))).toEqual([
+		expect(window.responses.map((response) => (response.kind === "refusal" ? response.error.code : "reply"))).toEqual([
 			"request-invalid",
 			"version-differs",
 			"request-invalid",
@@ -228,8 +232,8 @@ describe("hostile frames", () => {
 		const window = new RawWindow(lab.service);
 		window.connection.receive(writeFrame({ kind: "hello", contractVersion }));
 		for (let id = 1; id <= 3_000; id++) window.connection.receive(writeFrame({ kind: "call", id, call: "runs.list", request: {} }));
-		const rejected = window.responses.filter((answer) => answer.kind === "refusal");
+		const rejected = window.responses.filter((response) => response.kind === "refusal");
 		expect(rejected.length).toBeGreaterThan(1_000);
-		expect(new Set(rejected.map((answer) => (answer.kind === "refusal" ? answer.error.code : "")))).toEqual(new Set(["too-busy"]));
+		expect(new Set(rejected.map((response) => (response.kind === "refusal" ? response.error.code : "")))).toEqual(new Set(["too-busy"]));
 	});
 });

@@ -34,9 +34,9 @@ test("a cancelled verification has no result, and the next one succeeds", async 
 	expect(job.state).toBe("running");
 	const { job: ended } = await client.call("jobs.cancel", { job: job.job });
 	expect(ended).toMatchObject({ state: "cancelled", verdict: null, error: null });
-	const again = nextPush(client, "job", (push) => push.job.job !== job.job && push.job.state !== "running");
+	const secondJobEnded = nextPush(client, "job", (push) => push.job.job !== job.job && push.job.state !== "running");
 	await client.call("jobs.verify", { session: "long", branch: null });
-	expect((await again).job).toMatchObject({ state: "done", verdict: { same: true } });
+	expect((await secondJobEnded).job).toMatchObject({ state: "done", verdict: { same: true } });
 	// Progress updates may precede the cancellation, but no result may.
 	expect(states.filter((state) => state !== "running")).toEqual(["cancelled"]);
 	expect(states.at(-1)).toBe("cancelled");

@@ -18,22 +18,22 @@ afterEach(() => {
 	rmSync(folder, { recursive: true, force: true });
 });
 
-/** A deterministic pseudo-random integer in [0, below). */
-function randomBelow(seed: number, below: number): number {
-	return createHash("sha256").update(`killed ${seed} ${below}`).digest().readUInt32BE(0) % below;
+/** A deterministic pseudo-random integer in [0, bound). */
+function randomBelow(seed: number, bound: number): number {
+	return createHash("sha256").update(`killed ${seed} ${bound}`).digest().readUInt32BE(0) % bound;
 }
 
 const seeds = Array.from({ length: Math.min(Number(process.env.QUORATE_SEEDS ?? 3), 200) }, (_, i) => i + 1);
 
 test.each(seeds)("a host killed at a random time (seed %i) loses no committed event, and the session verifies", async (seed) => {
-	const first = await startHost({ library: folder });
+	const killedHost = await startHost({ library: folder });
 	const speed = randomBelow(seed, 2) === 0 ? 1 : "max";
 	const eventsBeforeKill = 1 + randomBelow(seed, speed === 1 ? 3_000 : 60_000);
-	const { run } = await first.client.call("runs.start", startRequest("front-door", { speed, session: "lesson", untilUs: 600_000_000 }));
-	await first.client.call("runs.watch", { run: run.run });
-	const { run: lastStatus } = await nextPush(first.client, "status", (status) => status.run.committedEvents >= eventsBeforeKill);
-	first.child.kill("SIGKILL");
-	await first.ended;
+	const { run } = await killedHost.client.call("runs.start", startRequest("front-door", { speed, session: "lesson", untilUs: 600_000_000 }));
+	await killedHost.client.call("runs.watch", { run: run.run });
+	const { run: lastStatus } = await nextPush(killedHost.client, "status", (status) => status.run.committedEvents >= eventsBeforeKill);
+	killedHost.child.kill("SIGKILL");
+	await killedHost.ended;
 
 	const { client } = await startHost({ library: folder });
 	const { sessions } = await client.call("sessions.list", {});
@@ -45,25 +45,25 @@ test.each(seeds)("a host killed at a random time (seed %i) loses no committed ev
 });
 
 test("a host killed after the first event leaves a session that opens", async () => {
-	const first = await startHost({ library: folder });
-	const { run } = await first.client.call("runs.start", startRequest("front-door", { speed: 1, session: "lesson" }));
-	await first.client.call("runs.watch", { run: run.run });
-	await nextPush(first.client, "status", (status) => status.run.events > 0);
-	first.child.kill("SIGKILL");
-	await first.ended;
+	const killedHost = await startHost({ library: folder });
+	const { run } = await killedHost.client.call("runs.start", startRequest("front-door", { speed: 1, session: "lesson" }));
+	await killedHost.client.call("runs.watch", { run: run.run });
+	await nextPush(killedHost.client, "status", (status) => status.run.events > 0);
+	killedHost.child.kill("SIGKILL");
+	await killedHost.ended;
 	const { client } = await startHost({ library: folder });
 	expect((await client.call("sessions.list", {})).sessions).toMatchObject([{ session: "lesson", problem: null, content: { finished: false } }]);
 	const { run: opened } = await client.call("runs.open", { session: "lesson", branch: 0, salvage: false });
 	expect((await client.call("log.view", { run: opened.run, atUs: 0 })).view.nodes.length).toBeGreaterThan(5);
 });
 
-test("a session of a killed host is renamed as one file with all committed events", async () => {
-	const first = await startHost({ library: folder });
-	const { run } = await first.client.call("runs.start", startRequest("front-door", { speed: 1, session: "lesson" }));
-	await first.client.call("runs.watch", { run: run.run });
-	const { run: lastStatus } = await nextPush(first.client, "status", (status) => status.run.committedEvents > 2_000);
-	first.child.kill("SIGKILL");
-	await first.ended;
+test("renaming a killed host's session leaves one file with all committed events", async () => {
+	const killedHost = await startHost({ library: folder });
+	const { run } = await killedHost.client.call("runs.start", startRequest("front-door", { speed: 1, session: "lesson" }));
+	await killedHost.client.call("runs.watch", { run: run.run });
+	const { run: lastStatus } = await nextPush(killedHost.client, "status", (status) => status.run.committedEvents > 2_000);
+	killedHost.child.kill("SIGKILL");
+	await killedHost.ended;
 	const files = (): readonly string[] => readdirSync(folder).filter((name) => name.includes("quorate"));
 	expect(files()).toContain("lesson.quorate-lock");
 
@@ -79,12 +79,12 @@ test("a session of a killed host is renamed as one file with all committed event
 });
 
 test("a session of a killed host is listed, continued to its end and verified", async () => {
-	const first = await startHost({ library: folder });
-	const { run } = await first.client.call("runs.start", startRequest("front-door", { speed: 1, session: "lesson" }));
-	await first.client.call("runs.watch", { run: run.run });
-	const { run: lastStatus } = await nextPush(first.client, "status", (status) => status.run.committedEvents > 2_000);
-	first.child.kill("SIGKILL");
-	expect(await first.ended).toBeNull();
+	const killedHost = await startHost({ library: folder });
+	const { run } = await killedHost.client.call("runs.start", startRequest("front-door", { speed: 1, session: "lesson" }));
+	await killedHost.client.call("runs.watch", { run: run.run });
+	const { run: lastStatus } = await nextPush(killedHost.client, "status", (status) => status.run.committedEvents > 2_000);
+	killedHost.child.kill("SIGKILL");
+	expect(await killedHost.ended).toBeNull();
 
 	const { client, child, ended: exited } = await startHost({ library: folder });
 	const { sessions }: CallReply<"sessions.list"> = await client.call("sessions.list", {});

@@ -23,7 +23,7 @@ describe("a run in the lab service", () => {
 		expect(events.map(({ index }) => index)).toEqual(events.map((_, i) => i));
 	});
 
-	test("is reported as ended only when its file is available", async () => {
+	test("is reported as ended only after its file is closed, so it can be continued at once", async () => {
 		const { run, session } = (await client.call("runs.start", startRequest("front-door", { startPaused: true, untilUs: 2_000_000 }))).run;
 		await client.call("runs.watch", { run });
 		const pushes: RunView[] = [];
@@ -37,7 +37,7 @@ describe("a run in the lab service", () => {
 		expect(continued).toMatchObject({ kind: "live", mode: "paused" });
 	});
 
-	test("can be stepped, commanded, watched and stopped while paused", async () => {
+	test("accepts steps, commands, inspection and a stop while paused", async () => {
 		const { run } = await client.call("runs.start", startRequest("front-door", { startPaused: true, speed: 1 }));
 		expect(run.kind).toBe("live");
 		await client.call("runs.watch", { run: run.run });
@@ -49,9 +49,9 @@ describe("a run in the lab service", () => {
 		expect((await delivered).virtualUs).toBeGreaterThan(0);
 		const accepted = await client.call("runs.command", { run: run.run, line: "crash web-3", atUs: null });
 		expect(accepted.line).toBe("crash web-3");
-		const down = nextPush(client, "status", ({ now }) => now.view.nodes.some(({ name, status }) => name === "web-3" && status === "down"));
+		const crashStatus = nextPush(client, "status", ({ now }) => now.view.nodes.some(({ name, status }) => name === "web-3" && status === "down"));
 		await client.call("runs.runUntil", { run: run.run, untilUs: accepted.atUs + 1_000, waitFor: null });
-		const { now } = await down;
+		const { now } = await crashStatus;
 		expect(now.clocks).toHaveLength(now.view.nodes.length);
 		const inspected = await client.call("nodes.inspect", { run: run.run, node: 0, atUs: null });
 		expect(inspected.services).not.toBeNull();
@@ -60,7 +60,7 @@ describe("a run in the lab service", () => {
 		await expect(client.call("runs.play", { run: run.run })).rejects.toMatchObject({ code: "run-not-live" });
 	});
 
-	test("shows a command in its state, lines and log at once while paused", async () => {
+	test("reflects a command in its status, output lines and log at once while paused", async () => {
 		const { run } = await client.call("runs.start", startRequest("front-door", { startPaused: true }));
 		await client.call("runs.watch", { run: run.run });
 		const paused = nextPush(client, "paused", ({ reason }) => reason === "until");
@@ -70,16 +70,20 @@ describe("a run in the lab service", () => {
 		const { plan } = await client.call("runs.describe", { run: run.run });
 		const { from, sequence } = inFlight.now.flights[0] ?? { from: -1, sequence: -1 };
 		const message = `${plan.nodes[from]?.name}#${sequence}`;
-		const shown = nextPush(client, "status", ({ run: { committedEvents, events }, now }) => now.view.commandsRefused === 1 && committedEvents === events);
-		const refused = nextPush(client, "lines", ({ lines }) => lines.some(({ text }) => text.startsWith("command without effect")));
+		const statusAfterCommands = nextPush(
+			client,
+			"status",
+			({ run: { committedEvents, events }, now }) => now.view.commandsRefused === 1 && committedEvents === events,
+		);
+		const rejectionLine = nextPush(client, "lines", ({ lines }) => lines.some(({ text }) => text.startsWith("command without effect")));
 		for (const line of ["crash web-3", `drop ${message}`, `delay ${message} 5ms`]) {
 			const { refusal, ...accepted } = await client.call("runs.command", { run: run.run, line, atUs: null });
 			expect(accepted).toEqual({ atUs: 1_000_000, line });
 			expect(refusal === "").toBe(!line.startsWith("delay"));
 		}
-		expect((await refused).lines.map(({ text }) => text).join("\n")).toContain(`message ${sequence} of ${plan.nodes[from]?.name} is not on its way`);
-		const { run: seen, now } = await shown;
-		expect(seen).toMatchObject({ mode: "paused", virtualUs: 1_000_000 });
+		expect((await rejectionLine).lines.map(({ text }) => text).join("\n")).toContain(`message ${sequence} of ${plan.nodes[from]?.name} is not on its way`);
+		const { run: runView, now } = await statusAfterCommands;
+		expect(runView).toMatchObject({ mode: "paused", virtualUs: 1_000_000 });
 		expect(now.view.nodes.find(({ name }) => name === "web-3")?.status).toBe("down");
 		expect(now.flights.find((flight) => flight.from === from && flight.sequence === sequence)).toMatchObject({ fate: "lost", lostUs: 1_000_000 });
 		const logged = await client.call("log.view", { run: run.run, atUs: 1_000_000 });
@@ -91,7 +95,7 @@ describe("a run in the lab service", () => {
 		expect((await verified).job).toMatchObject({ state: "done", verdict: { same: true } });
 	});
 
-	test("rejects an invalid command and stays alive", async () => {
+	test("rejects an invalid command and keeps its paused state", async () => {
 		const { run } = await client.call("runs.start", startRequest("ping", { startPaused: true, speed: 1 }));
 		await expect(client.call("runs.command", { run: run.run, line: "crush client-1", atUs: null })).rejects.toMatchObject({ code: "command-invalid" });
 		await expect(
@@ -103,10 +107,10 @@ describe("a run in the lab service", () => {
 	});
 
 	test("is unchanged by a fork, and comparison finds the first differing event", async () => {
-		const old = await runToEnd(client, "front-door", { untilUs: 3_000_000 });
+		const original = await runToEnd(client, "front-door", { untilUs: 3_000_000 });
 		const ended = nextPush(client, "run", ({ run }) => run.mode === "ended");
 		const { run } = await client.call("runs.fork", {
-			run: old.run,
+			run: original.run,
 			atUs: 1_000_000,
 			commands: ["crash web-2"],
 			untilUs: null,
@@ -114,26 +118,26 @@ describe("a run in the lab service", () => {
 			speed: "max",
 			startPaused: false,
 		});
-		expect(run).toMatchObject({ parent: old.run, branch: 1, session: old.session, forkUs: 1_000_000 });
+		expect(run).toMatchObject({ parent: original.run, branch: 1, session: original.session, forkUs: 1_000_000 });
 		// A fork's history can be queried as soon as the call returns.
 		expect((await client.call("log.view", { run: run.run, atUs: 1_000_000 })).view.virtualUs).toBe(1_000_000);
 		const fork = (await ended).run;
 		expect(fork).toMatchObject({ run: run.run, finished: true });
-		const compared = await client.call("log.compare", { run: old.run, other: fork.run });
+		const compared = await client.call("log.compare", { run: original.run, other: fork.run });
 		expect(compared.there).toMatchObject({ atUs: 1_000_000, index: compared.sameEvents });
 		expect(compared.there?.text).toContain("crash web-2");
-		expect(await readAllEvents(client, old.run)).toHaveLength(old.events);
+		expect(await readAllEvents(client, original.run)).toHaveLength(original.events);
 	});
 
 	test("stops recording when forked within its file, but not when forked to a separate file", async () => {
-		const { run: old } = await client.call("runs.start", startRequest("ping", { startPaused: true, speed: 1 }));
-		await client.call("runs.watch", { run: old.run });
-		const arrived = nextPush(client, "paused", ({ reason }) => reason === "until");
-		await client.call("runs.setSpeed", { run: old.run, speed: "max" });
-		await client.call("runs.runUntil", { run: old.run, untilUs: 2_000_000, waitFor: null });
-		await arrived;
+		const { run: original } = await client.call("runs.start", startRequest("ping", { startPaused: true, speed: 1 }));
+		await client.call("runs.watch", { run: original.run });
+		const paused = nextPush(client, "paused", ({ reason }) => reason === "until");
+		await client.call("runs.setSpeed", { run: original.run, speed: "max" });
+		await client.call("runs.runUntil", { run: original.run, untilUs: 2_000_000, waitFor: null });
+		await paused;
 		const separate = await client.call("runs.fork", {
-			run: old.run,
+			run: original.run,
 			atUs: 1_500_000,
 			commands: [],
 			untilUs: null,
@@ -141,11 +145,19 @@ describe("a run in the lab service", () => {
 			speed: 1,
 			startPaused: true,
 		});
-		expect(separate.run.session).not.toBe(old.session);
-		expect((await client.call("runs.describe", { run: old.run })).run.mode).toBe("paused");
-		const branch = await client.call("runs.fork", { run: old.run, atUs: 1_000_000, commands: [], untilUs: null, separate: false, speed: 1, startPaused: true });
-		expect(branch.run).toMatchObject({ session: old.session, branch: 1 });
-		expect((await client.call("runs.describe", { run: old.run })).run).toMatchObject({ mode: "ended", finished: false, kind: "recorded" });
+		expect(separate.run.session).not.toBe(original.session);
+		expect((await client.call("runs.describe", { run: original.run })).run.mode).toBe("paused");
+		const branch = await client.call("runs.fork", {
+			run: original.run,
+			atUs: 1_000_000,
+			commands: [],
+			untilUs: null,
+			separate: false,
+			speed: 1,
+			startPaused: true,
+		});
+		expect(branch.run).toMatchObject({ session: original.session, branch: 1 });
+		expect((await client.call("runs.describe", { run: original.run })).run).toMatchObject({ mode: "ended", finished: false, kind: "recorded" });
 	});
 
 	test("lets a node be inspected at a past time", async () => {
@@ -204,7 +216,7 @@ describe("the library", () => {
 });
 
 describe("jobs", () => {
-	test("verify a session, export a file, and can be cancelled", async () => {
+	test("verification and export jobs finish, and a job can be cancelled", async () => {
 		const { run, session } = await runToEnd(client, "ping", { untilUs: 2_000_000 });
 		const verified = nextPush(client, "job", ({ job }) => job.kind === "verify" && job.state !== "running");
 		await client.call("jobs.verify", { session, branch: null });
@@ -265,7 +277,7 @@ describe("two windows on one service", () => {
 		await other.welcome;
 		const { run } = await client.call("runs.start", startRequest("front-door", { startPaused: true, speed: 1 }));
 		for (const window of [client, other]) await window.call("runs.watch", { run: run.run });
-		const seen = [client, other].map((window) => nextPush(window, "status", ({ now }) => now.view.commandsApplied === 2));
+		const statuses = [client, other].map((window) => nextPush(window, "status", ({ now }) => now.view.commandsApplied === 2));
 		const crashLine = nextPush(other, "lines", ({ lines }) => lines.some(({ text }) => text.includes("web-2 crashed")));
 		// Concurrent commands are applied in order.
 		const accepted = await Promise.all([
@@ -273,8 +285,8 @@ describe("two windows on one service", () => {
 			other.call("runs.command", { run: run.run, line: "crash web-3", atUs: null }),
 		]);
 		expect(accepted.map(({ line }) => line)).toEqual(["crash web-2", "crash web-3"]);
-		const [mine, theirs] = await Promise.all(seen);
-		expect(theirs?.now.view).toEqual(mine?.now.view);
+		const [clientStatus, otherStatus] = await Promise.all(statuses);
+		expect(otherStatus?.now.view).toEqual(clientStatus?.now.view);
 		await crashLine;
 		const ended = nextPush(other, "run", ({ run: { mode } }) => mode === "ended");
 		await client.call("runs.stop", { run: run.run });

@@ -15,8 +15,8 @@ beforeEach(async () => {
 
 afterEach(() => lab.close());
 
-describe("values of a run", () => {
-	test("are evaluated separately for each interval of a chart", async () => {
+describe("log.chart", () => {
+	test("evaluates each expression separately for each interval", async () => {
 		const story = ["1500ms crash web-3", "3s crash web-4"];
 		const { run, seed } = await runToEnd(client, "front-door", { untilUs: 4_000_000, story });
 		const expressions = ["crashes of web-*", "throughput of visit", "maxUtilisation of web-1", "crashes after 2s"];

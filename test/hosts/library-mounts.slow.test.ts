@@ -23,13 +23,13 @@ afterEach(() => {
 	rmSync(join(library, ".."), { recursive: true, force: true });
 });
 
-async function wholeRun(client: LabClient, session: string): Promise<void> {
+async function recordRun(client: LabClient, session: string): Promise<void> {
 	const ended = nextPush(client, "run", ({ run }) => run.session === session && run.mode === "ended");
 	await client.call("runs.start", startRequest("ping", { session, untilUs: 1_000_000 }));
 	await ended;
 }
 
-async function liveRun(client: LabClient, session: string): Promise<string> {
+async function startLiveRun(client: LabClient, session: string): Promise<string> {
 	const { run } = await client.call("runs.start", startRequest("front-door", { session, speed: 1, untilUs: 600_000_000 }));
 	await client.call("runs.watch", { run: run.run });
 	await nextPush(client, "status", (status) => status.run.committedEvents > 1_000);
@@ -38,11 +38,11 @@ async function liveRun(client: LabClient, session: string): Promise<string> {
 
 describe.skipIf(!canMount)("a read-only library", () => {
 	test("can be listed, read, verified and copied, including a killed run; writes fail with a clear error", async () => {
-		const first = await startHost({ library });
-		await wholeRun(first.client, "whole");
-		await liveRun(first.client, "killed");
-		first.child.kill("SIGKILL");
-		await first.ended;
+		const killedHost = await startHost({ library });
+		await recordRun(killedHost.client, "whole");
+		await startLiveRun(killedHost.client, "killed");
+		killedHost.child.kill("SIGKILL");
+		await killedHost.ended;
 		const before = readdirSync(library).sort();
 
 		const { client } = await startHost({
@@ -82,13 +82,13 @@ describe.skipIf(!canMount)("a read-only library", () => {
 describe.skipIf(!canMount)("a disk that is removed during a recording", () => {
 	test("is reported at once, and the next run is recorded", async () => {
 		const { client, child } = await startHost({ library, wrapper: unshareCommand, setupScript: 'mount -t tmpfs tmpfs "$QUORATE_LIBRARY"' });
-		await liveRun(client, "stick");
+		await startLiveRun(client, "stick");
 		const notice = nextPush(client, "notice", ({ tone }) => tone === "fault");
 		expect(readFileSync(`/proc/${child.pid}/mounts`, "utf8")).toContain(library);
 		const { status, stderr } = spawnSync("nsenter", ["-t", String(child.pid), "--user", "--mount", "umount", "--lazy", library], { encoding: "utf8" });
 		expect([status, stderr]).toEqual([0, ""]);
 		expect((await notice).error).toMatchObject({ code: "session-not-found", kept: expect.stringMatching(/./), advice: expect.stringMatching(/./) });
-		await wholeRun(client, "afterwards");
+		await recordRun(client, "afterwards");
 		expect(readdirSync(library)).toContain("afterwards.quorate");
 		expect(child.exitCode).toBeNull();
 	});

@@ -41,20 +41,20 @@ const summarise = (path: string): SessionSummary =>
 	});
 
 /** The raw records of the events up to `toIndex`. */
-const recordsOf = (path: string, toIndex: number): readonly string[] =>
+const readRecords = (path: string, toIndex: number): readonly string[] =>
 	withSession(path, (session) =>
 		[...session.events({ branch: 0, toIndex })].map(({ words, start }) => words.subarray(start, start + (words[start + recordLengthWord] as number)).join(" ")),
 	);
 
-/** Starts a long run and resolves once more than `events` events are committed. */
-async function startLongRun(events: number): Promise<{ readonly run: string; readonly session: string }> {
+/** Starts a long run and resolves once more than `eventCount` events are committed. */
+async function startLongRun(eventCount: number): Promise<{ readonly run: string; readonly session: string }> {
 	const { run } = await client.call("runs.start", startRequest("front-door", { speed: 20, session: "lesson", untilUs: 600_000_000 }));
 	await client.call("runs.watch", { run: run.run });
-	await nextPush(client, "status", (status) => status.run.committedEvents > events);
+	await nextPush(client, "status", (status) => status.run.committedEvents > eventCount);
 	return run;
 }
 
-async function copyOf(session: string): Promise<string> {
+async function copySession(session: string): Promise<string> {
 	return lab.service.files.get((await client.call("files.session", { session })).ticket).path;
 }
 
@@ -62,25 +62,25 @@ test("copies of a live run are valid prefixes of it and do not disturb it", asyn
 	const { run, session } = await startLongRun(1_500);
 	const copies: string[] = [];
 	for (let i = 0; i < 3; i++) {
-		const path = await copyOf(session);
+		const path = await copySession(session);
 		copies.push(path);
 		const { events } = summarise(path);
 		// The run continues past the copy.
-		const { run: now } = await nextPush(client, "status", (status) => status.run.committedEvents > events + 500);
-		expect(now).toMatchObject({ kind: "live", mode: "running", error: null });
+		const { run: laterRun } = await nextPush(client, "status", (status) => status.run.committedEvents > events + 500);
+		expect(laterRun).toMatchObject({ kind: "live", mode: "running", error: null });
 	}
 	const { session: duplicate } = await client.call("sessions.duplicate", { session });
 	copies.push(lab.service.library.pathOf(duplicate));
 	const { run: ended } = await client.call("runs.stop", { run });
-	const counts = copies.map((path) => summarise(path).events);
-	expect(counts).toEqual([...counts].sort((a, b) => a - b));
-	expect(counts[0]).toBeGreaterThan(1_500);
-	expect(counts.at(-1)).toBeLessThanOrEqual(ended.events);
+	const eventCounts = copies.map((path) => summarise(path).events);
+	expect(eventCounts).toEqual([...eventCounts].sort((a, b) => a - b));
+	expect(eventCounts[0]).toBeGreaterThan(1_500);
+	expect(eventCounts.at(-1)).toBeLessThanOrEqual(ended.events);
 	const original = lab.service.library.pathOf(session);
 	for (const path of copies) {
 		const { events, finished } = summarise(path);
 		expect(finished).toBe(false);
-		expect(recordsOf(path, events - 1)).toEqual(recordsOf(original, events - 1));
+		expect(readRecords(path, events - 1)).toEqual(readRecords(original, events - 1));
 	}
 });
 
@@ -89,7 +89,7 @@ test("a copy of a live run can be uploaded, verified and continued", async () =>
 	await client.call("runs.command", { run, line: "crash web-3", atUs: null });
 	const lastCommand = await client.call("runs.command", { run, line: "crash web-2", atUs: null });
 	await nextPush(client, "status", (status) => status.run.committedEvents === status.run.events || status.now.view.virtualUs > lastCommand.atUs + 20_000_000);
-	const bytes = new Uint8Array(readFileSync(await copyOf(session)));
+	const bytes = new Uint8Array(readFileSync(await copySession(session)));
 	const { upload } = await client.call("uploads.begin", { name: "homework.quorate", bytes: bytes.length });
 	for (let at = 0; at < bytes.length; at += uploadPartBytesMax) await client.call("uploads.part", { upload, part: bytes.slice(at, at + uploadPartBytesMax) });
 	const { session: homework } = await client.call("uploads.end", { upload });
@@ -107,12 +107,12 @@ test("a copy of a paused run has all its events", async () => {
 	const paused = nextPush(client, "status", (status) => status.run.mode === "paused" && status.run.committedEvents === status.run.events);
 	await client.call("runs.pause", { run });
 	const { run: pausedRun } = await paused;
-	expect(summarise(await copyOf(session)).events).toBe(pausedRun.events);
+	expect(summarise(await copySession(session)).events).toBe(pausedRun.events);
 });
 
 test("a copy is unchanged after the original is stopped and trashed", async () => {
 	const { run, session } = await startLongRun(500);
-	const path = await copyOf(session);
+	const path = await copySession(session);
 	const before = summarise(path);
 	await client.call("runs.stop", { run });
 	await client.call("sessions.trash", { session });

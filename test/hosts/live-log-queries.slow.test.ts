@@ -17,15 +17,25 @@ beforeEach(async () => {
 });
 afterEach(() => lab.close());
 
-type Filter = Omit<CallRequest<"log.events">, "run">;
-const lastEvent: Filter = { fromIndex: null, toIndex: null, fromUs: null, toUs: null, kinds: null, nodes: null, text: null, limit: 1, backwards: true };
+type EventQuery = Omit<CallRequest<"log.events">, "run">;
+const lastEventQuery: EventQuery = {
+	fromIndex: null,
+	toIndex: null,
+	fromUs: null,
+	toUs: null,
+	kinds: null,
+	nodes: null,
+	text: null,
+	limit: 1,
+	backwards: true,
+};
 
 test("a query directly after a step sees that step's event", async () => {
 	const { run } = (await client.call("runs.start", startRequest("front-door", { startPaused: true }))).run;
 	for (let step = 1; step <= 40; step++) {
 		await client.call("runs.stepEvent", { run });
 		const [page, view, { past }] = await Promise.all([
-			client.call("log.events", { ...lastEvent, run }),
+			client.call("log.events", { ...lastEventQuery, run }),
 			client.call("log.view", { run, atUs: 1_000_000 }),
 			client.call("log.causality", { run, index: step - 1, limit: 10 }),
 		]);
@@ -38,7 +48,7 @@ test("a query directly after a command sees its effect", async () => {
 	const { run } = (await client.call("runs.start", startRequest("front-door", { startPaused: true }))).run;
 	for (let i = 1; i <= 5; i++) {
 		await client.call("runs.command", { run, line: `crash web-${i}`, atUs: null });
-		const page = await client.call("log.events", { ...lastEvent, run, kinds: ["nodeCrashed"], limit: 10 });
+		const page = await client.call("log.events", { ...lastEventQuery, run, kinds: ["nodeCrashed"], limit: 10 });
 		expect(readEventPage(page).length).toBe(i);
 	}
 });
@@ -48,7 +58,7 @@ test("concurrent queries at full speed see at least the events of the last statu
 	await client.call("runs.watch", { run: run.run });
 	for (let round = 0; round < 5; round++) {
 		const { now } = await nextPush(client, "status");
-		const pages = await Promise.all(Array.from({ length: 6 }, () => client.call("log.events", { ...lastEvent, run: run.run })));
+		const pages = await Promise.all(Array.from({ length: 6 }, () => client.call("log.events", { ...lastEventQuery, run: run.run })));
 		for (const page of pages) expect(page.eventCount).toBeGreaterThanOrEqual(now.view.events);
 	}
 	await client.call("runs.stop", { run: run.run });

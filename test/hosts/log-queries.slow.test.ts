@@ -29,26 +29,26 @@ describe("log queries", () => {
 			"3s pause web-5",
 		];
 		const { run } = await runToEnd(client, "front-door", { untilUs: 4_000_000, story });
-		const bandsIn = async (fromUs: number, toUs: number): Promise<readonly string[]> => {
+		const queryBands = async (fromUs: number, toUs: number): Promise<readonly string[]> => {
 			const { bands } = await client.call("log.density", { run, fromUs, toUs, buckets: 1, nodes: null });
-			return bands.map(({ kind, fromUs: begins, toUs: ends }) => `${kind} ${begins}..${ends ?? ""}`);
+			return bands.map(({ kind, fromUs: startUs, toUs: endUs }) => `${kind} ${startUs}..${endUs ?? ""}`);
 		};
 		const ongoing = ["changed 600000..", "down 1000000..", "slow 1000000.."];
-		expect(await bandsIn(2_000_000, 2_500_000)).toEqual(ongoing);
-		expect(await bandsIn(0, 4_000_000)).toEqual(["cut 500000..1500000", ...ongoing, "paused 3000000.."]);
+		expect(await queryBands(2_000_000, 2_500_000)).toEqual(ongoing);
+		expect(await queryBands(0, 4_000_000)).toEqual(["cut 500000..1500000", ...ongoing, "paused 3000000.."]);
 	});
 
 	test("are consistent with the event list", async () => {
-		const { run, events: count } = await runToEnd(client, "front-door", { untilUs: 4_000_000, story: ["2s crash web-3"] });
+		const { run, events: eventCount } = await runToEnd(client, "front-door", { untilUs: 4_000_000, story: ["2s crash web-3"] });
 		const events = await readAllEvents(client, run);
 		const sends = events.filter(({ kind }) => kind === "messageSent");
 		const filter = { run, fromIndex: null, toIndex: null, fromUs: null, toUs: null, kinds: null, nodes: null, text: null, limit: 10, backwards: true } as const;
 
 		const newest = await client.call("log.events", filter);
 		expect(newest.indexes).toEqual(events.slice(-10).map(({ index }) => index));
-		expect(newest.nextIndex).toBe(count - 11);
-		const found = await client.call("log.events", { ...filter, text: "WEB-3 CRASHED", backwards: false });
-		expect(readEventPage(found).map(({ kind }) => kind)).toEqual(["nodeCrashed"]);
+		expect(newest.nextIndex).toBe(eventCount - 11);
+		const searchResult = await client.call("log.events", { ...filter, text: "WEB-3 CRASHED", backwards: false });
+		expect(readEventPage(searchResult).map(({ kind }) => kind)).toEqual(["nodeCrashed"]);
 
 		const density = await client.call("log.density", { run, fromUs: 0, toUs: 4_000_000, buckets: 64, nodes: null });
 		const counts = new Uint32Array(density.counts.slice().buffer);
@@ -90,25 +90,25 @@ describe("log queries", () => {
 		const { run } = await client.call("runs.start", startRequest("deadlock", { startPaused: true, untilUs: 4_000_000 }));
 		await client.call("runs.watch", { run: run.run });
 		const { plan } = await client.call("runs.describe", { run: run.run });
-		const names = plan.names.flatMap((name, index) => (name.startsWith("deadlock.") ? [index] : []));
+		const nameIndexes = plan.names.flatMap((name, index) => (name.startsWith("deadlock.") ? [index] : []));
 		const paused = nextPush(client, "paused", ({ reason }) => reason === "until");
 		await client.call("runs.runUntil", { run: run.run, untilUs: 2_000_000, waitFor: null });
 		await paused;
-		const now = await client.call("log.board", { run: run.run, atUs: null, names });
-		expect(now).toMatchObject({ atUs: 2_000_000, omitted: 0 });
-		expect(now.entries.length).toBeGreaterThan(0);
+		const liveFacts = await client.call("log.board", { run: run.run, atUs: null, names: nameIndexes });
+		expect(liveFacts).toMatchObject({ atUs: 2_000_000, omitted: 0 });
+		expect(liveFacts.entries.length).toBeGreaterThan(0);
 		expect((await client.call("log.board", { run: run.run, atUs: null, names: [] })).entries).toEqual([]);
 
 		const ended = nextPush(client, "run", (push) => push.run.mode === "ended");
 		await client.call("runs.play", { run: run.run });
 		await ended;
-		const last = await client.call("log.board", { run: run.run, atUs: null, names });
-		expect(last.atUs).toBeGreaterThan(2_000_000);
-		expect(last.entries).not.toEqual(now.entries);
-		const past = await client.call("log.board", { run: run.run, atUs: 1_999_999, names });
-		expect(past.entries).toEqual(now.entries);
+		const finalFacts = await client.call("log.board", { run: run.run, atUs: null, names: nameIndexes });
+		expect(finalFacts.atUs).toBeGreaterThan(2_000_000);
+		expect(finalFacts.entries).not.toEqual(liveFacts.entries);
+		const pastFacts = await client.call("log.board", { run: run.run, atUs: 1_999_999, names: nameIndexes });
+		expect(pastFacts.entries).toEqual(liveFacts.entries);
 		const published = (await readAllEvents(client, run.run)).filter(({ kind, atUs }) => kind === "factStated" && atUs < 2_000_000);
-		for (const { index, atUs, value } of now.entries) {
+		for (const { index, atUs, value } of liveFacts.entries) {
 			const event = published.find((candidate) => candidate.index === index);
 			expect([event?.atUs, decodeOrNull(event?.body ?? new Uint8Array())]).toEqual([atUs, value]);
 		}
@@ -124,9 +124,9 @@ describe("log queries", () => {
 			await client.call("runs.command", { run: run.run, line: words.join(" "), atUs: at === "1s" ? 1_000_000 : 1_500_000 });
 		}
 		await client.call("runs.watch", { run: run.run });
-		const shown = nextPush(client, "status", (status) => status.run.mode === "paused" && status.run.virtualUs === 2_500_000);
+		const pausedStatus = nextPush(client, "status", (status) => status.run.mode === "paused" && status.run.virtualUs === 2_500_000);
 		await client.call("runs.runUntil", { run: run.run, untilUs: 2_500_000, waitFor: null });
-		const { now } = await shown;
+		const { now } = await pausedStatus;
 		expect(new Set(now.clocks.map(({ skewUs }) => skewUs)).size).toBeGreaterThan(1);
 		expect(Math.abs(now.clocks[0]?.skewUs ?? 0)).toBeGreaterThan(1_000_000);
 		const inspected = await client.call("nodes.inspect", { run: run.run, node: 0, atUs: null });
@@ -140,10 +140,10 @@ describe("log queries", () => {
 	test("return the same in-flight messages as the live run", async () => {
 		const { run } = await client.call("runs.start", startRequest("front-door", { startPaused: true, untilUs: 2_000_000 }));
 		await client.call("runs.watch", { run: run.run });
-		const seen = nextPush(client, "status", ({ run: { virtualUs }, now }) => virtualUs > 500_000 && now.flights.length > 2);
+		const statusWithMessages = nextPush(client, "status", ({ run: { virtualUs }, now }) => virtualUs > 500_000 && now.flights.length > 2);
 		await client.call("runs.setSpeed", { run: run.run, speed: 0.5 });
 		await client.call("runs.play", { run: run.run });
-		const { now } = await seen;
+		const { now } = await statusWithMessages;
 		expect(now.flights.every(({ link, fate, lostUs }) => link >= 0 && fate === "unknown" && lostUs === null)).toBe(true);
 		await client.call("runs.stop", { run: run.run });
 		const { flights } = await client.call("log.view", { run: run.run, atUs: now.view.virtualUs - 1 });
@@ -165,12 +165,12 @@ describe("log queries", () => {
 		const [density, view] = await Promise.all([client.call("log.density", densityQuery), client.call("log.view", { run, atUs: 1_000_000 })]);
 		expect([density.buckets, view.view.virtualUs]).toEqual([100, 1_000_000]);
 		expect(progress.at(-1)).toEqual({ run, done: events, total: events });
-		const before = progress.length;
+		const pushCountBefore = progress.length;
 		await client.call("log.density", densityQuery);
-		expect([progress.length, otherProgress]).toEqual([before, []]);
+		expect([progress.length, otherProgress]).toEqual([pushCountBefore, []]);
 	});
 
-	test("with invalid arguments are rejected", async () => {
+	test("reject an invalid range and an unknown run", async () => {
 		const { run } = await runToEnd(client, "ping", { untilUs: 1_000_000 });
 		await expect(client.call("log.density", { run, fromUs: 5, toUs: 4, buckets: 1, nodes: null })).rejects.toMatchObject({ code: "usage" });
 		await expect(client.call("log.view", { run: "r99", atUs: 0 })).rejects.toMatchObject({ code: "run-not-found" });

@@ -15,22 +15,22 @@ beforeEach(async () => {
 
 afterEach(() => lab.close());
 
-const texts = async (session: string): Promise<readonly string[]> => (await client.call("notes.list", { session })).notes.map(({ text }) => text);
+const noteTexts = async (session: string): Promise<readonly string[]> => (await client.call("notes.list", { session })).notes.map(({ text }) => text);
 
 test("a note on a live run is stored at once, and survives a fork and the end of the run", async () => {
 	const { run } = await client.call("runs.start", startRequest("ping", { session: "noted", startPaused: true }));
 	await client.call("runs.watch", { run: run.run });
 	/** Steps to the next delivery and waits until its events are committed. */
-	const step = async (before: number): Promise<number> => {
-		const committed = nextPush(client, "status", ({ run: { events, committedEvents } }) => events === committedEvents && events > before);
+	const step = async (eventCountBefore: number): Promise<number> => {
+		const committed = nextPush(client, "status", ({ run: { events, committedEvents } }) => events === committedEvents && events > eventCountBefore);
 		await client.call("runs.stepMessage", { run: run.run });
 		return (await committed).run.events;
 	};
-	const events = await step(0);
+	const eventCount = await step(0);
 	const { note } = await client.call("notes.add", { session: "noted", branch: 0, eventIndex: 2, text: "the first ping" });
 	expect(note).toMatchObject({ branch: 0, eventIndex: 2, text: "the first ping" });
-	await step(events);
-	expect(await texts("noted")).toEqual(["the first ping"]);
+	await step(eventCount);
+	expect(await noteTexts("noted")).toEqual(["the first ping"]);
 	const { run: fork } = await client.call("runs.fork", {
 		run: run.run,
 		atUs: 0,
@@ -43,7 +43,7 @@ test("a note on a live run is stored at once, and survives a fork and the end of
 	await client.call("notes.add", { session: "noted", branch: 0, eventIndex: -1, text: "of the trunk, from a branch" });
 	await expect(client.call("notes.add", { session: "noted", branch: 2, eventIndex: -1, text: "of nothing" })).rejects.toMatchObject({ code: "usage" });
 	await client.call("runs.stop", { run: fork.run });
-	expect(await texts("noted")).toEqual(["the first ping", "of the trunk, from a branch"]);
+	expect(await noteTexts("noted")).toEqual(["the first ping", "of the trunk, from a branch"]);
 	const session = openSession(lab.service.library.pathOf("noted"), { depth: "full" });
 	expect(session.damage).toBeNull();
 	session.close();
@@ -57,10 +57,10 @@ test("notes can be changed and deleted during and after a run", async () => {
 	await change(first, "the first ping");
 	await change(second, null);
 	await client.call("runs.stop", { run: run.run });
-	expect(await texts("noted")).toEqual(["the first ping", "right"]);
+	expect(await noteTexts("noted")).toEqual(["the first ping", "right"]);
 	await change(third, "quite right");
 	await change({ ...first, text: "the first ping" }, null);
-	expect(await texts("noted")).toEqual(["quite right"]);
+	expect(await noteTexts("noted")).toEqual(["quite right"]);
 	const session = openSession(lab.service.library.pathOf("noted"), { depth: "full" });
 	expect(session.damage).toBeNull();
 	session.close();

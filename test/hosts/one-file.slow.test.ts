@@ -1,4 +1,4 @@
-/** However a watched run ends, its session file alone holds the whole run and passes verification. */
+/** However a run ends, its session file contains the whole run without sidecar files (journal, lock) and passes verification. */
 import { copyFileSync, readdirSync } from "node:fs";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { openSession } from "../../src/main/session-store/reader.ts";
@@ -38,7 +38,7 @@ const pathOf = (session: string): string => folder.file(`library/${session}.quor
 const sidecarFiles = (): readonly string[] => readdirSync(folder.file("library")).filter((name) => /\.quorate./.test(name));
 
 /** Starts a run and queries its log as a window does, so that a reader thread has the file open. @returns the id of the run */
-async function watch(session: string): Promise<string> {
+async function startWatchedRun(session: string): Promise<string> {
 	const { run } = (await client.call("runs.start", startRequest("ping", { speed: 1, session, untilUs: hourUs }))).run;
 	await client.call("runs.watch", { run });
 	await nextPush(client, "status", (status) => status.run.run === run && status.run.virtualUs >= watchedUs && status.run.committedEvents > 0);
@@ -60,9 +60,9 @@ async function expectComplete(name: string, { untilUs = watchedUs, branches = 1,
 }
 
 test("stopped, branched and running sessions survive SIGKILL and a restart", async () => {
-	await client.call("runs.stop", { run: await watch("stopped") });
-	const fork = {
-		run: await watch("branched"),
+	await client.call("runs.stop", { run: await startWatchedRun("stopped") });
+	const forkRequest = {
+		run: await startWatchedRun("branched"),
 		atUs: watchedUs / 2,
 		commands: ["crash server-1"],
 		untilUs: null,
@@ -70,8 +70,8 @@ test("stopped, branched and running sessions survive SIGKILL and a restart", asy
 		speed: 1,
 		startPaused: false,
 	};
-	await client.call("runs.stop", { run: (await client.call("runs.fork", fork)).run.run });
-	await watch("killed");
+	await client.call("runs.stop", { run: (await client.call("runs.fork", forkRequest)).run.run });
+	await startWatchedRun("killed");
 	await stopHost("SIGKILL");
 	expect(sidecarFiles()).toContain("killed.quorate-lock");
 
@@ -85,9 +85,9 @@ test("stopped, branched and running sessions survive SIGKILL and a restart", asy
 	await expectComplete("killed", { untilUs: 1 });
 });
 
-test("SIGTERM completes runs that the window left or disconnected from", async () => {
-	await client.call("runs.unwatch", { run: await watch("left") });
-	await watch("disconnected");
+test("on SIGTERM the host saves runs that no window is watching", async () => {
+	await client.call("runs.unwatch", { run: await startWatchedRun("left") });
+	await startWatchedRun("disconnected");
 	client.close();
 	await stopHost("SIGTERM");
 	expect(sidecarFiles()).toEqual([]);
@@ -95,10 +95,10 @@ test("SIGTERM completes runs that the window left or disconnected from", async (
 	await expectComplete("disconnected");
 });
 
-test("SIGINT completes a finished run, and a run that another process is reading", async () => {
-	const run = await watch("finished");
+test("on SIGINT the host saves a finished run, and a run that another process is reading", async () => {
+	const run = await startWatchedRun("finished");
 	await Promise.all([nextPush(client, "run", (push) => push.run.mode === "ended"), client.call("runs.toEnd", { run })]);
-	await watch("read");
+	await startWatchedRun("read");
 	const reader = openSession(pathOf("read"));
 	const events = reader.events();
 	events.next();
@@ -110,8 +110,8 @@ test("SIGINT completes a finished run, and a run that another process is reading
 	await expectComplete("read");
 });
 
-test("closing the terminal completes the run", async () => {
-	await watch("hangup");
+test("the host saves the run when its terminal closes", async () => {
+	await startWatchedRun("hangup");
 	host.child.stdout?.destroy();
 	host.child.stderr?.destroy();
 	await stopHost("SIGHUP");

@@ -23,26 +23,27 @@ beforeAll(async () => {
 
 afterAll(() => lab.close());
 
-const run = async (own: string): Promise<string> =>
-	(await client.call("runs.start", startRequest("ping", { like: own, untilUs: 100_000, session: null }))).run.title;
+/** Starts a run of the custom lab. @returns the run's title */
+const startAndGetTitle = async (ownLabId: string): Promise<string> =>
+	(await client.call("runs.start", startRequest("ping", { like: ownLabId, untilUs: 100_000, session: null }))).run.title;
 
 test("edits are pushed at once, errors have line and column, and the last valid version stays usable", async () => {
 	writeFileSync(path, validText);
 	const { own, lab: opened, problem } = await lab.service.openLab(path);
 	expect([opened, problem]).toEqual([{ id: "ping", title: "My own pings" }, ""]);
 
-	const broken = nextPush(client, "ownLab", () => true);
+	const invalidEditPush = nextPush(client, "ownLab", () => true);
 	writeFileSync(path, invalidText);
-	const { lab: pushed, isOpened } = await broken;
+	const { lab: pushedLab, isOpened } = await invalidEditPush;
 	expect(isOpened).toBe(false);
-	expect(pushed.problem).toMatch(new RegExp(`^line ${errorLine}, column \\d+: `));
-	expect(pushed).toMatchObject({ own, lab: { title: "My own pings" } });
-	expect(await run(own)).toBe("My own pings");
+	expect(pushedLab.problem).toMatch(new RegExp(`^line ${errorLine}, column \\d+: `));
+	expect(pushedLab).toMatchObject({ own, lab: { title: "My own pings" } });
+	expect(await startAndGetTitle(own)).toBe("My own pings");
 
-	const fixed = nextPush(client, "ownLab", () => true);
+	const fixedEditPush = nextPush(client, "ownLab", () => true);
 	writeFileSync(path, validText.replace("My own pings", "Better pings"));
-	expect((await fixed).lab).toMatchObject({ own, lab: { title: "Better pings" }, problem: "" });
-	expect(await run(own)).toBe("Better pings");
+	expect((await fixedEditPush).lab).toMatchObject({ own, lab: { title: "Better pings" }, problem: "" });
+	expect(await startAndGetTitle(own)).toBe("Better pings");
 	expect((await client.call("labs.describe", { lab: "ping", like: own })).lab.title).toBe("Better pings");
 });
 
@@ -50,7 +51,7 @@ test("a lab file that is invalid from the start opens, but cannot run until it i
 	const { lab: opened } = await client.call("ownLabs.open", { own: null, name: "theirs.yaml", bytes: new TextEncoder().encode("title: [") });
 	expect(opened).toMatchObject({ file: "theirs.yaml", lab: null });
 	expect(opened.problem).toMatch(/^line 1, column \d+: /);
-	await expect(run(opened.own)).rejects.toMatchObject({ code: "lab-not-found" });
+	await expect(startAndGetTitle(opened.own)).rejects.toMatchObject({ code: "lab-not-found" });
 
 	const bytes = new TextEncoder().encode(validText);
 	const { lab: fixed } = await client.call("ownLabs.open", { own: opened.own, name: "theirs.yaml", bytes });

@@ -18,7 +18,7 @@ const customLabText = readLab("ping")
 let lab: TestLab;
 let client: LabClient;
 
-function save(name: string, text: string, guide?: string): void {
+function saveSession(name: string, text: string, guide?: string): void {
 	const plan = labPlan("ping", { untilUs: 500_000 }, text);
 	const session = newSession({ plan, seed: 3, labText: text, guide, detail: "full", executor: "inline", createdMs: 0 });
 	const recorder = new DirectRecorder({ kind: "create", path: join(lab.folder, `${name}.quorate`), session });
@@ -32,7 +32,7 @@ function save(name: string, text: string, guide?: string): void {
 
 beforeAll(async () => {
 	lab = testLab();
-	save("own", customLabText, "# What I ask of you\n");
+	saveSession("own", customLabText, "# What I ask of you\n");
 	client = lab.window();
 	await client.welcome;
 });
@@ -46,9 +46,9 @@ test("a session of a custom lab runs again with that lab and its guide", async (
 	const described = await client.call("labs.describe", { lab: "ping", like });
 	expect(described).toMatchObject({ lab: { title: "My own pings" }, guide: "# What I ask of you\n", guideFrom: "lab" });
 
-	const again = await client.call("runs.start", startRequest("ping", { like, seed: 4, session: "again", untilUs: 500_000 }));
-	expect(again.run.title).toBe("My own pings");
-	expect((await client.call("labs.describe", { lab: "ping", like: again.run.run })).guide).toBe("# What I ask of you\n");
+	const rerun = await client.call("runs.start", startRequest("ping", { like, seed: 4, session: "again", untilUs: 500_000 }));
+	expect(rerun.run.title).toBe("My own pings");
+	expect((await client.call("labs.describe", { lab: "ping", like: rerun.run.run })).guide).toBe("# What I ask of you\n");
 	expect((await client.call("runs.start", startRequest("ping", { seed: 4, untilUs: 500_000 }))).run.title).not.toBe("My own pings");
 });
 
@@ -57,8 +57,8 @@ test("runs.setup returns the options that a run was started with", async () => {
 	const story = ["300ms crash web-1"];
 	const first = await client.call("runs.start", startRequest("front-door", { variant: "no-admission", parameters, story, untilUs: 400_000 }));
 	expect(await client.call("runs.setup", { run: first.run.run })).toEqual({ variant: "no-admission", parameters, story, untilUs: 400_000 });
-	const plain = await client.call("runs.start", startRequest("front-door"));
-	expect(await client.call("runs.setup", { run: plain.run.run })).toEqual({ variant: "", parameters: {}, story: [], untilUs: null });
+	const defaultRun = await client.call("runs.start", startRequest("front-door"));
+	expect(await client.call("runs.setup", { run: defaultRun.run.run })).toEqual({ variant: "", parameters: {}, story: [], untilUs: null });
 });
 
 test("labs.remarks warns about settings that cannot take effect", async () => {

@@ -25,7 +25,7 @@ async function startIdleRun(session: string): Promise<string> {
 	return run.run;
 }
 
-async function modes(): Promise<ReadonlyMap<string, string>> {
+async function modesBySession(): Promise<ReadonlyMap<string, string>> {
 	const { runs } = await client.call("runs.list", {});
 	return new Map(runs.map(({ session, mode }) => [session, mode]));
 }
@@ -41,21 +41,21 @@ describe("at the limit of live runs", () => {
 		const notice = nextPush(client, "notice");
 		await client.call("runs.start", startRequest("ping", { session: "one more", startPaused: true }));
 		expect((await notice).text).toMatch(/^The run of "run 2" was ended to make room.*It is saved\./);
-		const now = await modes();
-		expect([now.get("run 0"), now.get("run 1"), now.get("run 2"), now.get("run 3"), now.get("one more")]).toEqual([
+		const modes = await modesBySession();
+		expect([modes.get("run 0"), modes.get("run 1"), modes.get("run 2"), modes.get("run 3"), modes.get("one more")]).toEqual([
 			"paused",
 			"paused",
 			"ended",
 			"paused",
 			"paused",
 		]);
-		const everything = { fromIndex: null, toIndex: null, fromUs: null, toUs: null, nodes: null, text: null, limit: 100, backwards: false };
-		const page = await client.call("log.events", { run: runIds[2] as string, ...everything, kinds: ["nodePaused"] });
+		const unfilteredQuery = { fromIndex: null, toIndex: null, fromUs: null, toUs: null, nodes: null, text: null, limit: 100, backwards: false };
+		const page = await client.call("log.events", { run: runIds[2] as string, ...unfilteredQuery, kinds: ["nodePaused"] });
 		expect(readEventPage(page)).toHaveLength(1);
 		const { sessions } = await client.call("sessions.list", {});
 		expect(sessions.find(({ session }) => session === "run 2")).toMatchObject({ isLive: false, content: { finished: false }, problem: null });
-		const again = await client.call("runs.continue", { session: "run 2", branch: 0, speed: 1, startPaused: true });
-		expect(again.run.kind).toBe("live");
+		const continued = await client.call("runs.continue", { session: "run 2", branch: 0, speed: 1, startPaused: true });
+		expect(continued.run.kind).toBe("live");
 	});
 
 	test("a new run is rejected if all others are watched or running", async () => {
@@ -68,15 +68,15 @@ describe("at the limit of live runs", () => {
 			kept: "All of them continue.",
 			advice: "End one of them. The start screen lists them.",
 		});
-		expect([...(await modes()).values()].filter((mode) => mode === "ended")).toEqual([]);
+		expect([...(await modesBySession()).values()].filter((mode) => mode === "ended")).toEqual([]);
 	});
 
 	test("a fork reuses the slot of its parent", async () => {
 		const runIds: string[] = [];
 		for (let i = 0; i < liveRunsMax; i++) runIds.push(await startIdleRun(`run ${i}`));
 		for (const run of runIds) await client.call("runs.watch", { run });
-		const fork = { run: runIds[3] as string, atUs: 0, commands: [], untilUs: null, separate: false, speed: 1, startPaused: true };
-		expect((await client.call("runs.fork", fork)).run.branch).toBe(1);
+		const forkRequest = { run: runIds[3] as string, atUs: 0, commands: [], untilUs: null, separate: false, speed: 1, startPaused: true };
+		expect((await client.call("runs.fork", forkRequest)).run.branch).toBe(1);
 	});
 });
 
@@ -121,8 +121,8 @@ describe("a command that cannot be applied", () => {
 		const { run } = await client.call("runs.start", startRequest("front-door", { startPaused: true }));
 		await client.call("runs.command", { run: run.run, line: "crash web-3", atUs: null });
 		await client.call("runs.stepMessage", { run: run.run });
-		const fork = { run: run.run, atUs: 1_000, commands: ["resume web-1", "crash web-2"], untilUs: null, separate: false, speed: 1, startPaused: true };
-		const { refusals } = await client.call("runs.fork", { ...fork, atUs: 0 });
+		const forkRequest = { run: run.run, atUs: 1_000, commands: ["resume web-1", "crash web-2"], untilUs: null, separate: false, speed: 1, startPaused: true };
+		const { refusals } = await client.call("runs.fork", { ...forkRequest, atUs: 0 });
 		expect(refusals).toHaveLength(1);
 		expect(refusals[0]).toMatch(/web-1/);
 	});

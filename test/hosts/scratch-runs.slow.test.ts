@@ -1,4 +1,4 @@
-/** Scratch runs: temporary, unlisted and without an end. */
+/** Scratch runs, which lessons use: they are temporary, unlisted and can run past the lab's duration. */
 import { readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
@@ -62,11 +62,11 @@ test("a scratch run is not listed, and stopping deletes it", async () => {
 
 test("a disconnect deletes only that window's scratch runs, and shutdown deletes the rest", async () => {
 	const other = lab.window();
-	const [mine, theirs] = await Promise.all([startScratch(), startScratch({}, other)]);
+	const [ownRun, otherRun] = await Promise.all([startScratch(), startScratch({}, other)]);
 	const closed = nextPush(client, "runClosed");
 	other.close();
-	expect((await closed).run).toBe(theirs.run);
-	expect(scratchFiles().filter((name) => name.endsWith(".quorate"))).toEqual([`${mine.session}.quorate`]);
+	expect((await closed).run).toBe(otherRun.run);
+	expect(scratchFiles().filter((name) => name.endsWith(".quorate"))).toEqual([`${ownRun.session}.quorate`]);
 	await lab.service.close();
 	expect(scratchFiles()).toEqual([]);
 });
@@ -78,7 +78,7 @@ test("scratch runs do not evict a paused run", async () => {
 	expect((await client.call("runs.list", {})).runs.map(({ mode }) => mode)).toEqual(["paused", "paused"]);
 });
 
-test("a second service sweeps leftovers and keeps live scratch runs", async () => {
+test("a second service deletes orphaned scratch files and keeps those of live runs", async () => {
 	const { run, session } = await startScratch();
 	for (const suffix of ["", "-journal", "-lock"]) writeFileSync(join(lab.service.library.scratch.folder, `scratch-0123456789abcdef.quorate${suffix}`), "");
 	const second = testLab(lab.folder);
@@ -89,42 +89,45 @@ test("a second service sweeps leftovers and keeps live scratch runs", async () =
 });
 
 test("commands and log queries work at and far past the lab's duration", async () => {
-	const { run, untilUs: labUs } = await startScratch();
-	await advance(run, labUs);
-	await crashFirstNode(run, 3 * labUs);
-	await client.call("log.view", { run, atUs: labUs });
-	await advance(run, 4 * labUs);
+	const { run, untilUs: labDurationUs } = await startScratch();
+	await advance(run, labDurationUs);
+	await crashFirstNode(run, 3 * labDurationUs);
+	await client.call("log.view", { run, atUs: labDurationUs });
+	await advance(run, 4 * labDurationUs);
 	const nodeAt = async (atUs: number) => (await client.call("log.view", { run, atUs })).view.nodes[0];
-	expect(await nodeAt(4 * labUs)).toMatchObject({ status: "down" });
-	expect(await nodeAt(2 * labUs)).toMatchObject({ status: "up" });
-	const names = (await client.call("runs.describe", { run })).plan.names.map((_, index) => index);
-	const board = await client.call("log.board", { run, atUs: 4 * labUs, names });
-	expect(board.entries).not.toEqual([]);
-	expect(board).toEqual(await client.call("log.board", { run, atUs: null, names }));
-	const chart = await client.call("log.chart", { run, fromUs: 2 * labUs, toUs: 4 * labUs, points: 2, expressions: ["count nodeCrashed"] });
+	expect(await nodeAt(4 * labDurationUs)).toMatchObject({ status: "down" });
+	expect(await nodeAt(2 * labDurationUs)).toMatchObject({ status: "up" });
+	const nameIndexes = (await client.call("runs.describe", { run })).plan.names.map((_, index) => index);
+	const facts = await client.call("log.board", { run, atUs: 4 * labDurationUs, names: nameIndexes });
+	expect(facts.entries).not.toEqual([]);
+	expect(facts).toEqual(await client.call("log.board", { run, atUs: null, names: nameIndexes }));
+	const chart = await client.call("log.chart", { run, fromUs: 2 * labDurationUs, toUs: 4 * labDurationUs, points: 2, expressions: ["count nodeCrashed"] });
 	expect(chart.series[0]).toMatchObject({ problem: "", numbers: [0, 1] });
 });
 
-test.each([0, 0.5, 1, 2])("a fork at %s lab durations has the latest command, verifies and lists no failed checks", async (ratio) => {
-	const { run, untilUs: labUs } = await startScratch();
-	const atUs = ratio * labUs;
-	await advance(run, atUs);
-	await crashFirstNode(run, null);
-	const [stopped, finished] = [await fork(run, atUs), await fork(run, atUs)];
-	expect(stopped.session).toMatch(/^Who leads \d{4}-/);
-	expect(stopped.untilUs).toBeGreaterThan(atUs);
-	expect(await client.call("log.view", { run: stopped.run, atUs })).toEqual(await client.call("log.view", { run, atUs }));
-	await client.call("runs.stop", { run });
-	await client.call("runs.stop", { run: stopped.run });
-	const ended = nextPush(client, "run", (push) => push.run.finished);
-	await client.call("runs.toEnd", { run: finished.run });
-	await ended;
-	for (const { session } of [stopped, finished]) await expectVerified(session);
-	const listed = { content: { isFromLesson: true, checksFailed: 0 } };
-	expect((await client.call("sessions.list", {})).sessions).toMatchObject([listed, listed]);
-});
+test.each([0, 0.5, 1, 2])(
+	"a fork of a scratch run at %s times the lab's duration has the latest command, verifies and lists no failed checks",
+	async (ratio) => {
+		const { run, untilUs: labDurationUs } = await startScratch();
+		const atUs = ratio * labDurationUs;
+		await advance(run, atUs);
+		await crashFirstNode(run, null);
+		const [stopped, finished] = [await fork(run, atUs), await fork(run, atUs)];
+		expect(stopped.session).toMatch(/^Who leads \d{4}-/);
+		expect(stopped.untilUs).toBeGreaterThan(atUs);
+		expect(await client.call("log.view", { run: stopped.run, atUs })).toEqual(await client.call("log.view", { run, atUs }));
+		await client.call("runs.stop", { run });
+		await client.call("runs.stop", { run: stopped.run });
+		const ended = nextPush(client, "run", (push) => push.run.finished);
+		await client.call("runs.toEnd", { run: finished.run });
+		await ended;
+		for (const { session } of [stopped, finished]) await expectVerified(session);
+		const expectedEntry = { content: { isFromLesson: true, checksFailed: 0 } };
+		expect((await client.call("sessions.list", {})).sessions).toMatchObject([expectedEntry, expectedEntry]);
+	},
+);
 
-test("labText replaces the built-in lab", async () => {
+test("a scratch run uses labText instead of the built-in lab", async () => {
 	const { text } = await client.call("labs.describe", { lab: "elections" });
 	expect((await startScratch({ lab: "beside", labText: text.replace(/^title:.*$/m, "title: My lab") })).title).toBe("My lab");
 	await expect(startScratch({ labText: "nodes: [" })).rejects.toMatchObject({ code: "lab-invalid" });

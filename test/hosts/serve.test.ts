@@ -32,7 +32,7 @@ async function start(args: readonly string[]): Promise<StartedProcess> {
 	const { DISPLAY: _, WAYLAND_DISPLAY: __, ...env } = process.env;
 	const child = spawn(
 		process.execPath,
-		args.map((arg, at) => (at === 0 ? join(rootDirectory, arg) : arg)),
+		args.map((arg, index) => (index === 0 ? join(rootDirectory, arg) : arg)),
 		{
 			env: { ...env, QUORATE_LIBRARY: join(folder, "library") },
 			stdio: ["ignore", "pipe", "pipe"],

@@ -15,8 +15,8 @@ afterEach(async () => {
 test.each([
 	["library", {}],
 	["system", { trashFile: (path: string) => rm(path) }],
-])("a session that another process records cannot be renamed or moved to the %s trash", async (_, abilities) => {
-	lab = testLab(undefined, abilities);
+])("a session that another process records cannot be renamed or moved to the %s trash", async (_, hostOptions) => {
+	lab = testLab(undefined, hostOptions);
 	const client = lab.window();
 	const other = await startHost({ library: lab.folder });
 	const session = "theirs";
@@ -29,7 +29,7 @@ test.each([
 	expect(readdirSync(lab.folder).filter((name) => name.includes(".quorate"))).toEqual([]);
 });
 
-test("the scratch files of another process are swept only after it is killed", async () => {
+test("the scratch files of another process are deleted only after that process is killed", async () => {
 	lab = testLab();
 	const { scratch } = lab.service.library;
 	const other = await startHost({ library: lab.folder });

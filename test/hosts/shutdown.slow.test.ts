@@ -31,14 +31,14 @@ async function expectClosed(): Promise<void> {
 	expect((await quorate(["info", join(folder, "lesson.quorate"), "--json"])).code).toBe(0);
 }
 
-test("repeated signals exit once, after recordings are closed", async () => {
+test("after repeated signals the host closes its recordings and exits cleanly", async () => {
 	const { child, ended } = await startRecording();
 	for (const signal of ["SIGINT", "SIGINT", "SIGTERM", "SIGINT", "SIGHUP"] as const) child.kill(signal);
 	expect(await ended).toBe(0);
 	await expectClosed();
 });
 
-test("an uncaught error is logged with its stack and exits with a failure code, after recordings are closed", async () => {
+test("on an uncaught error the host logs the stack, closes its recordings and exits with code 70", async () => {
 	const preloadScript = join(rootDirectory, "test/support/throw-on-signal.mjs");
 	const { child, ended } = await startRecording(`export NODE_OPTIONS="--import=${preloadScript}"`);
 	child.kill("SIGUSR2");

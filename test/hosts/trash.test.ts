@@ -28,20 +28,20 @@ afterEach(async () => {
 
 const moveToSystemTrash = async (path: string): Promise<void> => renameSync(path, join(systemTrash, basename(path)));
 
-async function open(kind: "own" | "outside"): Promise<LabClient> {
+async function connect(kind: "own" | "outside"): Promise<LabClient> {
 	lab = testLab(library, kind === "own" ? {} : { trashFile: moveToSystemTrash });
 	const client = lab.window();
 	await client.welcome;
 	return client;
 }
 
-const trashOf = (kind: "own" | "outside"): string => (kind === "own" ? join(library, ".trash") : systemTrash);
+const trashFolder = (kind: "own" | "outside"): string => (kind === "own" ? join(library, ".trash") : systemTrash);
 /** Files of the session "lesson" in the library, including sidecar files but not the trash. */
 const remainingFiles = (): readonly string[] =>
 	readdirSync(library, { recursive: true, encoding: "utf8" }).filter((name) => name.includes("lesson") && !name.startsWith(".trash"));
 
 /** Counts the events of a session and checks that it is undamaged. */
-function eventsIn(path: string): number {
+function countEvents(path: string): number {
 	const session = openSession(path, { depth: "full" });
 	expect(session.damage).toBeNull();
 	const count = [...session.events()].length;
@@ -50,7 +50,7 @@ function eventsIn(path: string): number {
 }
 
 test.each(["own", "outside"] as const)("a session in the trash (%s) is intact, and leaves no files behind", async (kind) => {
-	const client = await open(kind);
+	const client = await connect(kind);
 	const ended = nextPush(client, "run", ({ run }) => run.mode === "ended");
 	await client.call("runs.start", startRequest("ping", { session: "lesson", untilUs: 1_000_000 }));
 	const { run } = await ended;
@@ -58,23 +58,23 @@ test.each(["own", "outside"] as const)("a session in the trash (%s) is intact, a
 	await client.call("sessions.trash", { session: "lesson" });
 	expect((await client.call("sessions.list", {})).sessions).toEqual([]);
 	expect(remainingFiles()).toEqual([]);
-	const [file, ...more] = readdirSync(trashOf(kind));
-	expect([file, more]).toEqual([expect.stringMatching(/^lesson.*\.quorate$/), []]);
-	expect(eventsIn(join(trashOf(kind), file ?? ""))).toBe(run.events);
+	const [file, ...otherFiles] = readdirSync(trashFolder(kind));
+	expect([file, otherFiles]).toEqual([expect.stringMatching(/^lesson.*\.quorate$/), []]);
+	expect(countEvents(join(trashFolder(kind), file ?? ""))).toBe(run.events);
 });
 
-test("a session of a killed host is trashed as one file with all committed events", async () => {
-	const first = await startHost({ library });
-	const { run } = await first.client.call("runs.start", startRequest("front-door", { speed: 1, session: "lesson" }));
-	await first.client.call("runs.watch", { run: run.run });
-	const { run: lastStatus } = await nextPush(first.client, "status", (status) => status.run.committedEvents > 2_000);
-	first.child.kill("SIGKILL");
-	await first.ended;
+test("trashing a killed host's session moves one file with all committed events", async () => {
+	const killedHost = await startHost({ library });
+	const { run } = await killedHost.client.call("runs.start", startRequest("front-door", { speed: 1, session: "lesson" }));
+	await killedHost.client.call("runs.watch", { run: run.run });
+	const { run: lastStatus } = await nextPush(killedHost.client, "status", (status) => status.run.committedEvents > 2_000);
+	killedHost.child.kill("SIGKILL");
+	await killedHost.ended;
 	expect(remainingFiles()).toContain("lesson.quorate-lock");
 
-	const client = await open("outside");
+	const client = await connect("outside");
 	await client.call("sessions.trash", { session: "lesson" });
 	expect(remainingFiles()).toEqual([]);
 	expect(readdirSync(systemTrash)).toEqual(["lesson.quorate"]);
-	expect(eventsIn(join(systemTrash, "lesson.quorate"))).toBeGreaterThanOrEqual(lastStatus.committedEvents);
+	expect(countEvents(join(systemTrash, "lesson.quorate"))).toBeGreaterThanOrEqual(lastStatus.committedEvents);
 });

@@ -12,7 +12,7 @@ import { windowFrameBytesMax } from "../../src/shared/contract/limits.ts";
 
 let folder: string;
 let lab: WebLab;
-let base: URL;
+let baseUrl: URL;
 let cookie: string;
 let loginCount = 0;
 
@@ -28,15 +28,15 @@ function request(
 	{ method = "GET", headers = {} }: { readonly method?: string; readonly headers?: Record<string, string> } = {},
 ): Promise<HttpResponse> {
 	return new Promise((resolve, reject) => {
-		const sent = httpRequest({ host: base.hostname, port: base.port, path, method, headers: { ...headers } }, (response) => {
+		const outgoing = httpRequest({ host: baseUrl.hostname, port: baseUrl.port, path, method, headers: { ...headers } }, (response) => {
 			let body = "";
 			response.setEncoding("utf8").on("data", (text) => {
 				body += text;
 			});
 			response.on("end", () => resolve({ status: response.statusCode ?? 0, headers: response.headers, body }));
 		});
-		sent.on("error", reject);
-		sent.end();
+		outgoing.on("error", reject);
+		outgoing.end();
 	});
 }
 
@@ -45,7 +45,7 @@ const withCookie = (headers: Record<string, string> = {}): { readonly headers: R
 /** Opens a WebSocket. Resolves to the HTTP status if the upgrade is rejected. */
 function tryUpgrade(headers: Record<string, string>, path = "/lab"): Promise<WebSocket | number> {
 	return new Promise((resolve, reject) => {
-		const socket = new WebSocket(`ws://${base.host}${path}`, { headers });
+		const socket = new WebSocket(`ws://${baseUrl.host}${path}`, { headers });
 		socket.on("open", () => resolve(socket));
 		socket.on("unexpected-response", (_, response) => {
 			resolve(response.statusCode ?? 0);
@@ -56,7 +56,7 @@ function tryUpgrade(headers: Record<string, string>, path = "/lab"): Promise<Web
 }
 
 async function openSocket(): Promise<WebSocket> {
-	const socket = await tryUpgrade({ cookie, origin: `http://${base.host}` });
+	const socket = await tryUpgrade({ cookie, origin: `http://${baseUrl.host}` });
 	if (typeof socket === "number") throw new Error(`refused with ${socket}`);
 	return socket;
 }
@@ -65,7 +65,7 @@ function nextFrame(socket: WebSocket): Promise<LabFrame> {
 	return new Promise((resolve) => socket.once("message", (data: Buffer) => resolve(readLabFrame(data))));
 }
 
-function closed(socket: WebSocket): Promise<number> {
+function waitForClose(socket: WebSocket): Promise<number> {
 	return new Promise((resolve) => socket.once("close", resolve));
 }
 
@@ -76,8 +76,8 @@ beforeAll(async () => {
 	writeFileSync(join(folder, "page", "assets", "main.js"), "0;");
 	writeFileSync(join(folder, "secret.txt"), "secret");
 	lab = await openWebLab({ libraryFolder: join(folder, "library"), pageFolder: join(folder, "page"), onLogin: () => loginCount++ });
-	base = new URL(lab.host.url);
-	const { status, headers } = await request(`${base.pathname}${base.search}`);
+	baseUrl = new URL(lab.host.url);
+	const { status, headers } = await request(`${baseUrl.pathname}${baseUrl.search}`);
 	expect(status).toBe(303);
 	cookie = String(headers["set-cookie"]?.[0]).split(";")[0] ?? "";
 });
@@ -89,12 +89,12 @@ afterAll(async () => {
 
 describe("the printed URL", () => {
 	test("is on the loopback interface", () => {
-		expect(base.hostname).toBe("127.0.0.1");
+		expect(baseUrl.hostname).toBe("127.0.0.1");
 	});
 
 	test("has a single-use token", async () => {
-		expect((await request(`/${base.search}`)).status).toBe(403);
-		expect((await request(`/${base.search}`, withCookie())).status).toBe(303);
+		expect((await request(`/${baseUrl.search}`)).status).toBe(403);
+		expect((await request(`/${baseUrl.search}`, withCookie())).status).toBe(303);
 	});
 
 	test("sets an HttpOnly, SameSite=Lax cookie", async () => {
@@ -104,13 +104,13 @@ describe("the printed URL", () => {
 	});
 
 	test("gets a new token after use, and the host reports the login", async () => {
-		const before = loginCount;
+		const loginCountBefore = loginCount;
 		const { search } = new URL(lab.host.url);
 		await request(`/${search}`);
-		expect(loginCount).toBe(before + 1);
+		expect(loginCount).toBe(loginCountBefore + 1);
 		expect(new URL(lab.host.url).search).not.toBe(search);
 		await request(`/${search}`, withCookie());
-		expect(loginCount).toBe(before + 1);
+		expect(loginCount).toBe(loginCountBefore + 1);
 	});
 
 	test.each([
@@ -136,7 +136,7 @@ describe("an unauthorised page", () => {
 		"cannot use a foreign Host header (DNS rebinding): %j",
 		async (host) => {
 			expect((await request("/", withCookie({ host }))).status).toBe(421);
-			expect(await tryUpgrade({ cookie, origin: `http://${base.host}`, host })).toBe(421);
+			expect(await tryUpgrade({ cookie, origin: `http://${baseUrl.host}`, host })).toBe(421);
 		},
 	);
 
@@ -150,9 +150,9 @@ describe("an unauthorised page", () => {
 
 	test("a socket needs an origin, the cookie and the right path", async () => {
 		expect(await tryUpgrade({ cookie })).toBe(403);
-		expect(await tryUpgrade({ origin: `http://${base.host}` })).toBe(403);
-		expect(await tryUpgrade({ cookie: `${cookie.slice(0, -1)}!`, origin: `http://${base.host}` })).toBe(403);
-		expect(await tryUpgrade({ cookie, origin: `http://${base.host}` }, "/other")).toBe(404);
+		expect(await tryUpgrade({ origin: `http://${baseUrl.host}` })).toBe(403);
+		expect(await tryUpgrade({ cookie: `${cookie.slice(0, -1)}!`, origin: `http://${baseUrl.host}` })).toBe(403);
+		expect(await tryUpgrade({ cookie, origin: `http://${baseUrl.host}` }, "/other")).toBe(404);
 	});
 
 	test.each(["POST", "PUT", "DELETE", "OPTIONS", "PATCH"])("%s is not allowed", async (method) => {
@@ -198,15 +198,15 @@ describe("files", () => {
 	});
 
 	test("a malformed request gets status 400, and the host keeps serving", async () => {
-		const answer = await new Promise<string>((resolve) => {
-			const socket = connect(Number(base.port), base.hostname, () => socket.write("\0\x01\x02 / HTTP/9\r\n\r\n"));
+		const rawResponse = await new Promise<string>((resolve) => {
+			const socket = connect(Number(baseUrl.port), baseUrl.hostname, () => socket.write("\0\x01\x02 / HTTP/9\r\n\r\n"));
 			let text = "";
 			socket.on("data", (data) => {
 				text += data.toString("latin1");
 			});
 			socket.on("close", () => resolve(text));
 		});
-		expect(answer).toMatch(/^HTTP\/1\.1 400/);
+		expect(rawResponse).toMatch(/^HTTP\/1\.1 400/);
 		expect((await request("/", withCookie())).status).toBe(200);
 	});
 });
@@ -225,7 +225,7 @@ describe("the socket", () => {
 
 	test("closes only the connection that sent an oversized frame", async () => {
 		const [good, bad] = [await openSocket(), await openSocket()];
-		const ended = closed(bad);
+		const ended = waitForClose(bad);
 		bad.send(new Uint8Array(windowFrameBytesMax + 1));
 		expect(await ended).toBe(1009);
 		const rejection = nextFrame(good);
@@ -236,7 +236,7 @@ describe("the socket", () => {
 
 	test("closes on a text frame", async () => {
 		const socket = await openSocket();
-		const ended = closed(socket);
+		const ended = waitForClose(socket);
 		socket.send("hello");
 		expect(await ended).toBe(1003);
 	});

@@ -1,4 +1,4 @@
-/** `log.xray` lists the nodes that served a request, in a lab where the user addresses no particular node. */
+/** `log.xray` lists the nodes that took part in one traced request. In the lab used here, the user never names a server. */
 import { afterEach, beforeEach, expect, test } from "vitest";
 import type { CallReply } from "../../src/shared/contract/calls.ts";
 import type { LabClient } from "../../src/shared/contract/client.ts";
@@ -15,15 +15,15 @@ beforeEach(async () => {
 
 afterEach(() => lab.close());
 
-test("the x-ray of a save lists the laptop first, and a majority of nodes that wrote to disk", async () => {
+test("log.xray of a file save lists the laptop first, and a majority of servers that wrote to disk", async () => {
 	const ended = nextPush(client, "run", ({ run }) => run.mode === "ended" || run.mode === "failed");
 	await client.call("runs.start", startRequest("budget-pdf", { untilUs: 5_000_000 }));
 	const { run } = await ended;
 	const { plan } = await client.call("runs.describe", { run: run.run });
 	const { traces } = await client.call("log.traces", { run: run.run, fromUs: 3_000_000, toUs: 5_000_000, order: "latest", limit: 100 });
-	const save = traces.find(({ name }) => plan.names[name] === "shell.save");
+	const saveTrace = traces.find(({ name }) => plan.names[name] === "shell.save");
 	const xray = (fromUs: number, toUs: number): Promise<CallReply<"log.xray">> =>
-		client.call("log.xray", { run: run.run, traceNode: save?.traceNode ?? -1, traceSequence: save?.traceSequence ?? -1, fromUs, toUs });
+		client.call("log.xray", { run: run.run, traceNode: saveTrace?.traceNode ?? -1, traceSequence: saveTrace?.traceSequence ?? -1, fromUs, toUs });
 	const { machines, hops, truncated } = await xray(3_000_000, 5_000_000);
 	const byName = new Map(machines.map((machine) => [plan.nodes[machine.node]?.name ?? "", machine]));
 	expect(truncated).toBe(false);

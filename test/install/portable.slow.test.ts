@@ -11,7 +11,7 @@ import { runAsUser, serveAsUser } from "./user-environment.ts";
 const root = mkdtempSync(join(tmpdir(), "quorate-portable-"));
 afterAll(() => rmSync(root, { recursive: true, force: true }));
 
-describe.each(Object.keys(portableSystems))("the folder for %s", (system) => {
+describe.each(Object.keys(portableSystems))("the portable folder for %s", (system) => {
 	const files = portableContents({ system, version: "1.2.3", node: Buffer.from("node"), nodeLicense: Buffer.from("licence") });
 	const textOf = (path: string): string => Buffer.from(files.find((file) => file.path === path)?.bytes ?? []).toString("utf8");
 	const isWindows = system.startsWith("win32");
@@ -44,7 +44,7 @@ describe.each(Object.keys(portableSystems))("the folder for %s", (system) => {
 
 const isLinux = process.platform === "linux" && process.arch === "x64";
 
-describe.runIf(isLinux)("the folder for Linux, unpacked", () => {
+describe.runIf(isLinux)("the unpacked portable folder for Linux", () => {
 	const folder = join(root, "USB stick é & 'co'");
 	const home = join(root, "home");
 	const tools = join(root, "tools");

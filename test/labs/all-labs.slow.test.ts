@@ -8,22 +8,22 @@ import { casesOf, expectOutcome, inProcessLabs, longLabs } from "./lab-cases.ts"
 import { expectSameWithThreads } from "./same-with-threads.ts";
 
 const seedsMax = Math.max(2, Number(process.env.QUORATE_SEEDS ?? 5));
-const isSearch = seedsMax > 5;
-/** Limits the seeds of one case. Events, unlike seconds, are the same on every machine. */
-const eventsMax = (isSearch ? 4_000 : 2_500) * seedsMax;
+const isLongSearch = seedsMax > 5;
+/** Event budget per case, which limits its number of seeds. Unlike a time budget, it is the same on every machine. */
+const eventsMax = (isLongSearch ? 4_000 : 2_500) * seedsMax;
 
 describe.each(inProcessLabs)("%s", (lab) => {
 	const isLong = longLabs.has(lab);
 
-	test.each(casesOf(lab, { isFullSize: isSearch }).filter(([, { breaks }]) => breaks !== null || !isLong || isSearch))("%s", async (_, labCase) => {
+	test.each(casesOf(lab, { isFullSize: isLongSearch }).filter(([, { breaks }]) => breaks !== null || !isLong || isLongSearch))("%s", async (_, labCase) => {
 		const plan = labPlan(lab, labCase.overrides);
-		for (let seed = isLong ? 1 : 2, events = 0; seed <= seedsMax && events < eventsMax; seed++) {
+		for (let seed = isLong ? 1 : 2, eventCount = 0; seed <= seedsMax && eventCount < eventsMax; seed++) {
 			const outcome = runPlan(plan, seed);
 			expectOutcome(labCase, outcome, seed);
-			events += outcome.events;
+			eventCount += outcome.events;
 		}
-		if (isSearch) await expectSameWithThreads(plan);
+		if (isLongSearch) await expectSameWithThreads(plan);
 	});
 
-	test("threads give the same events", () => expectSameWithThreads(labPlan(lab)));
+	test("the threads executor gives the same events as the inline executor", () => expectSameWithThreads(labPlan(lab)));
 });

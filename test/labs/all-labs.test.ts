@@ -4,7 +4,7 @@ import { labIds, labPlan, runPlan, variantsOf } from "../support/lab-run.ts";
 import { casesOf, expectOutcome, inProcessLabs, longLabs } from "./lab-cases.ts";
 import { expectSameWithThreads } from "./same-with-threads.ts";
 
-test("there are labs, and each has a variant that breaks something", () => {
+test("every lab has at least one variant", () => {
 	expect(labIds.length).toBeGreaterThan(15);
 	expect(labIds.filter((lab) => variantsOf(lab).length === 0)).toEqual([]);
 });

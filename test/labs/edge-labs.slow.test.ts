@@ -61,23 +61,23 @@ describe("shopping-cart", () => {
 	});
 
 	/** The last response for each cart. */
-	function lastAnswers(parameters: LabOverrides["parameters"]): ReadonlyMap<string, FactValue<typeof cartAnswered>> {
+	function lastCartResponses(parameters: LabOverrides["parameters"]): ReadonlyMap<string, FactValue<typeof cartAnswered>> {
 		const { list } = run("shopping-cart", 3, { parameters: parameters ?? {} }, { collectsEvents: true });
 		const facts = list.of("factStated", "shoppers").map(({ body }) => body as FactValue<typeof cartAnswered>);
 		return new Map(facts.map((fact) => [fact.key, fact]));
 	}
 
 	test("the same crash loses the crashed server's in-memory carts, but none in the database", () => {
-		const memory = lastAnswers({ carts: "memory" });
-		const database = lastAnswers({ carts: "database" });
-		expect([...memory.keys()].sort()).toEqual([...database.keys()].sort());
-		const cartsWithLoss = [...memory.values()].filter(({ lost }) => lost.length > 0);
+		const memoryCarts = lastCartResponses({ carts: "memory" });
+		const databaseCarts = lastCartResponses({ carts: "database" });
+		expect([...memoryCarts.keys()].sort()).toEqual([...databaseCarts.keys()].sort());
+		const cartsWithLoss = [...memoryCarts.values()].filter(({ lost }) => lost.length > 0);
 		expect(cartsWithLoss.length).toBeGreaterThan(1);
-		expect(cartsWithLoss.length).toBeLessThan(memory.size);
+		expect(cartsWithLoss.length).toBeLessThan(memoryCarts.size);
 		for (const { key, items, lost } of cartsWithLoss) {
 			// Both runs add the same items, so kept plus lost items in memory equal the database's.
-			expect([...items, ...lost].sort()).toEqual([...(database.get(key)?.items ?? [])].sort());
-			expect(database.get(key)?.lost).toEqual([]);
+			expect([...items, ...lost].sort()).toEqual([...(databaseCarts.get(key)?.items ?? [])].sort());
+			expect(databaseCarts.get(key)?.lost).toEqual([]);
 		}
 	});
 });
@@ -101,9 +101,9 @@ describe("movie-night", () => {
 			const { failures, list } = run("movie-night", seed, { parameters: { toOhio: "256kbit/s" } }, { collectsEvents: true });
 			expect(failures).not.toContain("never-stops");
 			const played = list.of("factStated", "laptop").filter(({ fields }) => fields.name === segmentPlayed);
-			const bytesBetween = (from: number, to: number): number[] =>
-				played.flatMap(({ atUs, body }) => (atUs >= from * 1_000_000 && atUs < to * 1_000_000 ? [(body as { bytes: number }).bytes] : []));
-			const mean = (list: readonly number[]): number => list.reduce((sum, bytes) => sum + bytes, 0) / list.length;
+			const bytesBetween = (fromSeconds: number, toSeconds: number): number[] =>
+				played.flatMap(({ atUs, body }) => (atUs >= fromSeconds * 1_000_000 && atUs < toSeconds * 1_000_000 ? [(body as { bytes: number }).bytes] : []));
+			const mean = (sizes: readonly number[]): number => sizes.reduce((sum, bytes) => sum + bytes, 0) / sizes.length;
 			expect(mean(bytesBetween(15, 30))).toBe(4_000);
 			expect(mean(bytesBetween(33, 50))).toBeLessThan(3_000);
 			expect(Math.max(...bytesBetween(55, 64))).toBe(4_000);
@@ -111,7 +111,7 @@ describe("movie-night", () => {
 		}
 	});
 
-	test("name answers with two addresses compensate for a long TTL", () => {
+	test("DNS responses with two addresses compensate for a long TTL", () => {
 		const text = withTwoAddresses(readLabText("movie-night"));
 		for (const seed of seeds) expect(run("movie-night", seed, { variant: "long-ttl" }, { text }).failures).toEqual([]);
 	});
@@ -119,20 +119,20 @@ describe("movie-night", () => {
 	test("link latency equals the propagation delay between the locations", () => {
 		const { plan } = run("movie-night", 1, { untilUs: 1 });
 		const locationOf = (index: number): Place | undefined => placeOf(plan.switches[index - plan.nodes.length]?.name ?? "");
-		const checked = plan.links.flatMap(({ a, b, forward }) => {
+		const latencyPairs = plan.links.flatMap(({ a, b, forward }) => {
 			const [from, to] = [locationOf(a), locationOf(b)];
 			return from === undefined || to === undefined ? [] : [[forward.floorUs, propagationUs(distanceKm(from, to))]];
 		});
-		expect(checked).toHaveLength(3);
-		for (const [floorUs, lightUs] of checked) expect(floorUs).toBe(lightUs);
+		expect(latencyPairs).toHaveLength(3);
+		for (const [floorUs, expectedUs] of latencyPairs) expect(floorUs).toBe(expectedUs);
 	});
 
 	test("one trace covers starting playback: name lookup, balancer, edge, origin and back", () => {
 		const { list } = run("movie-night", 1, { untilUs: 6_000_000 }, { collectsEvents: true });
-		const [press] = list.of("spanStarted", "laptop").filter(({ fields }) => fields.name === "player.play");
-		const ofTrace = ({ fields }: { readonly fields: { readonly [field: string]: number | string } }): boolean =>
-			fields.traceNode === press?.fields.traceNode && fields.traceSequence === press?.fields.traceSequence;
-		const spans = list.of("spanStarted").filter(ofTrace);
+		const [playSpan] = list.of("spanStarted", "laptop").filter(({ fields }) => fields.name === "player.play");
+		const isInTrace = ({ fields }: { readonly fields: { readonly [field: string]: number | string } }): boolean =>
+			fields.traceNode === playSpan?.fields.traceNode && fields.traceSequence === playSpan?.fields.traceSequence;
+		const spans = list.of("spanStarted").filter(isInTrace);
 		expect(spans.map(({ node, fields }) => `${node.replace(/-\d$/, "")} ${fields.name}`).sort()).toEqual([
 			"chicago-edge edge.fetch",
 			"chicago-edge edge.fetch",
@@ -143,21 +143,21 @@ describe("movie-night", () => {
 			"texas-origin origin.read",
 			"texas-origin origin.read",
 		]);
-		const messages = list.of("messageSent").filter(ofTrace);
+		const messages = list.of("messageSent").filter(isInTrace);
 		const hops = messages.map(({ node, fields }) => `${node.replace(/-\d$/, "")} > ${String(fields.to).replace(/-\d$/, "")}`);
-		const film = ["laptop > chicago-door", "chicago-door > chicago-edge", "chicago-edge > texas-origin", "texas-origin > chicago-edge"];
-		const back = ["chicago-edge > chicago-door", "chicago-door > laptop"];
+		const toOrigin = ["laptop > chicago-door", "chicago-door > chicago-edge", "chicago-edge > texas-origin", "texas-origin > chicago-edge"];
+		const toLaptop = ["chicago-edge > chicago-door", "chicago-door > laptop"];
 		const [toNames, fromNames, ...rest] = hops;
 		expect([toNames, fromNames]).toEqual([expect.stringMatching(/^laptop > names/), expect.stringMatching(/^names.* > laptop$/)]);
-		expect(rest).toEqual([...film, ...back, ...film, ...back]);
+		expect(rest).toEqual([...toOrigin, ...toLaptop, ...toOrigin, ...toLaptop]);
 	});
 
 	test("traffic fails over to Ohio and returns when Chicago recovers", () => {
 		const { list } = run("movie-night", 1, {}, { collectsEvents: true });
 		const segments = list.of("factStated", "laptop").filter(({ fields }) => fields.name === segmentLoaded);
 		const servers = segments.map(({ body }) => (body as { from: string }).from);
-		const changes = servers.filter((server, index) => server !== servers[index - 1]);
-		expect(changes).toEqual(["chicago-door", "ohio-door", "chicago-door"]);
+		const serverSequence = servers.filter((server, index) => server !== servers[index - 1]);
+		expect(serverSequence).toEqual(["chicago-door", "ohio-door", "chicago-door"]);
 		const firstFromOhio = segments.find(({ body }) => (body as { from: string }).from === "ohio-door");
 		// Failover takes the health checks, the TTL, one timeout and the first segment.
 		expect((firstFromOhio?.atUs ?? 0) - 25_000_000).toBeLessThan(5_000_000);
@@ -174,30 +174,30 @@ function randomFaults(
 	{ fromUs, healUs, faults }: { fromUs: number; healUs: number; faults: number },
 ): readonly string[] {
 	const philox = new Philox(seed);
-	let draws = 0;
-	const below = (count: number): number => {
-		philox.draw(scenarioPurpose, ++draws, 0, 0);
+	let drawCount = 0;
+	const randomBelow = (count: number): number => {
+		philox.draw(scenarioPurpose, ++drawCount, 0, 0);
 		return belowOf(philox.w0, count);
 	};
 	const story: { readonly atUs: number; readonly line: string }[] = [];
 	for (let fault = 0; fault < faults; fault++) {
-		const node = nodes[below(nodes.length)] as string;
-		const atUs = fromUs + below(healUs - fromUs - 10_000);
-		const endUs = Math.min(healUs - 1_000, atUs + 1_000 + below(3_000_000));
-		const [begin, end] = below(2) === 0 ? ["crash", "restart"] : ["pause", "resume"];
+		const node = nodes[randomBelow(nodes.length)] as string;
+		const atUs = fromUs + randomBelow(healUs - fromUs - 10_000);
+		const endUs = Math.min(healUs - 1_000, atUs + 1_000 + randomBelow(3_000_000));
+		const [begin, end] = randomBelow(2) === 0 ? ["crash", "restart"] : ["pause", "resume"];
 		story.push({ atUs, line: `${begin} ${node}` }, { atUs: endUs, line: `${end} ${node}` });
 	}
 	for (const node of nodes) story.push({ atUs: healUs, line: `resume ${node}` }, { atUs: healUs, line: `restart ${node}` });
 	return story.sort((a, b) => a.atUs - b.atUs).map(({ atUs, line }) => `${atUs}us ${line}`);
 }
 
-const faultSeeds = Number(process.env.QUORATE_SEEDS ?? 12);
-const seedRange = (seeds: number): readonly number[] => Array.from({ length: seeds }, (_, index) => index + 1);
+const cartSeedCount = Number(process.env.QUORATE_SEEDS ?? 12);
+const seedRange = (count: number): readonly number[] => Array.from({ length: count }, (_, index) => index + 1);
 
 describe("under random crashes and pauses", () => {
 	test("database carts lose no item, and every shopper reaches checkout", () => {
 		const nodes = ["web-1", "web-2", "web-3", "db-1", "db-2", "db-3", "door"];
-		for (const seed of seedRange(faultSeeds)) {
+		for (const seed of seedRange(cartSeedCount)) {
 			const story = randomFaults(nodes, seed, { fromUs: 1_000_000, healUs: 12_000_000, faults: 8 });
 			const text = withScenario(readLabText("shopping-cart"), story).replace("tries: 8", "tries: 100");
 			const parameters = { tabs: String(1 + (seed % 2)), sticky: seed % 3 === 0 ? "off" : "cookie" };
@@ -211,17 +211,17 @@ describe("under random crashes and pauses", () => {
 });
 
 /** Set `QUORATE_SEEDS` for a longer search. */
-const filmSeeds = Number(process.env.QUORATE_SEEDS ?? 24);
+const filmSeedCount = Number(process.env.QUORATE_SEEDS ?? 24);
 
 describe("under random server and link faults", () => {
 	test("the film is uncorrupted and plays to the end once the faults are over", () => {
 		const { chicago, ohio } = regions;
-		const everything = {
+		const allTargets = {
 			machines: [...chicago.machines, ...ohio.machines, "names-texas", "texas-origin"],
 			links: [...chicago.links, ...ohio.links, "chicago texas", "ohio texas"],
 		};
-		for (const seed of seedRange(filmSeeds)) {
-			const { story } = new EdgeFaults(seed).addFaults(everything, { fromUs: 4_500_000, untilUs: 25_000_000, faults: 16, longestUs: 3_000_000 });
+		for (const seed of seedRange(filmSeedCount)) {
+			const { story } = new EdgeFaults(seed).addFaults(allTargets, { fromUs: 4_500_000, untilUs: 25_000_000, faults: 16, longestUs: 3_000_000 });
 			const text = withScenario(readLabText("movie-night"), ['3s ask laptop "play movie"', ...story]);
 			const parameters = {
 				...{ filmSeconds: "30", viewers: "2", renditions: String(1 + (seed % 4)) },
@@ -236,9 +236,9 @@ describe("under random server and link faults", () => {
 	});
 
 	test("playback never stalls while the origin and one region are up", () => {
-		for (const seed of seedRange(filmSeeds)) {
+		for (const seed of seedRange(filmSeedCount)) {
 			const faults = new EdgeFaults(seed);
-			// Name servers cannot see a cut between the laptop and a region; surviving it takes answers with two addresses.
+			// Name servers cannot see a cut between the laptop and a region, so surviving one needs DNS responses with two addresses.
 			const halfway = seed % 2 === 0;
 			const order = faults.below(2) === 0 ? (["chicago", "ohio", "chicago"] as const) : (["ohio", "chicago", "ohio"] as const);
 			// Each region has 9 s of faults, then 8 s without, in which names update and the buffer refills.

@@ -24,7 +24,7 @@ function distanceToSegment(point: Point, from: Point, to: Point): number {
 	return distance(point, interpolate(from, to, Math.min(1, Math.max(0, ratio))));
 }
 
-test.each(labIds)("%s has no more link-node crossings than accepted", async (lab) => {
+test.each(labIds)("in the layout of %s, links cross no more nodes than the accepted count", async (lab) => {
 	const { nodes, links, ...plan } = labPlan(lab);
 	const positions = await layOutNodes({ nodes, links, ...plan });
 	const crossings = links.flatMap(({ a, b, name }) =>

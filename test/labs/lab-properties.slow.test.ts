@@ -13,8 +13,8 @@ test("checks give the same results on a stored log as on the live run", () => {
 	const plan = labPlan("front-door", { variant: "no-admission", untilUs: 8_000_000 });
 	const live = new CheckSet(plan);
 	const stored = new RecordBuffer();
-	const store = { onEvent: (words: Int32Array, start: number) => void stored.append(words, start, words[start + recordLengthWord] as number) };
-	runPlan(plan, 1, { observers: [live, store] });
+	const storingObserver = { onEvent: (words: Int32Array, start: number) => void stored.append(words, start, words[start + recordLengthWord] as number) };
+	runPlan(plan, 1, { observers: [live, storingObserver] });
 	const replayed = new CheckSet(plan);
 	for (let start = 0, index = 0; start < stored.length; start += stored.words[start + recordLengthWord] as number, index++)
 		replayed.onEvent(stored.words, start, index);

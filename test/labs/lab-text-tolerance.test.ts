@@ -35,7 +35,7 @@ checks:
   - { id: calm, expression: maxUtilisation of web-* <= 0.8 over 1s, shows: No server is too busy. }
 `;
 
-const digest = (text: string): string => runPlan(labPlan("shop", {}, text), 1).fingerprint;
+const runDigest = (text: string): string => runPlan(labPlan("shop", {}, text), 1).fingerprint;
 
 function compileError(text: string): string {
 	try {
@@ -66,7 +66,7 @@ test.each<[what: string, from: string | RegExp, to: string]>([
 ] as [string, RegExp, string][])("a lab with %s gives the same events", (_what, from, to) => {
 	const text = cleanLab.replace(from, to);
 	expect(text).not.toBe(cleanLab);
-	expect(digest(text)).toBe(digest(cleanLab));
+	expect(runDigest(text)).toBe(runDigest(cleanLab));
 });
 
 test.each(labIds)("%s has the same plan with CRLF line endings", (lab) => {
@@ -145,10 +145,10 @@ test.each([
 });
 
 test("a command list can be pasted from a lab file or a document", () => {
-	const scenarioOf = (...story: string[]) => labPlan("shop", { story }, cleanLab).story;
-	const expected = scenarioOf("1200ms crash web-1", "1400ms restart web-1");
-	expect(scenarioOf("  - 1200ms crash web-1", "•\u00a01400 ms restart web-1")).toEqual(expected);
-	expect(scenarioOf("# two faults\r\n1200ms crash web-1\r\n\r\n1400ms restart web-1\r\n")).toEqual(expected);
+	const parseScenario = (...story: string[]) => labPlan("shop", { story }, cleanLab).story;
+	const expected = parseScenario("1200ms crash web-1", "1400ms restart web-1");
+	expect(parseScenario("  - 1200ms crash web-1", "•\u00a01400 ms restart web-1")).toEqual(expected);
+	expect(parseScenario("# two faults\r\n1200ms crash web-1\r\n\r\n1400ms restart web-1\r\n")).toEqual(expected);
 });
 
 test("an invalid name in a variant is reported at its position in the variant", () => {
@@ -163,24 +163,24 @@ test("an invalid name in a variant is reported at its position in the variant", 
 	);
 });
 
-describe("compiling warns about", () => {
-	const remarksOf = (overrides: LabOverrides, text = labText("front-door")): readonly string[] =>
+describe("the lab compiler", () => {
+	const compileWarnings = (overrides: LabOverrides, text = labText("front-door")): readonly string[] =>
 		compileLab({ text, fileName: "lab.yaml", services: registry.values(), overrides }).warnings;
 
-	test("visitors that cannot all arrive before the end", () => {
-		expect(remarksOf({ parameters: { visitors: "1000000" } })).toEqual([
+	test("warns when not all visitors can arrive before the run ends", () => {
+		expect(compileWarnings({ parameters: { visitors: "1000000" } })).toEqual([
 			"crowd: only about 10,000 of 1,000,000 visitors arrive before the run ends (20s); for all of them, set a higher rate or run until 2000s",
 		]);
-		expect(remarksOf({ parameters: { visitors: "9000" } })).toEqual([]);
-		expect(remarksOf({ parameters: { visitors: "1000000" }, untilUs: 2_000_000_000 })).toEqual([]);
+		expect(compileWarnings({ parameters: { visitors: "9000" } })).toEqual([]);
+		expect(compileWarnings({ parameters: { visitors: "1000000" }, untilUs: 2_000_000_000 })).toEqual([]);
 	});
 
-	test("commands at or after the end, from the lab or the user", () => {
-		expect(remarksOf({ story: ["20s crash web-1", "19s crash web-2"] })).toEqual(['"20s crash web-1" has no effect: the run ends at 20s']);
-		expect(remarksOf({ untilUs: 8_000_000 })).toEqual(['"12s restart web-3" has no effect: the run ends at 8s']);
+	test("warns about commands at or after the end, from the lab or the user", () => {
+		expect(compileWarnings({ story: ["20s crash web-1", "19s crash web-2"] })).toEqual(['"20s crash web-1" has no effect: the run ends at 20s']);
+		expect(compileWarnings({ untilUs: 8_000_000 })).toEqual(['"12s restart web-3" has no effect: the run ends at 8s']);
 	});
 
-	test("nothing in the built-in labs", () => {
-		expect(labIds.flatMap((lab) => remarksOf({}, labText(lab)))).toEqual([]);
+	test("gives no warnings for the built-in labs", () => {
+		expect(labIds.flatMap((lab) => compileWarnings({}, labText(lab)))).toEqual([]);
 	});
 });

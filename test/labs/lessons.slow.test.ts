@@ -1,4 +1,7 @@
-/** The claims of the lessons also hold for other seeds, as used in assignments. */
+/**
+ * A claim is a condition that a lesson asserts about its run. Claims must also be true for other seeds, because assignments vary the
+ * seed.
+ */
 import { expect, test } from "vitest";
 import { createPlanCache, lessonIds, readLesson } from "../../src/main/run/lesson-catalog.ts";
 import { walkLesson } from "../../src/main/run/lesson-walk.ts";

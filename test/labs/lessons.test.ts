@@ -1,4 +1,4 @@
-/** Runs every lesson from its first step to its last and checks its claims against the simulation. */
+/** Runs every lesson from its first step to its last and checks its claims (conditions that it asserts) against the simulation. */
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { createPlanCache, lessonIds, listLessons, readLesson } from "../../src/main/run/lesson-catalog.ts";
@@ -19,8 +19,8 @@ test("all lessons parse and have unique, ascending numbers", () => {
 test("every lesson but the first starts with a review question from an earlier lesson", () => {
 	const { lessons } = listLessons("en");
 	const withoutReview = lessons.filter(({ id }, index) => {
-		const from = readLesson(id).lesson.earlier?.lesson;
-		return index > 0 && !lessons.slice(0, index).some((earlier) => earlier.id === from);
+		const reviewedLesson = readLesson(id).lesson.earlier?.lesson;
+		return index > 0 && !lessons.slice(0, index).some((earlier) => earlier.id === reviewedLesson);
 	});
 	expect(withoutReview.map(({ id }) => id)).toEqual([]);
 });
@@ -44,13 +44,13 @@ describe.each(lessonIds())("%s", (id) => {
 
 describe("a false claim", () => {
 	const text = readFileSync(new URL("../../resources/lessons/load-balancer/lesson.md", import.meta.url), "utf8");
-	const findings = (from: string, to: string): readonly string[] => {
-		expect(text).toContain(from);
+	const findings = (original: string, replacement: string): readonly string[] => {
+		expect(text).toContain(original);
 		const planOf = createPlanCache();
-		const parsed = parseLesson({ text: text.replace(from, to), fileName: "lesson.md", id: "wrong", language: "en", planOf });
+		const parsed = parseLesson({ text: text.replace(original, replacement), fileName: "lesson.md", id: "wrong", language: "en", planOf });
 		return walkLesson(parsed, { seed: 42, planOf }).map(({ line, message }) => `${line}: ${message}`);
 	};
-	const lineOf = (start: string): number => text.split("\n").findIndex((line) => line.startsWith(start)) + 1;
+	const lineOf = (lineStart: string): number => text.split("\n").findIndex((line) => line.startsWith(lineStart)) + 1;
 
 	test.each([
 		["a prediction", 'check="errors >= 24"', 'check="errors == 0"', ":::result", '"errors of visit == 0" is not true; the value is'],
@@ -63,10 +63,10 @@ describe("a false claim", () => {
 			":::wait",
 			'"crashes >= 1" is true before',
 		],
-	])("is reported with its line: %s", (_, from, to, start, message) => {
-		const problems = findings(from, to);
+	])("is reported with its line: %s", (_, original, replacement, lineStart, message) => {
+		const problems = findings(original, replacement);
 		expect(problems.length).toBe(1);
-		expect(problems[0]).toContain(`${lineOf(start)}: ${message}`);
+		expect(problems[0]).toContain(`${lineOf(lineStart)}: ${message}`);
 	});
 });
 

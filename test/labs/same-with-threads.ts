@@ -9,7 +9,7 @@ import { builtThreads } from "../support/built-threads.ts";
 import { runPlan } from "../support/lab-run.ts";
 
 /** The time by which the run has about this many events, or its end. */
-function timeOfEvent(plan: Plan, eventCount: number): number {
+function findTimeAtEventCount(plan: Plan, eventCount: number): number {
 	const kernel = new Kernel({ plan, seed: 1, executor: new InlineExecutor(registry) });
 	let untilUs = 0;
 	while (untilUs < plan.untilUs && kernel.log.eventCount < eventCount) {
@@ -22,7 +22,7 @@ function timeOfEvent(plan: Plan, eventCount: number): number {
 
 export async function expectSameWithThreads(plan: Plan): Promise<void> {
 	// With dozens of threads each event is expensive.
-	const untilUs = timeOfEvent(plan, plan.nodes.length > 24 ? 1_000 : 6_000);
+	const untilUs = findTimeAtEventCount(plan, plan.nodes.length > 24 ? 1_000 : 6_000);
 	const executor = new ThreadsExecutor({ files: builtThreads });
 	const threaded = runPlan(plan, 1, { executor, untilUs });
 	await executor.closed;

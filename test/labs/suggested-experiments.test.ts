@@ -13,20 +13,20 @@ import { labIds, labPlan, labText, runPlan } from "../support/lab-run.ts";
 const docs = new URL("../../docs/os/", import.meta.url);
 
 /** Flags in the page's "Try" tables, each with the lab last named above its table. */
-function experimentsIn(page: string): readonly (readonly [lab: string, flags: string])[] {
+function readExperiments(page: string): readonly (readonly [lab: string, flags: string])[] {
 	const [, section = ""] = readFileSync(new URL(page, docs), "utf8").split("\n## Try ");
 	let lab = "";
-	const lines: (readonly [string, string])[] = [];
+	const experiments: (readonly [string, string])[] = [];
 	for (const line of (section.split("\n## ")[0] ?? "").split("\n")) {
-		const codes = [...line.matchAll(/`([^`]+)`/g)].map(([, code = ""]) => code);
-		if (line.startsWith("|")) lines.push(...codes.flatMap((code) => (code.startsWith("--") ? [[lab, code] as const] : [])));
-		else lab = codes.findLast((code) => labIds.includes(code)) ?? lab;
+		const codeSpans = [...line.matchAll(/`([^`]+)`/g)].map(([, code = ""]) => code);
+		if (line.startsWith("|")) experiments.push(...codeSpans.flatMap((code) => (code.startsWith("--") ? [[lab, code] as const] : [])));
+		else lab = codeSpans.findLast((code) => labIds.includes(code)) ?? lab;
 	}
-	return lines;
+	return experiments;
 }
 
 /** @throws QuorateError if the lab rejects the flags */
-function overridesOf(lab: string, flags: string): LabOverrides {
+function parseAndCompileFlags(lab: string, flags: string): LabOverrides {
 	const parsed = readRunFlags(flags);
 	expect(parsed, `${flags} can be set up in the window`).not.toBeNull();
 	const overrides: LabOverrides = parsed ?? {};
@@ -40,9 +40,9 @@ test("every lab has a lesson", () => {
 });
 
 test("every command line in docs/os compiles", () => {
-	const lines = readdirSync(docs).flatMap(experimentsIn);
-	expect(lines.length).toBeGreaterThan(100);
-	for (const [lab, flags] of lines) expect(() => overridesOf(lab, flags), `${lab}: ${flags}`).not.toThrow();
+	const experiments = readdirSync(docs).flatMap(readExperiments);
+	expect(experiments.length).toBeGreaterThan(100);
+	for (const [lab, flags] of experiments) expect(() => parseAndCompileFlags(lab, flags), `${lab}: ${flags}`).not.toThrow();
 });
 
 interface ExpectedChecks {
@@ -92,8 +92,8 @@ test.each<readonly [lab: string, flags: string, shown: ExpectedChecks]>([
 	["two-phase-commit", "--variant coordinator-gone --set protocol=three-phase", { passes: ["not-blocked", "atomic"] }],
 	["which-came-first", "--set stamp=wall --set offset=0s", { fails: ["no-update-lost"] }],
 	["which-came-first", "--set stamp=lamport", { passes: ["lamport", "no-update-lost", "effects-after-causes"] }],
-])("%s with %s", (lab, flags, { passes = [], fails = [] }) => {
-	const plan = labPlan(lab, overridesOf(lab, flags));
+])("%s with %s gives the expected check results", (lab, flags, { passes = [], fails = [] }) => {
+	const plan = labPlan(lab, parseAndCompileFlags(lab, flags));
 	expect(plan.checks.map(({ id }) => id)).toEqual(expect.arrayContaining([...passes, ...fails]));
 	const { failures, failed } = runPlan(plan, 1);
 	expect({ passes: passes.filter((id) => !failures.includes(id)), fails: fails.filter((id) => failed.includes(id)) }).toEqual({ passes, fails });

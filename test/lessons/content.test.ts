@@ -1,4 +1,4 @@
-/** Rules for the texts of the built-in lessons: saved answers stay valid, guessing does not pay, and terms are taught. */
+/** Rules for the texts of the built-in lessons: saved answers stay valid, guessing gives no advantage, and textbook terms are taught. */
 import { describe, expect, test } from "vitest";
 import { listLessons, readLesson } from "../../src/main/run/lesson-catalog.ts";
 import { shuffleSalt } from "../../src/renderer/state/lesson/lesson-state.ts";
@@ -49,14 +49,14 @@ const isQuestion = (block: LessonBlock): block is Question => block.kind === "pr
 const questions = lessons.flatMap(({ steps }) => steps.flatMap(({ blocks }) => blocks.filter(isQuestion)));
 const rightText = ({ options }: Question): string => options.find(({ isRight }) => isRight)?.text ?? "";
 
-function outlineOf({ steps }: Lesson): readonly string[] {
-	const namesOf = (block: LessonBlock): readonly string[] => {
+function buildOutline({ steps }: Lesson): readonly string[] {
+	const outlineEntries = (block: LessonBlock): readonly string[] => {
 		if (isQuestion(block)) return [`${block.id}=${block.options.findIndex(({ isRight }) => isRight)}`];
 		if (block.kind === "wait") return ["wait"];
 		return "id" in block ? [block.id] : [];
 	};
 	const firstOptional = steps.findIndex(({ isOptional }) => isOptional);
-	return steps.map(({ blocks }, index) => `${index === firstOptional ? "# " : ""}${blocks.flatMap(namesOf).join(" ") || "-"}`);
+	return steps.map(({ blocks }, index) => `${index === firstOptional ? "# " : ""}${blocks.flatMap(outlineEntries).join(" ") || "-"}`);
 }
 
 /** Whether the lesson defines the term and shows it in bold in its required part. */
@@ -67,7 +67,7 @@ function teaches({ steps, terms }: Lesson, term: string): boolean {
 
 test.each(Object.entries(releasedOutlines))("%s keeps its released steps, question ids and right options", (id, outline) => {
 	const released = outline.split(" | ");
-	const current = lessons.filter((lesson) => lesson.id === id).flatMap(outlineOf);
+	const current = lessons.filter((lesson) => lesson.id === id).flatMap(buildOutline);
 	expect(current.slice(0, released.length)).toEqual(released);
 });
 
@@ -81,7 +81,7 @@ describe("guessing", () => {
 					shuffledOptions(options, shuffleSalt({ lesson, seed: defaultLessonSeed, isAssigned: false }, id)).findIndex((option) => options[option]?.isRight),
 				),
 		);
-		for (const position of [0, 1, 2]) expect(positions.filter((shown) => shown === position).length / positions.length).toBeGreaterThan(0.22);
+		for (const position of [0, 1, 2]) expect(positions.filter((shownPosition) => shownPosition === position).length / positions.length).toBeGreaterThan(0.22);
 	});
 
 	test.each([
@@ -157,7 +157,7 @@ describe("textbook terms", () => {
 		["elections", "bully algorithm"],
 		["raft", "term"],
 		["commit", "two-phase commit"],
-	])("%s teaches: %s", (id, term) => {
+	])("%s teaches the term %s", (id, term) => {
 		expect(lessons.some((lesson) => lesson.id === id && teaches(lesson, term))).toBe(true);
 	});
 });

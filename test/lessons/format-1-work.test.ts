@@ -1,4 +1,4 @@
-/** Work that was saved as a format 1 snapshot continues in the engine. */
+/** A student can continue lesson work that was saved as a format 1 snapshot. */
 import { expect, test } from "vitest";
 import { createPlanCache, readLesson } from "../../src/main/run/lesson-catalog.ts";
 import { LessonSimulator } from "../../src/main/run/lesson-simulator.ts";
@@ -10,10 +10,11 @@ import type { BlockProgress } from "../../src/shared/lesson/progress.ts";
 
 const simulator = new LessonSimulator(createPlanCache());
 const { lesson } = readLesson("commit");
-const given = { chosen: [], text: "", isGiven: true, wasShown: false, run: null };
+const givenAnswer = { chosen: [], text: "", isGiven: true, wasShown: false, run: null };
+/** Builds the action that restores a snapshot. `hands` is the stored name for class vote counts. */
 const restore = (answers: ActionOf<"restore">["answers"]): ActionOf<"restore"> => ({ kind: "restore", step: 6, reached: 6, isDone: true, answers, hands: {} });
 
-function blockOf(key: string, log: ActionLog, { isAssigned }: { readonly isAssigned: boolean }): BlockProgress | undefined {
+function deriveBlock(key: string, log: ActionLog, { isAssigned }: { readonly isAssigned: boolean }): BlockProgress | undefined {
 	const lessonCase = { lesson: isAssigned ? withoutAnswers(lesson, "") : lesson, seed: 42, isAssigned };
 	return simulator
 		.run(deriveProgress(lessonCase, foldLog(log)), [])
@@ -22,7 +23,7 @@ function blockOf(key: string, log: ActionLog, { isAssigned }: { readonly isAssig
 }
 
 test("a practice task stays done, and its run continues with the solution", () => {
-	const wait = blockOf("wait:1", [restore({})], { isAssigned: false });
+	const wait = deriveBlock("wait:1", [restore({})], { isAssigned: false });
 	expect([wait?.status, wait?.after?.commands.map(({ line }) => line)]).toEqual(["done", ["crash coordinator", "restart coordinator"]]);
 });
 
@@ -35,18 +36,18 @@ test("a recovered run replaces the lesson's commands instead of repeating them",
 			{ atUs: 9_500_000, line: "restart coordinator" },
 		],
 	};
-	expect(blockOf("alone", [restore({ alone: { ...given, text: "Mine", run } })], { isAssigned: true })?.before).toMatchObject(run);
+	expect(deriveBlock("alone", [restore({ alone: { ...givenAnswer, text: "Mine", run } })], { isAssigned: true })?.before).toMatchObject(run);
 });
 
-test("an assigned task whose session is gone warns until it is restarted", () => {
-	const log = [restore({ majority: given })];
-	expect(blockOf("majority", log, { isAssigned: true })).toMatchObject({ status: "open", warning: "runMissing", verdict: null });
-	expect(blockOf("majority", [...log, { kind: "restart", blocks: ["majority"] }], { isAssigned: true })?.warning).toBeNull();
+test("an assigned task whose session is missing shows a warning until the task is restarted", () => {
+	const log = [restore({ majority: givenAnswer })];
+	expect(deriveBlock("majority", log, { isAssigned: true })).toMatchObject({ status: "open", warning: "runMissing", verdict: null });
+	expect(deriveBlock("majority", [...log, { kind: "restart", blocks: ["majority"] }], { isAssigned: true })?.warning).toBeNull();
 });
 
 test("a snapshot replaces the draft of an earlier snapshot, but not one from the log", () => {
-	const snapshot = (text: string) => restore({ alone: { ...given, isGiven: false, text } });
-	const draftOf = (log: ActionLog) => foldLog(log).blocks.get("alone")?.draft?.text;
-	expect(draftOf([snapshot("old"), snapshot("new")])).toBe("new");
-	expect(draftOf([{ kind: "draft", block: "alone", chosen: [], text: "typed" }, snapshot("old")])).toBe("typed");
+	const snapshot = (text: string) => restore({ alone: { ...givenAnswer, isGiven: false, text } });
+	const draftText = (log: ActionLog) => foldLog(log).blocks.get("alone")?.draft?.text;
+	expect(draftText([snapshot("old"), snapshot("new")])).toBe("new");
+	expect(draftText([{ kind: "draft", block: "alone", chosen: [], text: "typed" }, snapshot("old")])).toBe("typed");
 });

@@ -21,7 +21,7 @@ test("an unknown view is rejected with a suggestion", () => {
 	expect(() => readLessonFile(writeLesson(`${pingLesson}\n::show[Logs]{view=rafft}\n`))).toThrow(/unknown view "rafft".*raft/);
 });
 
-test.each([" \n", "  \t\r\n", "\u00a0\n"])("line ends of %j change no lesson", (lineEnd) => {
+test.each([" \n", "  \t\r\n", "\u00a0\n"])("a lesson parses the same with the line ending %j", (lineEnd) => {
 	for (const id of lessonIds().filter((_, index) => index % 4 === 0)) {
 		const text = readFileSync(`${lessonsFolder()}/${id}/lesson.md`, "utf8");
 		const parse = (source: string) => parseLesson({ text: source, fileName: id, id, language: "en" });
@@ -34,7 +34,7 @@ test("two trailing spaces within a paragraph stay a line break", () => {
 	expect(lesson.steps.at(-1)?.blocks.at(-1)).toEqual({ kind: "text", text: "One  \nTwo" });
 });
 
-test("a lab file beside the lesson travels with the assignment, and is used for marking", async () => {
+test("a lab file beside the lesson is embedded in the assignment and used for marking", async () => {
 	writeFileSync(folder.file("ping.yaml"), readLab("ping").text.replaceAll("server-1", "host-1"));
 	const text = { ...readLessonText(writeLesson(pingLesson.replace("lab: ping", "lab: ./ping.yaml").replaceAll("server-1", "host-1"))), id: "one-link" };
 	rmSync(folder.file("ping.yaml"));
@@ -50,6 +50,6 @@ test("a lab file beside the lesson travels with the assignment, and is used for 
 test.each([
 	["missing.yaml", "expected the file missing.yaml beside the lesson"],
 	["../other/lab.yaml", "or a file beside the lesson"],
-])("the lab %s is rejected", (lab, message) => {
+])("a lesson that refers to the lab file %s is rejected", (lab, message) => {
 	expect(() => readLessonFile(writeLesson(pingLesson.replace("lab: ping", `lab: ${lab}`)))).toThrow(message);
 });

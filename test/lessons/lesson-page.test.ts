@@ -1,4 +1,7 @@
-/** The lesson page below the browser, with real runs and a real progress database: slow, mistaken and interrupted students. */
+/**
+ * Tests the lesson page's controllers without a browser, on real runs and a real progress database, with students who are slow, make
+ * mistakes or are interrupted.
+ */
 import { readFileSync } from "node:fs";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
 import { parseWithLabs } from "../../src/main/run/lesson-catalog.ts";
@@ -45,7 +48,7 @@ Why?
 :::
 `;
 
-const lessonOf = (text: string): Lesson => parseWithLabs({ text, fileName: "lesson.md", id: "one-link", language: "en" }).lesson;
+const parseTestLesson = (text: string): Lesson => parseWithLabs({ text, fileName: "lesson.md", id: "one-link", language: "en" }).lesson;
 
 let lab: TestLab;
 let tab: LessonTab;
@@ -63,60 +66,60 @@ afterEach(() => {
 });
 afterAll(() => lab.close());
 
-const drawn = () => tab.lesson.state.run?.controller.state;
-const crashed = () =>
-	drawn()
+const runState = () => tab.lesson.state.run?.controller.state;
+const crashedNodes = () =>
+	runState()
 		?.shown?.view.nodes.filter(({ status }) => status === "down")
 		.map(({ name }) => name);
 
 describe("a task", () => {
-	test("keeps its run paused between commands, and outlasts the lab's duration", async () => {
+	test("keeps its run paused between commands, and can run past the lab's duration", async () => {
 		await tab.practise("who-has-my-file", 4);
 		await tab.lesson.command("crash ireland-1");
-		while ((drawn()?.run.virtualUs ?? 0) < 40_000_000) await tab.lesson.command();
-		expect(drawn()?.run).toMatchObject({ mode: "paused", virtualUs: tab.openBlock?.after?.atUs });
+		while ((runState()?.run.virtualUs ?? 0) < 40_000_000) await tab.lesson.command();
+		expect(runState()?.run).toMatchObject({ mode: "paused", virtualUs: tab.openBlock?.after?.atUs });
 		await Promise.all([1, 2].map(() => tab.lesson.command('ask laptop "open budget.pdf"')));
 		expect(tab.openBlock).toBeUndefined();
-		expect(crashed()).toEqual(["texas-1", "ireland-1"]);
+		expect(crashedNodes()).toEqual(["texas-1", "ireland-1"]);
 	});
 
-	test("gives the same run whether commands come during a turn or after it", async () => {
+	test("gives the same run whether commands are sent concurrently or one by one", async () => {
 		const lines = ["pause server-1", "resume server-1", "crash server-1"];
-		await tab.practise(lessonOf(taskLesson), 2);
+		await tab.practise(parseTestLesson(taskLesson), 2);
 		await Promise.all(lines.map((line) => tab.lesson.command(line)));
-		const hurried = [tab.block("stop").after, drawn()?.run.events];
+		const concurrentResult = [tab.block("stop").after, runState()?.run.events];
 		await tab.lesson.restartStep();
-		expect([tab.openBlock?.key, crashed(), drawn()?.run.virtualUs]).toEqual(["stop", [], 2_000_000]);
+		expect([tab.openBlock?.key, crashedNodes(), runState()?.run.virtualUs]).toEqual(["stop", [], 2_000_000]);
 		for (const line of lines) await tab.lesson.command(line);
-		expect([tab.block("stop").after, drawn()?.run.events]).toEqual(hurried);
+		expect([tab.block("stop").after, runState()?.run.events]).toEqual(concurrentResult);
 	});
 
 	test("is rebuilt with the student's commands after a reload in the next step", async () => {
 		await tab.practise("commit", 4);
 		for (const line of ["crash participant-2", "restart coordinator", "restart participant-2"]) await tab.lesson.command(line);
 		await tab.lesson.act();
-		const before = drawn()?.run.events;
+		const eventCountBefore = runState()?.run.events;
 		await tab.reload();
-		expect([tab.lesson.state.step.index, crashed(), drawn()?.run.events]).toEqual([4, [], before]);
+		expect([tab.lesson.state.step.index, crashedNodes(), runState()?.run.events]).toEqual([4, [], eventCountBefore]);
 		expect(tab.lesson.state.run?.point.commands.map(({ line }) => line)).toContain("restart participant-2");
 	});
 
-	test("rejects an invalid command without using a turn", async () => {
-		await tab.practise(lessonOf(taskLesson), 2);
+	test("rejects an invalid command without advancing time", async () => {
+		await tab.practise(parseTestLesson(taskLesson), 2);
 		await tab.lesson.command("crash sever-1");
 		expect(tab.rejections).toEqual([expect.stringContaining("server-1")]);
 		expect(tab.openBlock?.clock?.elapsedUs).toBe(0);
 	});
 
-	test("stops growing at its limit, and continues with the solution when skipped", async () => {
+	test("accepts no more commands at its time limit, and continues with the solution when skipped", async () => {
 		await tab.learners.logStore({ lesson: "one-link", assignment: null }).append([{ kind: "advance", block: "stop", durationUs: 1e15 }]);
-		await tab.practise(lessonOf(taskLesson), 2);
+		await tab.practise(parseTestLesson(taskLesson), 2);
 		expect([canIssueCommands(tab.lesson.state), tab.openBlock?.clock?.elapsedUs]).toEqual([false, waitsMax * 1_000_000]);
 		await tab.lesson.skip();
-		expect([tab.block("stop").status, crashed()]).toEqual(["skipped", ["server-1"]]);
+		expect([tab.block("stop").status, crashedNodes()]).toEqual(["skipped", ["server-1"]]);
 	});
 
-	test("that asks for a limit accepts only the limit, and reports on other values", async () => {
+	test("that asks for a threshold accepts only that value, and reports the outcome of other values", async () => {
 		await tab.practise("which-event-came-first", 4);
 		await tab.answer({ text: "99999999999" });
 		expect(tab.openBlock).toMatchObject({ trials: [], verdict: { problem: expect.stringMatching(/^Type a duration from \S+ to \S+\.$/) } });
@@ -126,20 +129,20 @@ describe("a task", () => {
 	});
 });
 
-describe("in practice", () => {
+describe("in practice mode", () => {
 	test("a prediction locks the run, and a stale tab cannot change it afterwards", async () => {
 		await tab.practise("commit", 3);
 		const stale = await tab.duplicate();
 		tab.lesson.player.seek(0);
-		expect([isLocked(tab.lesson.state), drawn()?.cursorUs]).toEqual([true, null]);
+		expect([isLocked(tab.lesson.state), runState()?.cursorUs]).toEqual([true, null]);
 		await tab.answer({ chosen: [0] });
 		await stale.answer({ chosen: [1] });
 		expect(stale.block("silent").answer?.chosen).toEqual([0]);
 		stale.close();
 	});
 
-	test("unreadable input is no attempt, and a wrong answer gets another try", async () => {
-		await tab.practise(lessonOf(pingLesson.replace("answer=answers unit=messages", "answer=1.125")), 2);
+	test("unparsable input does not count as an attempt, and a wrong answer can be retried", async () => {
+		await tab.practise(parseTestLesson(pingLesson.replace("answer=answers unit=messages", "answer=1.125")), 2);
 		await tab.answer({ text: "2 or 3" });
 		expect(tab.block("answers").verdict).toBeNull();
 		await tab.answer({ text: "1,125" });
@@ -154,7 +157,7 @@ describe("in practice", () => {
 	});
 
 	test("a wrong selection gets another try", async () => {
-		await tab.practise(lessonOf(taskLesson.replace(/:::task.*/, ':::select{#stop condition="link server-1 client-1"}')), 2);
+		await tab.practise(parseTestLesson(taskLesson.replace(/:::task.*/, ':::select{#stop condition="link server-1 client-1"}')), 2);
 		for (const [selection, status] of [
 			[{ kind: "node", node: 0 }, "open"],
 			[{ kind: "link", link: 0 }, "done"],
@@ -166,7 +169,7 @@ describe("in practice", () => {
 	});
 
 	test("text that cannot be stored is reported, and stored later even after leaving the lesson", async () => {
-		await tab.practise(lessonOf(taskLesson), 3);
+		await tab.practise(parseTestLesson(taskLesson), 3);
 		const call = vi.spyOn(tab.host.client, "call").mockRejectedValueOnce(new Error("Disk full"));
 		await tab.lesson.edit(tab.block("sent"), { text: "12" });
 		expect(tab.lesson.state.saveError?.message).toBe("Disk full");
@@ -179,7 +182,7 @@ describe("in practice", () => {
 
 	test("lessons leave nothing in the session list", async () => {
 		const before = await tab.host.client.call("sessions.list", {});
-		await tab.practise(lessonOf(taskLesson));
+		await tab.practise(parseTestLesson(taskLesson));
 		await tab.lesson.act();
 		expect((await tab.host.client.call("sessions.list", {})).sessions).toEqual(before.sessions);
 	});
@@ -190,13 +193,13 @@ describe("in practice", () => {
 			"runs.start",
 			startRequest("shopping-cart", { variant: "no-faults", story: ["1s to 2s crash one of web-*"], startPaused: true, session: "found" }),
 		);
-		const opens = async (isTeaching = false): Promise<boolean> =>
+		const canOpen = async (isTeaching = false): Promise<boolean> =>
 			(await new StoredRuns({ host, learners, runs: () => [], isTeaching: () => isTeaching }).open("found")) !== undefined;
 		const log = learners.logStore({ lesson: "review", assignment: null });
 		await log.append([{ kind: "reveal", block: "node" }]);
-		expect([await opens(), await opens(true)]).toEqual([false, true]);
+		expect([await canOpen(), await canOpen(true)]).toEqual([false, true]);
 		await log.append([{ kind: "reveal", block: "time" }]);
-		expect(await opens()).toBe(true);
+		expect(await canOpen()).toBe(true);
 	});
 });
 
@@ -213,8 +216,8 @@ describe("in an assignment", () => {
 		await tab.lesson.act();
 		await tab.answer({ text: tab.shown("{count messageSent of client-1}", 0) });
 	};
-	const statesOf = async (from: LessonTab): Promise<readonly string[]> => {
-		const { questions, flags } = await from.handIn(key);
+	const handInAndGetStates = async (studentTab: LessonTab): Promise<readonly string[]> => {
+		const { questions, flags } = await studentTab.handIn(key);
 		expect(flags).toEqual([]);
 		return questions.map(({ state }) => state);
 	};
@@ -228,7 +231,7 @@ describe("in an assignment", () => {
 		try {
 			const other = new LessonTab(otherLab);
 			await other.learners.importFile(new File([readFileSync(lab.service.files.get(ticket).path)], "progress.json"));
-			expect(await statesOf(other)).toEqual(["right", "right", "none"]);
+			expect(await handInAndGetStates(other)).toEqual(["right", "right", "none"]);
 			expect((await other.handIn(key)).questions.map(({ run }) => run)).toEqual([0, 0, null]);
 		} finally {
 			await otherLab.close();
@@ -239,14 +242,14 @@ describe("in an assignment", () => {
 		await tab.lesson.command("pause server-1");
 		await tab.lesson.skip();
 		await typeShownNumber();
-		expect(await statesOf(tab)).toEqual(["wrong", "right", "none"]);
+		expect(await handInAndGetStates(tab)).toEqual(["wrong", "right", "none"]);
 		await tab.lesson.back();
 		await tab.lesson.restartStep();
 		await tab.lesson.command("crash server-1");
 		expect((await tab.handInContent(key)).lines.map(({ warning }) => warning)).toEqual([null, "runChanged", null]);
 	});
 
-	test("an unreadable draft goes to the teacher, and withdrawn text is not handed in", async () => {
+	test("an unparsable draft is left for the teacher to mark, and withdrawn text is not handed in", async () => {
 		await tab.lesson.skip();
 		await typeShownNumber();
 		await tab.answer({ text: "withdrawn" });
@@ -266,7 +269,7 @@ describe("in an assignment", () => {
 		const { run = "", session = "" } = (await tab.lesson.explore()) ?? {};
 		await client.call("runs.command", { run, line: "crash server-1", atUs: null });
 		await client.call("notes.add", { session, branch: 0, eventIndex: 1, text: "Look here" });
-		expect([tab.openBlock?.key, crashed()]).toEqual(["stop", []]);
+		expect([tab.openBlock?.key, crashedNodes()]).toEqual(["stop", []]);
 		const attached = openSession((await tab.handIn(key)).path, { run: 1 });
 		expect([...attached.notes()].map(({ text }) => text)).toEqual(["Look here"]);
 		attached.close();

@@ -1,4 +1,4 @@
-/** A browser tab without the browser: the page's controllers on a real lab service. */
+/** Simulates a browser tab: the lesson page's controllers, connected to a real lab service. */
 import { markHandIn } from "../../src/main/assignment/mark-hand-in.ts";
 import { createPlanCache, readLesson } from "../../src/main/run/lesson-catalog.ts";
 import { LessonSimulator } from "../../src/main/run/lesson-simulator.ts";
@@ -55,17 +55,20 @@ export class LessonTab {
 
 	block(key: string): BlockProgress {
 		const progress = this.lesson.state.progress.flatMap(({ blocks }) => blocks).find((block) => block.key === key);
-		assert(progress !== undefined, `${key} is reached`);
+		assert(progress !== undefined, `block ${key} has been reached`);
 		return progress;
 	}
 
-	/** A text of the current step as the page shows it. */
+	/** Fills the run's values into a text of the current step, as the page does. */
 	shown(markdown: string, position: number): string {
 		const { values, lesson } = this.lesson.state;
 		return withValues(markdown, values.byPosition[position], lesson);
 	}
 
-	/** @param step the number that the page shows */
+	/**
+	 * Opens a lesson in practice mode.
+	 * @param step 1-based, as the page shows it
+	 */
 	async practise(source: string | Lesson, step?: number): Promise<void> {
 		const lesson = typeof source === "string" ? readLesson(source).lesson : source;
 		this.#assignment = null;
@@ -73,10 +76,11 @@ export class LessonTab {
 		await this.#open({ lesson, seed: defaultLessonSeed, isAssigned: false });
 	}
 
+	/** Opens the first lesson of an assignment. */
 	async work({ assignment }: AssignmentKey): Promise<void> {
 		if (this.learners.assignedWork(assignment.id) === null) await this.learners.beginAssignedWork(assignment.id, student);
 		const [assigned] = casesOf(assignment, this.learners.assignedWork(assignment.id)?.student ?? student);
-		assert(assigned !== undefined, "an assignment has a lesson");
+		assert(assigned !== undefined, "the assignment has a lesson");
 		this.#assignment = assignment.id;
 		await this.#open({ ...assigned, isAssigned: true });
 	}
@@ -103,7 +107,7 @@ export class LessonTab {
 
 	handInContent({ assignment }: AssignmentKey): Promise<HandInContent> {
 		const work = this.learners.assignedWork(assignment.id);
-		assert(work !== null, "the assignment is begun");
+		assert(work !== null, "the assignment has been started");
 		return loadHandIn({ client: this.host.client, learners: this.learners }, assignment, work);
 	}
 

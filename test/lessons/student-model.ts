@@ -27,6 +27,7 @@ interface Model {
 	readonly acknowledged: Map<string, { readonly input: AnswerInput; readonly isRight: boolean | null }>;
 }
 
+/** One student action. `choice` is a random number that varies the input. */
 type Behaviour = (model: Model, tab: LessonTab, choice: number) => Promise<void>;
 
 const planOf = createPlanCache();
@@ -36,11 +37,15 @@ const questionKinds: readonly string[] = ["choice", "number", "order", "write"];
 
 const isAssignedQuestion = (tab: LessonTab): boolean => tab.lesson.state.isAssigned && questionKinds.includes(tab.openBlock?.block.kind ?? "");
 
-function inputFor(solved: LessonBlock, shown: LessonBlock, { isMistake, choice }: { readonly isMistake: boolean; readonly choice: number }): AnswerInput {
+function buildInput(
+	solved: LessonBlock,
+	shownBlock: LessonBlock,
+	{ isMistake, choice }: { readonly isMistake: boolean; readonly choice: number },
+): AnswerInput {
 	if ("options" in solved)
 		return { text: "", chosen: solved.options.flatMap((option, index) => (option.isRight !== isMistake ? [index] : [])).slice(0, isMistake ? 1 : undefined) };
-	if (solved.kind === "order" && shown.kind === "order")
-		return { text: "", chosen: (isMistake ? solved.items.toReversed() : solved.items).map((item) => shown.items.indexOf(item)) };
+	if (solved.kind === "order" && shownBlock.kind === "order")
+		return { text: "", chosen: (isMistake ? solved.items.toReversed() : solved.items).map((item) => shownBlock.items.indexOf(item)) };
 	if (solved.kind === "number") return { chosen: [], text: isMistake ? "-77" : String(Number(solved.answer) || 6) };
 	if (solved.kind === "try") return { chosen: [], text: String(Number(solved.solution) + Number(isMistake)) };
 	return { chosen: [], text: solved.kind === "select" ? `event ${choice}` : `Answer ${choice} <b>{=}` };
@@ -52,25 +57,25 @@ async function attempt(
 	options: { readonly isMistake: boolean; readonly choice: number },
 ): Promise<void> {
 	const { step, isOnSummary } = tab.lesson.state;
-	const open = tab.openBlock;
+	const openBlock = tab.openBlock;
 	if (isOnSummary) return step.isOptional ? tab.lesson.back() : tab.lesson.openOptional();
-	if (open === undefined || isRunBlock(open.block)) return tab.lesson.act();
-	const solved = lesson.steps[step.index]?.blocks[step.blocks.indexOf(open)] ?? open.block;
+	if (openBlock === undefined || isRunBlock(openBlock.block)) return tab.lesson.act();
+	const solved = lesson.steps[step.index]?.blocks[step.blocks.indexOf(openBlock)] ?? openBlock.block;
 	if (solved.kind === "wait" || solved.kind === "task") {
-		const nodes = open.before === null ? [] : planOf(open.before.setup).nodes;
+		const nodes = openBlock.before === null ? [] : planOf(openBlock.before.setup).nodes;
 		if (options.isMistake) return tab.lesson.command(`${options.choice % 2 === 0 ? "crash" : "pause"} ${nodes[options.choice % nodes.length]?.name}`);
-		for (const line of solved.solution) if (tab.openBlock?.key === open.key) await tab.lesson.command(delayOf(line).command);
+		for (const line of solved.solution) if (tab.openBlock?.key === openBlock.key) await tab.lesson.command(delayOf(line).command);
 	} else {
-		const input = inputFor(solved, open.block, options);
-		await (solved.kind === "select" ? tab.lesson.submit(open, input) : tab.answer(input));
-		const isKnown = solved.kind === "choice" || solved.kind === "order" || (solved.kind === "number" && !Number.isNaN(Number(solved.answer)));
-		const isAccepted = tab.lesson.state.isAssigned || solved.kind === "write" || solved.kind === "predict" || (isKnown && !options.isMistake);
-		const isFinal = solved.kind === "predict" && acknowledged.has(open.key);
+		const input = buildInput(solved, openBlock.block, options);
+		await (solved.kind === "select" ? tab.lesson.submit(openBlock, input) : tab.answer(input));
+		const isAnswerKnown = solved.kind === "choice" || solved.kind === "order" || (solved.kind === "number" && !Number.isNaN(Number(solved.answer)));
+		const isAccepted = tab.lesson.state.isAssigned || solved.kind === "write" || solved.kind === "predict" || (isAnswerKnown && !options.isMistake);
+		const isFinal = solved.kind === "predict" && acknowledged.has(openBlock.key);
 		if (isAccepted && !isFinal && solved.kind !== "try" && solved.kind !== "select")
-			acknowledged.set(open.key, { input, isRight: isKnown ? !options.isMistake : null });
-		if (isAccepted && solved.kind !== "try") expect(tab.block(open.key).status).toBe("done");
+			acknowledged.set(openBlock.key, { input, isRight: isAnswerKnown ? !options.isMistake : null });
+		if (isAccepted && solved.kind !== "try") expect(tab.block(openBlock.key).status).toBe("done");
 	}
-	if (!options.isMistake && tab.openBlock?.key === open.key) await tab.lesson.skip();
+	if (!options.isMistake && tab.openBlock?.key === openBlock.key) await tab.lesson.skip();
 }
 
 const behaviours = {
@@ -126,10 +131,10 @@ async function expectMarkerToAgree({ acknowledged, solved }: Model, tab: LessonT
 	expect(questions.map(({ question }) => question)).toEqual(questionsOf(solved).map(({ id }) => id));
 	expect(questions.map(({ asked, answer }) => [asked, answer])).toEqual(lines.map(({ question, answer }) => [question, answer]));
 	for (const { question, kind, state, atUs } of questions) {
-		const page: BlockProgress = tab.block(question);
-		const expected = kind === "task" || kind === "try" ? isRight(page.verdict) : (acknowledged.get(question)?.isRight ?? null);
+		const pageProgress: BlockProgress = tab.block(question);
+		const expected = kind === "task" || kind === "try" ? isRight(pageProgress.verdict) : (acknowledged.get(question)?.isRight ?? null);
 		if (expected !== null) expect(state === "right", question).toBe(expected);
-		expect(atUs, question).toBe(page.after?.atUs ?? 0);
+		expect(atUs, question).toBe(pageProgress.after?.atUs ?? 0);
 	}
 }
 
@@ -138,7 +143,7 @@ async function checkLesson(lab: TestLab, id: string, { seed }: { readonly seed: 
 	const solved = readLesson(id).lesson;
 	const lessons = [{ text: readLessonText(`${lessonsFolder()}/${id}/lesson.md`), isOpen: true, questions: [] }];
 	const created = await makeAssignment({ title: id, lessons, seeds: 1, points: {} }, { testSeed: async () => [], threads: 1, onProgress: () => {} });
-	// With the seed of practice, both modes share the cached runs.
+	// Use the seed of practice mode, so that both modes share the cached runs.
 	const parts = created.assignment.parts.map(({ cases }) => ({ cases: cases.map((assignedCase) => ({ ...assignedCase, seeds: [defaultLessonSeed] })) }));
 	const key: AssignmentKey = { ...created, assignment: { ...created.assignment, parts } };
 	const property = fc.asyncProperty(fc.array(command, { minLength: 45, maxLength: 60 }), async (commands) => {
@@ -163,14 +168,14 @@ async function checkLesson(lab: TestLab, id: string, { seed }: { readonly seed: 
 	await fc.assert(property, { seed, numRuns: Number(process.env.QUORATE_SEEDS ?? 1), endOnFailure: true });
 }
 
-/** Cheap lessons with tasks, tries, selections and numbers, for the fast tier. */
+/** Lessons with short runs that cover task, try, select and number blocks, for the fast tier. */
 export const quickLessons: readonly string[] = ["commit", "which-event-came-first", "split-brain", "gossip"];
 
 export function testLessons(ids: readonly string[]): void {
 	let lab: TestLab;
 	beforeAll(() => {
 		vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"], shouldAdvanceTime: true });
-		// The drawing decides nothing, and would take most of the time. lesson-page.test.ts covers it.
+		// Rendering does not affect the results and would take most of the time. lesson-page.test.ts covers it.
 		vi.spyOn(RunPlayer.prototype, "show").mockResolvedValue();
 		lab = testLab();
 	});
@@ -179,5 +184,7 @@ export function testLessons(ids: readonly string[]): void {
 		vi.restoreAllMocks();
 		await lab.close();
 	});
-	test.each(ids)("%s can always be finished, loses no answer, and is marked as shown", (id) => checkLesson(lab, id, { seed: hashOf(id) % 2 ** 31 }));
+	test.each(ids)("%s can always be finished, loses no answer, and its marks match what the page shows", (id) =>
+		checkLesson(lab, id, { seed: hashOf(id) % 2 ** 31 }),
+	);
 }

@@ -6,8 +6,8 @@ export interface TaskCase {
 	readonly solutions: readonly [Inputs, ...Inputs[]];
 	readonly mistakes: readonly [Inputs, ...Inputs[]];
 	/**
-	 * Why the natural solution is not repeated after the lab's end. `expires`: the chance passes, so a hint must offer a restart.
-	 * `costly`: the simulation takes too long.
+	 * Why the natural solution is not also tested after the lab's end. `expires`: the task can only be solved early, so a hint must
+	 * offer a restart. `costly`: the simulation takes too long.
 	 */
 	readonly noDawdling?: "expires" | "costly";
 }

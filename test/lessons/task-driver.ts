@@ -21,10 +21,10 @@ function parsedLesson(id: string): ParsedLesson {
 
 /** The wait, task, try and select blocks of a lesson. A key is the block's id, or `wait:1`, `wait:2`, ... */
 export function tasksOf(lesson: string): readonly { readonly key: string; readonly step: number }[] {
-	let waits = 0;
+	let waitCount = 0;
 	return parsedLesson(lesson).lesson.steps.flatMap(({ blocks }, step) =>
 		blocks.flatMap((block) => {
-			if (block.kind === "wait") return [{ key: `wait:${++waits}`, step }];
+			if (block.kind === "wait") return [{ key: `wait:${++waitCount}`, step }];
 			return block.kind === "task" || block.kind === "try" || block.kind === "select" ? [{ key: block.id, step }] : [];
 		}),
 	);
@@ -54,16 +54,16 @@ export function attemptTask({ lesson: id, task, inputs, seed = defaultLessonSeed
 	const parsed = parsedLesson(id);
 	const { lesson } = parsed;
 	const watch = checkedExpressions(parsed);
-	const first = tasksOf(id).find(({ key }) => key === task)?.step;
-	if (first === undefined) throw new Error(`${id} has no task ${task}`);
-	const log: LessonAction[] = [{ kind: "next", to: first }];
-	const derive = (index: number): StepProgress => stepAt(simulator.run(deriveProgress({ lesson, seed, isAssigned: false }, foldLog(log)), watch), index);
+	const taskStep = tasksOf(id).find(({ key }) => key === task)?.step;
+	if (taskStep === undefined) throw new Error(`${id} has no task ${task}`);
+	const log: LessonAction[] = [{ kind: "next", to: taskStep }];
+	const deriveStep = (index: number): StepProgress => stepAt(simulator.run(deriveProgress({ lesson, seed, isAssigned: false }, foldLog(log)), watch), index);
 	const reveal = (blocks: readonly BlockProgress[]): void => void log.push(...blocks.map(({ key }) => ({ kind: "reveal" as const, block: key })));
-	const position = derive(first).blocks.findIndex(({ key }) => key === task);
-	const current = (): BlockProgress => derive(first).blocks[position] as BlockProgress;
-	reveal(derive(first).blocks.slice(0, position));
+	const position = deriveStep(taskStep).blocks.findIndex(({ key }) => key === task);
+	const taskProgress = (): BlockProgress => deriveStep(taskStep).blocks[position] as BlockProgress;
+	reveal(deriveStep(taskStep).blocks.slice(0, position));
 	for (const input of inputs) {
-		const progress = current();
+		const progress = taskProgress();
 		if (progress.clock === null || progress.before === null) {
 			log.push({ kind: "answer", block: task, chosen: [], text: input });
 			continue;
@@ -75,13 +75,13 @@ export function attemptTask({ lesson: id, task, inputs, seed = defaultLessonSeed
 		}
 		log.push(...turnActions(progress, lines));
 	}
-	const progress = current();
+	const progress = taskProgress();
 	const isSolved = progress.status === "done";
 	const findings: string[] = [];
-	for (let index = first; isSolved && index < lesson.steps.length; index++) {
+	for (let index = taskStep; isSolved && index < lesson.steps.length; index++) {
 		log.push({ kind: "next", to: index });
-		reveal(derive(index).blocks);
-		findings.push(...simulator.run(checkStep(parsed, derive(index)), watch).map(({ line, message }) => `${id}:${line}: ${message}`));
+		reveal(deriveStep(index).blocks);
+		findings.push(...simulator.run(checkStep(parsed, deriveStep(index)), watch).map(({ line, message }) => `${id}:${line}: ${message}`));
 		if (lesson.steps[index]?.blocks.at(-1)?.kind === "run") break;
 	}
 	return { isSolved, progress, findings };

@@ -5,7 +5,7 @@ import { taskCases, waits } from "./task-cases.ts";
 import { attemptTask } from "./task-driver.ts";
 
 /** Each wait is at least a tenth of the lab's duration. */
-const pastLabEnd = waits(11);
+const waitsPastLabEnd = waits(11);
 
 export function describeTasks(lesson: string): void {
 	const blocks = readLesson(lesson).lesson.steps.flatMap((step) => step.blocks);
@@ -22,9 +22,9 @@ export function describeTasks(lesson: string): void {
 		const hasClock = task.startsWith("wait:") || blocks.some((block) => block.kind === "task" && block.id === task);
 		if (!hasClock) return;
 
-		test("stays open if the student only waits", () => expect(outcome(noDawdling === "costly" ? waits(1) : pastLabEnd)).toBe("open"));
+		test("stays open if the student only waits", () => expect(outcome(noDawdling === "costly" ? waits(1) : waitsPastLabEnd)).toBe("open"));
 
-		if (noDawdling === undefined) test("can be solved after the lab's end", () => expect(outcome([...pastLabEnd, ...solutions[0]])).toBe("solved"));
+		if (noDawdling === undefined) test("can be solved after the lab's end", () => expect(outcome([...waitsPastLabEnd, ...solutions[0]])).toBe("solved"));
 
 		if (noDawdling === "expires")
 			test("has a hint that offers a restart", () => {

@@ -5,7 +5,7 @@ import { slowLessons, taskCases, typed, waits } from "./task-cases.ts";
 import { attemptTask, tasksOf } from "./task-driver.ts";
 import { describeTasks } from "./task-suite.ts";
 
-test("every wait, task, try and select has cases", () => {
+test("every wait, task, try and select block has test cases", () => {
 	const tasks = lessonIds().flatMap((lesson) => tasksOf(lesson).map(({ key }) => `${lesson} ${key}`));
 	const covered = Object.entries(taskCases).flatMap(([lesson, cases]) => Object.keys(cases).map((key) => `${lesson} ${key}`));
 	expect(covered.toSorted()).toEqual(tasks.toSorted());

@@ -8,16 +8,16 @@ test("an invalid command in an answer sheet is rejected with the name of its tas
 });
 
 test("a decimal comma, a leading point and a fraction get the points, and a word is rejected", async () => {
-	const forms = ["0,125", ".125", "1/8"];
-	const course = new Course(Object.fromEntries(forms.map((answers, index) => [index, handIn(`Student ${index}`, { answers })])));
+	const numberFormats = ["0,125", ".125", "1/8"];
+	const course = new Course(Object.fromEntries(numberFormats.map((answers, index) => [index, handIn(`Student ${index}`, { answers })])));
 	correctKeyFile(course.file("key.json"), { question: "one-link/answers", answer: "0.125" });
 	await course.mark();
 	expect(course.columns(["one-link/answers"])).toEqual(["2", "2", "2"]);
 	expect(() => handIn("Student 1", { answers: "an eighth" })).toThrow('cannot read "an eighth"');
 });
 
-test("no assignment hands out an order question in its right order", () => {
+test("an assignment never shows the items of an order question already sorted", () => {
 	const lesson = key.parts[0]?.cases[0] ?? expect.unreachable();
-	const itemsOf = (edition: typeof lesson) => questionsOf(edition).flatMap((question) => (question.kind === "order" ? question.items : []));
+	const itemsOf = (lessonCopy: typeof lesson) => questionsOf(lessonCopy).flatMap((question) => (question.kind === "order" ? question.items : []));
 	for (let id = 0; id < 36; id++) expect(itemsOf(withoutAnswers(lesson, String(id)))).not.toEqual(itemsOf(lesson));
 });

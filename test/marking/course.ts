@@ -1,4 +1,4 @@
-/** A teacher's folder with a key and hand-ins, marked by the real command with the work done on this thread. */
+/** A teacher's folder with a key and hand-ins. Runs the real `mark` command, but on this thread instead of in workers. */
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { WriteStream } from "node:tty";
@@ -15,7 +15,7 @@ export const key = await makeTestAssignment({ seeds: 1 });
 
 type Cells = { [column: string]: string };
 
-function memoised<Value>(): (id: unknown, make: () => Value) => Value {
+function createCache<Value>(): (id: unknown, make: () => Value) => Value {
 	const values = new Map<string, Value>();
 	return (id, make) => {
 		const value = values.get(JSON.stringify(id)) ?? make();
@@ -24,12 +24,12 @@ function memoised<Value>(): (id: unknown, make: () => Value) => Value {
 	};
 }
 
-const handIns = memoised<Uint8Array>();
-const results = memoised<unknown>();
+const handInCache = createCache<Uint8Array>();
+const resultCache = createCache<unknown>();
 
-/** Gives 4 of 10 points and has one text, unless `answers` replaces some. */
+/** Builds a hand-in file. By default it earns 4 of 10 points and has one free-text answer; `answers` overrides single answers. */
 export function handIn(name: string, answers: Cells = {}, number = ""): Uint8Array {
-	return handIns([name, answers, number], () => {
+	return handInCache([name, answers, number], () => {
 		const folder = new TempFolder();
 		const changes = { work: shortDigest(JSON.stringify([name, answers, number])) };
 		const bytes = readFileSync(createHandIn({ folder: folder.path, key, student: { name, number }, answers: { ...goodAnswers, ...answers }, changes }));
@@ -40,10 +40,11 @@ export function handIn(name: string, answers: Cells = {}, number = ""): Uint8Arr
 
 export const pool = {
 	threads: 1,
-	run: async (_: string, input: Parameters<typeof work.markHandIn>[0]) => results([input.file.hash, input.key], () => work.markHandIn(input)),
+	run: async (_: string, input: Parameters<typeof work.markHandIn>[0]) => resultCache([input.file.hash, input.key], () => work.markHandIn(input)),
 	close: async () => {},
 } as ReturnType<PoolFactory>;
 
+/** The path of a student's file in a Moodle download. */
 export const moodle = (name: string, id: number, file = "a.quorate"): string => `${name}_${id}_assignsubmission_file/${file}`;
 
 export const worksheetHeader = "Identifier,Full name,Group,Grade,Maximum grade,Last modified (grade),Feedback comments";

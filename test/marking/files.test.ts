@@ -5,15 +5,15 @@ import { QuorateError } from "../../src/shared/errors.ts";
 import { uploaderOf } from "../../src/shared/marking/platform-names.ts";
 import { Course, handIn, moodle, pool } from "./course.ts";
 
-const first = handIn("Student 1");
+const sampleHandIn = handIn("Student 1");
 
-test("every file gets a status, by content and through nested archives", async () => {
+test("every file gets a status based on its content, including files in nested archives", async () => {
 	const course = new Course();
 	const entries = {
-		[moodle("Student 1", 1, "w.zip")]: zipSync({ "why?.txt": first, "../weak": handIn("Student 1", { who: "1" }) }),
+		[moodle("Student 1", 1, "w.zip")]: zipSync({ "why?.txt": sampleHandIn, "../weak": handIn("Student 1", { who: "1" }) }),
 		[moodle("Student 2", 2, "w.zip")]: Buffer.from("broken"),
 		[moodle("Student 3", 3, "essay.docx")]: zipSync({ "[Content_Types].xml": Buffer.from("x") }),
-		[moodle("Student 4", 4, "deep.zip")]: [1, 2, 3, 4].reduce((inner) => zipSync({ "a.zip": inner }), first),
+		[moodle("Student 4", 4, "deep.zip")]: [1, 2, 3, 4].reduce((inner) => zipSync({ "a.zip": inner }), sampleHandIn),
 		"__MACOSX/._a.quorate": Buffer.from("x"),
 	};
 	course.write("class.zip", zipSync(entries));
@@ -22,8 +22,8 @@ test("every file gets a status, by content and through nested archives", async (
 	expect(course.pages()[0]).toContain("4 of 10 points");
 });
 
-test("UTF-8 entry names are read without the ZIP flag", async () => {
-	const archive = Buffer.from(zipSync({ "Élève.quorate": first }));
+test("UTF-8 entry names are read correctly even if the ZIP's UTF-8 flag is not set", async () => {
+	const archive = Buffer.from(zipSync({ "Élève.quorate": sampleHandIn }));
 	archive.writeUInt16LE(0, archive.lastIndexOf("PK\u0001\u0002") + 8);
 	const course = new Course({ "a.zip": archive });
 	await course.mark();
@@ -31,26 +31,26 @@ test("UTF-8 entry names are read without the ZIP flag", async () => {
 });
 
 test("an archive with too many entries is rejected without affecting other files", async () => {
-	const archive = Buffer.from(zipSync({ a: first }));
+	const archive = Buffer.from(zipSync({ a: sampleHandIn }));
 	archive.writeUInt16LE(21_000, archive.length - 12);
-	const course = new Course({ "big.zip": archive, "a.quorate": first });
+	const course = new Course({ "big.zip": archive, "a.quorate": sampleHandIn });
 	await expect(course.mark({ input: "in/big.zip" })).rejects.toThrow("21000 entries, and the limit is 20000");
 	expect(readdirSync(course.file("marks"))).toEqual([]);
 	expect(await course.mark()).toContain("2 files (1 marked, 1 unreadable)");
 });
 
-test("a limit failure is retried, and a finished result is not computed again", async () => {
-	const course = new Course({ "a.quorate": first });
-	let calls = 0;
-	const limited = { ...pool, run: () => Promise.reject(new QuorateError("too-busy", `Too slow ${++calls}`)) };
-	expect(await course.mark({}, limited)).toContain("Too slow 1");
+test("a hand-in that hit a resource limit is retried, and a finished result is not computed again", async () => {
+	const course = new Course({ "a.quorate": sampleHandIn });
+	let callCount = 0;
+	const overloadedPool = { ...pool, run: () => Promise.reject(new QuorateError("too-busy", `Too slow ${++callCount}`)) };
+	expect(await course.mark({}, overloadedPool)).toContain("Too slow 1");
 	await course.mark();
-	await course.mark({}, limited);
-	expect([calls, course.columns(["points"]), course.pages().length]).toEqual([1, ["4"], 1]);
+	await course.mark({}, overloadedPool);
+	expect([callCount, course.columns(["points"]), course.pages().length]).toEqual([1, ["4"], 1]);
 });
 
 test("merging reports a missing part, and a folder without hand-ins is rejected", async () => {
-	const course = new Course({ "a.quorate": first, "b.quorate": handIn("Student 2"), "other/notes.txt": "x" });
+	const course = new Course({ "a.quorate": sampleHandIn, "b.quorate": handIn("Student 2"), "other/notes.txt": "x" });
 	await course.mark({ part: "1/2" });
 	expect(await course.mark({ merge: true })).toMatch(/b\.quorate.*a part is missing/);
 	await expect(course.mark({ input: "in/other" })).rejects.toThrow("No hand-ins");
@@ -66,19 +66,19 @@ test.each([
 ])("the uploader of %s is %s", (path, id) => expect(uploaderOf(path)?.id).toBe(id));
 
 test("hand-ins in the output folder are marked, and Quorate's own files are not listed", async () => {
-	const course = new Course({ "a.quorate": first });
+	const course = new Course({ "a.quorate": sampleHandIn });
 	for (let run = 0; run < 2; run++) expect(await course.mark({ input: ".", out: "in.csv" })).toContain("1 file (1 marked)");
 });
 
 test.each(["key.json", "in/a.quorate"])("--out does not replace the input %s", async (out) => {
-	const course = new Course({ "a.quorate": first });
+	const course = new Course({ "a.quorate": sampleHandIn });
 	await expect(course.mark({ input: "in/a.quorate", out })).rejects.toThrow("would replace");
 });
 
 test("a student's archive is rejected by its declared size, before it is unpacked", async () => {
-	const archive = Buffer.from(zipSync({ a: first, b: first }));
+	const archive = Buffer.from(zipSync({ a: sampleHandIn, b: sampleHandIn }));
 	for (const find of ["indexOf", "lastIndexOf"] as const) archive.writeUInt32LE(2 ** 30, archive[find]("PK\u0001\u0002") + 24);
-	const course = new Course({ [moodle("Student 1", 1)]: first, [moodle("Student 2", 2, "big.zip")]: archive });
+	const course = new Course({ [moodle("Student 1", 1)]: sampleHandIn, [moodle("Student 2", 2, "big.zip")]: archive });
 	expect(await course.mark()).toMatch(/Student 2.*unpacks to 2147483648 bytes, and the limit is 1073741824/);
 	expect(course.columns(["points"])).toEqual(["4", ""]);
 });

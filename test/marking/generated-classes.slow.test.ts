@@ -14,8 +14,8 @@ const teamShape = fc.record({
 	override: fc.option(fc.nat(10), { freq: 2 }),
 });
 
-test("generated classes get independently computed marks in every output", async () => {
-	const property = fc.asyncProperty(fc.array(teamShape, { minLength: 2, maxLength: 5 }), fc.integer({ min: 1, max: 3 }), async (shapes, parts) => {
+test("for randomly generated classes, every output matches independently computed marks", async () => {
+	const property = fc.asyncProperty(fc.array(teamShape, { minLength: 2, maxLength: 5 }), fc.integer({ min: 1, max: 3 }), async (shapes, partCount) => {
 		const teams = shapes.map((shape, index) => {
 			const ids = shape.kind === "pair" || shape.kind === "group" ? [2 * index + 1, 2 * index + 2] : [2 * index + 1];
 			const members = ids.map((id) => ({ id, name: shape.kind === "namesake" ? "Same Name" : `Student ${id}` }));
@@ -23,12 +23,12 @@ test("generated classes get independently computed marks in every output", async
 			return { ...shape, index, members, scores, why: `Text of team ${index}` };
 		});
 		fc.pre(teams.some(({ scores }) => scores.length > 0));
-		// A group has the id of a participant of the next team.
+		// A group's id deliberately collides with the id of a participant in the next team.
 		const course = new Course();
 		for (const { kind, index, members, files, why } of teams)
 			for (const [position, { content, depth }] of files.entries()) {
-				const whole = handIn(members.map(({ name }) => name).join(", "), { why, who: content === "weak" ? "1" : "2" });
-				let bytes = content === "essay" ? Buffer.from(why) : content === "damaged" ? whole.subarray(0, 5_000) : whole;
+				const intactHandIn = handIn(members.map(({ name }) => name).join(", "), { why, who: content === "weak" ? "1" : "2" });
+				let bytes = content === "essay" ? Buffer.from(why) : content === "damaged" ? intactHandIn.subarray(0, 5_000) : intactHandIn;
 				for (let level = 0; level < depth; level++) bytes = zipSync({ inner: bytes }, { level: 0 });
 				course.write(
 					`in/${kind === "group" ? moodle(`Team ${index}`, 2 * ((index + 1) % teams.length) + 2, `${position}`) : moodle(members[0]?.name ?? "", 2 * index + 1, `${position}`)}`,
@@ -45,7 +45,7 @@ test("generated classes get independently computed marks in every output", async
 			"list.csv",
 			[worksheetHeader, ...students.map(({ id, name, team }) => `Participant ${id},${name},Team ${team.index},,10.00,-,Note ${id}`)].join("\n"),
 		);
-		for (let part = 1; part <= parts; part++) await course.mark({ part: `${part}/${parts}` });
+		for (let part = 1; part <= partCount; part++) await course.mark({ part: `${part}/${partCount}` });
 		await course.mark({ merge: true, roster, set: students.flatMap(({ id, override }) => (override === null ? [] : `moodle-${id}=${override}`)) });
 		course.editTexts(({ answer }) => {
 			const team = teams.find(({ why }) => why === answer);
@@ -72,8 +72,8 @@ test("generated classes get independently computed marks in every output", async
 		);
 		const pages = course.pages();
 		expect(course.pages("other/feedback")).toEqual(pages);
-		const shown = pages.flatMap((page) => /"by">([^<]*)<\/p><p class="verdict open">([\d.]+) of/.exec(page)?.slice(1).join("|") ?? []);
-		expect(shown.sort()).toEqual(students.flatMap(({ name, points }) => (points === "" ? [] : `${name}|${points}`)).sort());
+		const pageTotals = pages.flatMap((page) => /"by">([^<]*)<\/p><p class="verdict open">([\d.]+) of/.exec(page)?.slice(1).join("|") ?? []);
+		expect(pageTotals.sort()).toEqual(students.flatMap(({ name, points }) => (points === "" ? [] : `${name}|${points}`)).sort());
 		for (const { why, comment, members } of teams.filter(({ scores }) => scores.length > 0)) {
 			expect(pages.filter((page) => page.includes(`>${why}<`) && page.includes(`>${comment}<`))).toHaveLength(members.length);
 			expect(course.columns(["answer", "own"], "other/texts.csv")).toContain(`${why}|On ${why}`);

@@ -3,57 +3,58 @@ import { expect, test } from "vitest";
 import { readCanvasGradebook, readMoodleWorksheet } from "../support/gradebook-readers.ts";
 import { Course, handIn, moodle, worksheetHeader } from "./course.ts";
 
-const [first, pair] = [handIn("Student 1"), handIn("Student 1, Student 2")];
+const [soloHandIn, pairHandIn] = [handIn("Student 1"), handIn("Student 1, Student 2")];
 const worksheet = `${worksheetHeader}
 Participant 1,Student 1,Team B,,10.00,-,See me
 Participant 2,Student 2,Team B,,10.00,-,
 Participant 3,Student 3,Team A,,10.00,-,`;
-const fill = (course: Course, text = worksheet, flags = {}): Promise<string> => course.mark({ for: "moodle", fill: course.write("fill.csv", text), ...flags });
+const fillGradebook = (course: Course, text = worksheet, flags = {}): Promise<string> =>
+	course.mark({ for: "moodle", fill: course.write("fill.csv", text), ...flags });
 
 test.each([
 	["a group's folder", [moodle("Team B", 3)]],
 	["one partner's folder", [moodle("Student 1", 1)]],
 	["a copy for each member", [moodle("Team B-Student 1", 1), moodle("Team B-Student 2", 2)]],
 ])("both students of a pair get the points from %s", async (_, paths) => {
-	const course = new Course(Object.fromEntries(paths.map((path) => [path, pair])));
-	const printed = await fill(course);
+	const course = new Course(Object.fromEntries(paths.map((path) => [path, pairHandIn])));
+	const printed = await fillGradebook(course);
 	expect(printed).toContain("NO SUBMISSION Student 3");
 	expect(printed).not.toContain("LOOK");
 	expect([course.columns(["Grade"]), course.pages().length, course.rows("marks/texts.csv").length]).toEqual([["4", "4", ""], 2, 1]);
 });
 
 test("a group id is not exported as a participant id without a roster", async () => {
-	const course = new Course({ [moodle("Team B", 3)]: pair });
+	const course = new Course({ [moodle("Team B", 3)]: pairHandIn });
 	expect(await course.mark({ for: "moodle" })).toContain("Student 2 is left out");
 	expect(course.rows()).toEqual([]);
 });
 
 test("a copied file is flagged, and its marks are separate", async () => {
-	const course = new Course({ [moodle("Student 1", 1)]: first, [moodle("Student 3", 3)]: first });
+	const course = new Course({ [moodle("Student 1", 1)]: soloHandIn, [moodle("Student 3", 3)]: soloHandIn });
 	expect(await course.mark({ set: ["Student 3:one-link/who=0"] })).toMatch(/LOOK Student 3.*same work as that of Student 1/);
 	expect(course.columns(["name", "points"])).toEqual(["Student 1|4", "Student 3|2"]);
 });
 
 test("being named as a partner does not replace a student's own work", async () => {
-	const course = new Course({ [moodle("Student 1", 1)]: handIn("Student 1", { who: "1" }), [moodle("Student 2", 2)]: pair });
-	expect(await fill(course)).toContain("Also named in");
+	const course = new Course({ [moodle("Student 1", 1)]: handIn("Student 1", { who: "1" }), [moodle("Student 2", 2)]: pairHandIn });
+	expect(await fillGradebook(course)).toContain("Also named in");
 	expect(course.columns(["Grade"])).toEqual(["2", "4", ""]);
 });
 
-test("a namesake gets points only when the teacher assigns the file", async () => {
-	const course = new Course({ "a.quorate": first });
+test("when two students share a name, a file earns points only after the teacher assigns it", async () => {
+	const course = new Course({ "a.quorate": soloHandIn });
 	const namesakes = worksheet.replace("Student 3", "Student 1");
-	expect(await fill(course, namesakes)).toContain("2 students have this name");
+	expect(await fillGradebook(course, namesakes)).toContain("2 students have this name");
 	expect(course.columns(["Grade"])).toEqual(["", "", ""]);
-	await fill(course, namesakes, { assign: ["in/a.quorate=moodle-3"], set: ["Student 2=7,5"] });
-	await fill(course, namesakes, { out: "other.csv" });
+	await fillGradebook(course, namesakes, { assign: ["in/a.quorate=moodle-3"], set: ["Student 2=7,5"] });
+	await fillGradebook(course, namesakes, { out: "other.csv" });
 	expect(course.columns(["Grade"], "other.csv")).toEqual(["", "7.5", "4"]);
 });
 
 test("filling again replaces Quorate's own grade and summary, and keeps the comment", async () => {
-	const course = new Course({ [moodle("Student 1", 1)]: first });
-	await fill(course);
-	await fill(course, course.read("marks.csv"), { set: ["Student 1:one-link/why=1"] });
+	const course = new Course({ [moodle("Student 1", 1)]: soloHandIn });
+	await fillGradebook(course);
+	await fillGradebook(course, course.read("marks.csv"), { set: ["Student 1:one-link/why=1"] });
 	expect(course.columns(["Grade", "Feedback comments"])[0]).toMatch(/^5\|See me<br>5 of 10 points(<br>\w+: \d of 2){5}$/);
 });
 
@@ -66,26 +67,26 @@ test.each([
 	["Student 1", "ID,氏名,ステータス,評点,最大評点,最終更新日時,コメント\n参加者1,Student 1,提出,,10.00,-,", "評点"],
 	["Teilnehmerin", 'ID,Status,Bewertung,Bestwertung,Geändert,Kommentar\nTeilnehmer/in1,Abgegeben,,"10,00",-,', "Bewertung"],
 ])("translated and anonymous worksheets are filled (%#)", async (uploader, text, column) => {
-	const course = new Course({ [moodle(uploader, 1)]: first });
-	expect(await fill(course, text)).not.toContain("LOOK");
+	const course = new Course({ [moodle(uploader, 1)]: soloHandIn });
+	expect(await fillGradebook(course, text)).not.toContain("LOOK");
 	expect(course.columns([column])).toEqual(["4"]);
 	expect(course.read("marks.csv")).toContain(",-,4 of 10 points");
 });
 
-test("Canvas keeps EX and typed points, and an uncertain column is not guessed", async () => {
-	const course = new Course({ "student1_1_9_a.quorate": pair });
+test("filling a Canvas gradebook keeps EX (excused) and existing points, and rejects an ambiguous column", async () => {
+	const course = new Course({ "student1_1_9_a.quorate": pairHandIn });
 	const text = "Student,ID,Section,One link (5),One link (6)\n    Points Possible,,,10,20\nStudent 1,1,A,,EX\nStudent 2,2,A,,9";
 	const flags = { for: "canvas", column: "One link (6)" };
-	await expect(fill(course, text)).rejects.toThrow("no grading worksheet");
-	await expect(fill(course, text, { for: "canvas" })).rejects.toThrow("Several columns");
-	expect(await fill(course, text, flags)).toMatch(/keeps “EX”.*keeps “9”.*maximum of 20/s);
-	await fill(course, text, { ...flags, overwrite: true });
+	await expect(fillGradebook(course, text)).rejects.toThrow("no grading worksheet");
+	await expect(fillGradebook(course, text, { for: "canvas" })).rejects.toThrow("Several columns");
+	expect(await fillGradebook(course, text, flags)).toMatch(/keeps “EX”.*keeps “9”.*maximum of 20/s);
+	await fillGradebook(course, text, { ...flags, overwrite: true });
 	expect(course.columns([flags.column])).toEqual(["20", "EX", "4"]);
-	expect(await fill(course, text.replaceAll("One link", "Essay"), { for: "canvas" })).toContain("It was added");
+	expect(await fillGradebook(course, text.replaceAll("One link", "Essay"), { for: "canvas" })).toContain("It was added");
 	expect(course.columns(["One link"])).toEqual(["10", "4", "4"]);
 });
 
-test("Moodle's gradebook has one row for a student, and no formula", async () => {
+test("the Moodle gradebook export has one row per student and escapes formulas", async () => {
 	const course = new Course({ a: handIn("=5+5", {}, "41"), b: handIn("=5+5", { who: "1" }, "41") });
 	const roster = course.write("list.csv", "name;number\n=5+5;41\nStudent 2;42");
 	expect(await course.mark({ for: "moodle-gradebook", roster })).toContain("NO SUBMISSION Student 2");
@@ -93,7 +94,7 @@ test("Moodle's gradebook has one row for a student, and no formula", async () =>
 });
 
 test("new gradebooks have the columns and ids that each platform imports", async () => {
-	const course = new Course({ [moodle("Student 1", 1)]: first, "nunezjose_LATE_7_9_a.quorate": handIn("Núñez, José") });
+	const course = new Course({ [moodle("Student 1", 1)]: soloHandIn, "nunezjose_LATE_7_9_a.quorate": handIn("Núñez, José") });
 	await course.mark({ for: "canvas" });
 	expect([...readCanvasGradebook(course.read("marks.csv"), "One link")]).toEqual([["7", { name: "Núñez, José", points: 4 }]]);
 	await course.mark({ for: "moodle" });
@@ -101,29 +102,31 @@ test("new gradebooks have the columns and ids that each platform imports", async
 });
 
 test("a worksheet may have spaces after separators and an empty last column", async () => {
-	const course = new Course({ [moodle("Student 1", 1)]: first });
-	await fill(course, 'ID, Name, Note, Maximum, Datum, Kommentar, \nTeilnehmer/in1, Student 1, , "10,00", -, gut, ');
+	const course = new Course({ [moodle("Student 1", 1)]: soloHandIn });
+	await fillGradebook(course, 'ID, Name, Note, Maximum, Datum, Kommentar, \nTeilnehmer/in1, Student 1, , "10,00", -, gut, ');
 	expect(course.columns(["Note", "Kommentar"])[0]).toContain("4|gut<br>4 of 10");
 });
 
 test("an export names unreadable and flagged students, and a grade whose file was excluded", async () => {
-	const course = new Course({ [moodle("Student 1", 1)]: first, [moodle("Student 2", 2)]: "", [moodle("Student 3", 3, "copy")]: first });
-	expect(await fill(course)).toMatch(/no file could be marked: Student 2\..*before you upload: Student 1; Student 3\./s);
-	expect(await fill(course, course.read("marks.csv"), { assign: ["copy=nobody"] })).toContain("Student 3 keeps “4” from the file, but has no marked hand-in");
+	const course = new Course({ [moodle("Student 1", 1)]: soloHandIn, [moodle("Student 2", 2)]: "", [moodle("Student 3", 3, "copy")]: soloHandIn });
+	expect(await fillGradebook(course)).toMatch(/no file could be marked: Student 2\..*before you upload: Student 1; Student 3\./s);
+	expect(await fillGradebook(course, course.read("marks.csv"), { assign: ["copy=nobody"] })).toContain(
+		"Student 3 keeps “4” from the file, but has no marked hand-in",
+	);
 });
 
 test("feedback for a group assignment uses no participant id, which Moodle would read as a group's", async () => {
-	const course = new Course({ [moodle("Team B", 3)]: pair });
-	await fill(course, worksheet, { set: ["Student 3=1"] });
+	const course = new Course({ [moodle("Team B", 3)]: pairHandIn });
+	await fillGradebook(course, worksheet, { set: ["Student 3=1"] });
 	expect(readdirSync(course.file("marks/feedback")).sort()).toEqual(["Student 3.html", "Team B_3_assignsubmission_file"]);
 });
 
-test("a copied file is flagged also without a platform's folder names", async () => {
-	const course = new Course({ "one/a.quorate": first, "two/a.quorate": first, "upload 2/one/a.quorate": first });
+test("a copied file is flagged even without a platform's folder names", async () => {
+	const course = new Course({ "one/a.quorate": soloHandIn, "two/a.quorate": soloHandIn, "upload 2/one/a.quorate": soloHandIn });
 	expect(await course.mark()).toContain("): two/a.quorate: identical to one/a.quorate.");
 });
 
-test("Moodle's gradebook warns of numbers that only the students typed", async () => {
+test("the Moodle gradebook export warns about student numbers that no class list confirms", async () => {
 	const course = new Course({ a: handIn("=5+5", {}, "41") });
 	const exportWith = (list: string) => course.mark({ for: "moodle-gradebook", roster: course.write("list.csv", list) });
 	expect(await course.mark({ for: "moodle-gradebook" })).toContain("as the students typed them");
@@ -133,25 +136,25 @@ test("Moodle's gradebook warns of numbers that only the students typed", async (
 
 // Layouts of Canvas's lib/gradebook_exporter.rb and lib/content_zipper.rb: a group's file has the id of one member.
 test("Canvas's export with split names, a posting row and decimal commas is filled for a group", async () => {
-	const course = new Course({ "teamb_LATE_2_99_a.quorate": pair });
-	const lines = (first: string, second: string) => [
+	const course = new Course({ "teamb_LATE_2_99_a.quorate": pairHandIn });
+	const lines = (firstGrade: string, secondGrade: string) => [
 		"LastName;FirstName;ID;SIS User ID;SIS Login ID;Section;Notes;One link (5);Current Score",
 		";;;;;;;Manual Posting;",
 		"    Points Possible;;;;;;;10,00;(read only)",
-		`1;Student;1;41;s1;A;late;${first};`,
-		`2;Student;2;42;s2;A;;${second};`,
+		`1;Student;1;41;s1;A;late;${firstGrade};`,
+		`2;Student;2;42;s2;A;;${secondGrade};`,
 		"3;Student;3;43;s3;A;;N/A;",
 	];
-	await fill(course, `\ufeff${lines("", "").join("\n")}`, { for: "canvas", set: ["41:one-link/why=0.5"] });
+	await fillGradebook(course, `\ufeff${lines("", "").join("\n")}`, { for: "canvas", set: ["41:one-link/why=0.5"] });
 	expect(course.read("marks.csv").replaceAll('"', "").trimEnd().split("\r\n")).toEqual(lines("4,5", "4,5"));
 });
 
 // Layouts of Moodle's mod/assign/gradingtable.php and classes/downloader.php: the default group's folder has no id.
 test("a translated worksheet with groups, marking workflow and online text is filled", async () => {
-	const course = new Course({ "Standardgruppe_assignsubmission_file/a.quorate": first, [moodle("Team B", 1)]: handIn("Student 2") });
+	const course = new Course({ "Standardgruppe_assignsubmission_file/a.quorate": soloHandIn, [moodle("Team B", 1)]: handIn("Student 2") });
 	const row = (id: number, group: string) =>
 		`Teilnehmer/in${id},Student ${id},4${id},Abgegeben,${group},,,"10,00",Unbewertet,Ja,"Montag, 2. Juni 2025, 09:05",Text,-,`;
 	const header = "ID,Name,ID-Nummer,Status,Gruppe,Bewerter/in,Bewertung,Bestwertung,Workflow,Änderbar,Abgabe,Texteingabe,Geändert,Kommentar";
-	expect(await fill(course, [header, row(1, "Standardgruppe"), row(2, "Team B")].join("\n"))).not.toContain("LOOK");
+	expect(await fillGradebook(course, [header, row(1, "Standardgruppe"), row(2, "Team B")].join("\n"))).not.toContain("LOOK");
 	expect(course.columns(["Bewertung", "Texteingabe", "Kommentar"])).toEqual(Array(2).fill(expect.stringMatching(/^4\|Text\|4 of 10/)));
 });

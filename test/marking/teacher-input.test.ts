@@ -10,24 +10,24 @@ import { deriveClass } from "../../src/shared/marking/class-results.ts";
 import { emptyMark, type MarkValue } from "../../src/shared/marking/records.ts";
 import { Course, handIn, key, moodle, pool } from "./course.ts";
 
-const first = handIn("Student 1");
-const path = moodle("Student 1", 1);
-const texts = "marks/texts.csv";
+const sampleHandIn = handIn("Student 1");
+const handInPath = moodle("Student 1", 1);
+const textsPath = "marks/texts.csv";
 const options = { pool, onProgress: () => {}, onBug: (error: unknown) => expect.unreachable(String(error)) };
 const totals = (folder: MarkingFolder) => deriveClass(folder.view().records).students.map(({ points }) => points);
 
-async function markedCourse(content = first): Promise<Course> {
-	const course = new Course({ [path]: content });
+async function markedCourse(content = sampleHandIn): Promise<Course> {
+	const course = new Course({ [handInPath]: content });
 	await course.mark();
 	return course;
 }
 
 describe("texts.csv", () => {
-	test("keeps points, comments and extra columns across Windows-1252, a moved file and another --out", async () => {
+	test("keeps points, comments and extra columns when it is saved as Windows-1252, the hand-in moves or --out changes", async () => {
 		const course = await markedCourse();
 		course.editTexts(() => ({ points: "1,5", comment: " schön -> <b>", notes: "ask" }));
-		course.write(texts, Buffer.from(course.read(texts), "latin1"));
-		renameSync(course.file(`in/${path}`), course.file("in/moved"));
+		course.write(textsPath, Buffer.from(course.read(textsPath), "latin1"));
+		renameSync(course.file(`in/${handInPath}`), course.file("in/moved"));
 		for (const out of ["other", "marks"]) {
 			await course.mark({ out: `${out}.csv` });
 			expect(course.columns(["points", "comment", "notes"], `${out}/texts.csv`)).toEqual([expect.stringMatching(/^1[.,]5\| schön -> <b>\|ask$/)]);
@@ -35,11 +35,11 @@ describe("texts.csv", () => {
 		}
 	});
 
-	test("reverts nothing when an old copy is saved, but clears a cell that the teacher emptied", async () => {
+	test("does not revert newer marks when an old copy is saved, but an emptied cell clears its mark", async () => {
 		const course = await markedCourse();
-		const stale = course.read(texts);
+		const stale = course.read(textsPath);
 		await course.mark({ set: ["Student 1:one-link/why=2"] });
-		course.write(texts, stale);
+		course.write(textsPath, stale);
 		await course.mark();
 		expect(course.columns(["points"])).toEqual(["6"]);
 		course.editTexts(() => ({ points: "" }));
@@ -54,21 +54,21 @@ describe("texts.csv", () => {
 		expect(course.columns(["points", "left to mark"])).toEqual(["4|1"]);
 		course.editTexts(() => ({ points: "01. Mai" }));
 		await expect(course.mark()).rejects.toThrow("row 2");
-		expect(course.read(texts)).toContain("01. Mai");
+		expect(course.read(textsPath)).toContain("01. Mai");
 	});
 
-	test("gives points to a resubmitted text only if it is the same", async () => {
+	test("applies its points to a resubmitted answer only if the text is unchanged", async () => {
 		const course = await markedCourse(handIn("Student 1", { who: "1" }));
 		course.editTexts(() => ({ points: "2", comment: "Good" }));
-		course.write(`in/${path}`, first);
+		course.write(`in/${handInPath}`, sampleHandIn);
 		await course.mark();
 		expect(course.columns(["points"])).toEqual(["6"]);
-		course.write(`in/${path}`, handIn("Student 1", { why: "Other." }));
+		course.write(`in/${handInPath}`, handIn("Student 1", { why: "Other." }));
 		await course.mark();
-		expect(course.columns(["points", "comment"], texts)).toEqual(["|Good", "2|Good"]);
+		expect(course.columns(["points", "comment"], textsPath)).toEqual(["|Good", "2|Good"]);
 	});
 
-	test("restores marks when the database is lost, and an edited marks.csv is backed up", async () => {
+	test("restores the marks when the database is lost, and an edited marks.csv is backed up", async () => {
 		const course = await markedCourse();
 		await course.mark({ set: ["Student 1:one-link/who=1"] });
 		rmSync(course.file(`marking-${key.assignment.id}.db`));
@@ -78,29 +78,29 @@ describe("texts.csv", () => {
 		expect(readdirSync(course.file("marks/backups")).map((name) => course.read(`marks/backups/${name}`))).toEqual(["my notes"]);
 	});
 
-	test("of another assignment with the same --out is backed up, not imported", async () => {
+	test("is backed up instead of imported if it belongs to another assignment", async () => {
 		const course = await markedCourse();
 		course.editTexts(() => ({ points: "2", comment: "Last week" }));
 		const other = course.write("other.json", JSON.stringify({ ...key, assignment: { ...key.assignment, id: "0".repeat(16) } }));
 		expect(await course.mark({ key: other })).toMatch(/files of another assignment.*texts\.csv was replaced/s);
-		expect(course.rows(texts)).toEqual([]);
+		expect(course.rows(textsPath)).toEqual([]);
 		expect(readdirSync(course.file("marks/backups")).map((name) => course.read(`marks/backups/${name}`))).toEqual([expect.stringContaining("Last week")]);
 	});
 
-	test("saved in a spreadsheet's own format is reported", async () => {
+	test("is not read from a spreadsheet's own format, and the teacher is warned", async () => {
 		const course = await markedCourse();
-		utimesSync(course.file(texts), 1, 1);
+		utimesSync(course.file(textsPath), 1, 1);
 		course.write("marks/texts.xlsx", "PK");
 		expect(await course.mark()).toContain("texts.xlsx is not read");
 	});
 
-	test("marks as text what a spreadsheet would convert", () => {
+	test("escapes cells that a spreadsheet would convert to dates, numbers or booleans", () => {
 		const converted = ["12 Mai", "(5)", "50 €", "falsch", "007", "3.10"];
 		for (const guard of [guardText, guardOwnCell]) expect(converted.map(guard)).toEqual(converted.map((cell) => `'${cell}`));
 		expect([guardText("2 of 3 causes"), guardOwnCell("1,5")]).toEqual(["2 of 3 causes", "1,5"]);
 	});
 
-	test("has reversible formula guards", () => {
+	test("escapes formulas reversibly", () => {
 		const cells = fc.string({ unit: fc.constantFrom(..."'\"=-+;\n 1a") });
 		fc.assert(
 			fc.property(cells, (cell) => [guardCell, guardOwnCell, guardText].every((guard) => unguard(guard(cell)) === cell)),
@@ -109,14 +109,14 @@ describe("texts.csv", () => {
 	});
 });
 
-describe("a corrected key", () => {
+describe("correcting the key", () => {
 	test.each([
 		["who", { answer: "1" }, "2|10"],
 		["who", { answer: "1,2", points: "3" }, "5|11"],
 		["answers", { answer: "0,5" }, "6|10"],
 		["answers", { tolerance: "1000" }, "6|10"],
 		["cut", { drop: true }, "2|8"],
-	])("changes %s with %j, and keeps the old key", async (question, correction, total) => {
+	])("of question %s with %j changes the marks and backs up the old key", async (question, correction, total) => {
 		const course = await markedCourse(handIn("Student 1", { answers: "0.5" }));
 		const backup = correctKeyFile(course.file("key.json"), { question: `one-link/${question}`, ...correction });
 		expect(await course.mark()).toContain(`CHANGED Student 1: 4 -> ${total[0]} points`);
@@ -131,63 +131,63 @@ describe("a corrected key", () => {
 		["order", "1,2"],
 		["cut", "x"],
 		["whi", "1"],
-	])("rejects %s = %s", (question, answer) => {
+	])("is rejected for question %s with the answer %s", (question, answer) => {
 		const file = new Course().file("key.json");
 		expect(() => correctKeyFile(file, { question: `one-link/${question}`, answer })).toThrow(expect.objectContaining({ code: "usage" }));
 		expect(readKeyFile(file)).toEqual(key);
 	});
 
-	test("appears on feedback pages escaped once, with HTML as text", async () => {
-		const course = new Course({ a: first });
+	test("shows the new answer on feedback pages, with HTML escaped exactly once", async () => {
+		const course = new Course({ a: sampleHandIn });
 		correctKeyFile(course.file("key.json"), { question: "one-link/why", answer: "`cut a -> b` <script>x</script>" });
 		await course.mark();
 		expect(course.pages()[0]).toContain("<code>cut a -&gt; b</code> &lt;script&gt;");
 	});
 });
 
-test("two windows share archives of one name, marks and a corrected key", async () => {
+test("two windows on one marking folder share uploads with the same name, marks and key corrections", async () => {
 	const course = new Course();
-	const [left, right] = [new MarkingFolder(course.file("window")), new MarkingFolder(course.file("window"))];
-	left.open(key);
+	const [firstWindow, secondWindow] = [new MarkingFolder(course.file("window")), new MarkingFolder(course.file("window"))];
+	firstWindow.open(key);
 	for (const [folder, id] of [
-		[left, 1],
-		[right, 2],
+		[firstWindow, 1],
+		[secondWindow, 2],
 	] as const)
 		await folder.add(course.write("upload", zipSync({ [moodle(`Student ${id}`, id, "w.zip")]: zipSync({ a: handIn(`Student ${id}`) }) })), "class.zip");
-	expect(left.view().isComplete).toBe(false);
-	await right.mark(options);
-	const [attempt] = left.load().results().contenders;
-	expect(await left.withHandIn(attempt?.result?.hash ?? "", async (file) => readFileSync(file).equals(first))).toBe(true);
+	expect(firstWindow.view().isComplete).toBe(false);
+	await secondWindow.mark(options);
+	const [attempt] = firstWindow.load().results().contenders;
+	expect(await firstWindow.withHandIn(attempt?.result?.hash ?? "", async (file) => readFileSync(file).equals(sampleHandIn))).toBe(true);
 	const target = { attempt: attempt?.id ?? "", question: "one-link/why", answer: "" };
 	const edit = ({ store }: MarkingFolder, fields: Partial<MarkValue>) =>
 		store.write((tables) => tables.edit({ target, before: emptyMark, after: { ...emptyMark, ...fields } }));
-	edit(left, { points: 1, comment: "Left" });
-	expect(edit(right, { comment: "Right" })).toHaveLength(1);
-	expect(left.view()).toMatchObject({ isComplete: true, records: { marks: [{ value: { points: 1, comment: "Left / Right" } }] } });
-	left.store.write((tables) => tables.edit({ target, before: { ...emptyMark, comment: "Left / Right" }, after: { ...emptyMark, comment: "Right" } }));
-	expect(right.view().records.marks[0]?.value.comment).toBe("Right");
-	left.correct({ question: "one-link/who", drop: true });
-	expect(right.open(key)).toHaveLength(1);
-	await right.mark(options);
-	expect(right.view().changes[0]).toEqual({ student: "Student 1", before: 5, after: 3 });
-	left.correct(null);
-	expect(totals(right)).toEqual([5, 4]);
+	edit(firstWindow, { points: 1, comment: "Left" });
+	expect(edit(secondWindow, { comment: "Right" })).toHaveLength(1);
+	expect(firstWindow.view()).toMatchObject({ isComplete: true, records: { marks: [{ value: { points: 1, comment: "Left / Right" } }] } });
+	firstWindow.store.write((tables) => tables.edit({ target, before: { ...emptyMark, comment: "Left / Right" }, after: { ...emptyMark, comment: "Right" } }));
+	expect(secondWindow.view().records.marks[0]?.value.comment).toBe("Right");
+	firstWindow.correct({ question: "one-link/who", drop: true });
+	expect(secondWindow.open(key)).toHaveLength(1);
+	await secondWindow.mark(options);
+	expect(secondWindow.view().changes[0]).toEqual({ student: "Student 1", before: 5, after: 3 });
+	firstWindow.correct(null);
+	expect(totals(secondWindow)).toEqual([5, 4]);
 });
 
 describe("marking folders made by release 892db54", () => {
-	const released = (): Course => new Course(unzipSync(readFileSync(new URL("format-1.zip", import.meta.url))));
+	const loadReleasedCourse = (): Course => new Course(unzipSync(readFileSync(new URL("format-1.zip", import.meta.url))));
 
-	test("continue on the command line", async () => {
-		const course = released();
+	test("can be marked again on the command line", async () => {
+		const course = loadReleasedCourse();
 		for (const merge of [true, false]) {
 			await course.mark({ input: "in/cli/class.zip", key: course.file("in/cli/key.json"), out: "in/cli/marks.csv", merge });
 			expect(course.columns(["points", "remarks"], "in/cli/marks.csv")).toEqual(["5.5|", "4|"]);
-			expect(course.columns(["comment"], `in/cli/${texts}`)).toEqual(["schön", ""]);
+			expect(course.columns(["comment"], `in/cli/${textsPath}`)).toEqual(["schön", ""]);
 		}
 	});
 
 	test.each([false, true])("open in the window (results removed: %s)", async (isRemoved) => {
-		const course = released();
+		const course = loadReleasedCourse();
 		if (isRemoved) rmSync(course.file("in/window/marks/results.jsonl"));
 		const folder = new MarkingFolder(course.file("in/window"));
 		expect(folder.view().isComplete).toBe(false);
@@ -205,7 +205,7 @@ test("marks and decisions survive a power cut that leaves every output file empt
 	const course = await markedCourse();
 	course.editTexts(() => ({ points: "1.5", comment: "Good" }));
 	await course.mark({ set: ["Student 1:one-link/who=1"] });
-	const outputs = () => [course.read("marks.csv"), course.read(texts), ...course.pages()];
+	const outputs = () => [course.read("marks.csv"), course.read(textsPath), ...course.pages()];
 	const before = outputs();
 	const files = readdirSync(course.file("marks"), { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
 	for (const { parentPath, name } of files) truncateSync(join(parentPath, name), name.includes(".json") ? 100 : 0);

@@ -14,9 +14,9 @@ async function expectUsable(screen: string): Promise<void> {
 
 test("a teacher marks 20 questions, matches a file, corrects the key and fills Canvas", async () => {
 	const { page } = driver;
-	const more = Array.from({ length: 15 }, (_, index) => `\n:::number{#n${index} answer=1}\nHow many links are there?\n:::\n`);
-	const key = await makeTestAssignment({ seeds: 1, lesson: pingLesson + more.join("") });
-	const pick = (label: string, name: string, content: Uint8Array | string) =>
+	const extraQuestions = Array.from({ length: 15 }, (_, index) => `\n:::number{#n${index} answer=1}\nHow many links are there?\n:::\n`);
+	const key = await makeTestAssignment({ seeds: 1, lesson: pingLesson + extraQuestions.join("") });
+	const chooseFile = (label: string, name: string, content: Uint8Array | string) =>
 		page
 			.getByLabel(label)
 			.last()
@@ -24,9 +24,9 @@ test("a teacher marks 20 questions, matches a file, corrects the key and fills C
 	const totals = () => page.locator(".marking-sum").allInnerTexts();
 	await driver.button(/For teachers/).click();
 	await driver.button("Mark hand-ins").click();
-	await pick("Open the key…", "key.json", JSON.stringify(key.assignment));
+	await chooseFile("Open the key…", "key.json", JSON.stringify(key.assignment));
 	await page.getByText("expected the key").waitFor();
-	await pick("Open the key…", "key.json", JSON.stringify(key));
+	await chooseFile("Open the key…", "key.json", JSON.stringify(key));
 	await page.getByText("expected the key").waitFor({ state: "detached" });
 	for (const [name, number] of [
 		["Same Name", "41"],
@@ -34,7 +34,7 @@ test("a teacher marks 20 questions, matches a file, corrects the key and fills C
 		["Typo", ""],
 	] as const) {
 		const path = createHandIn({ folder: fixture.folder, key, student: { name, number }, answers: { ...goodAnswers, n0: "2" } });
-		await pick("Open files…", "class.zip", zipSync({ "a.quorate": readFileSync(path) }));
+		await chooseFile("Open files…", "class.zip", zipSync({ "a.quorate": readFileSync(path) }));
 	}
 	await page.getByText("Files: 3 marked.").waitFor();
 	await page.getByRole("rowheader", { name: "Same Name 41" }).waitFor();
@@ -55,7 +55,7 @@ test("a teacher marks 20 questions, matches a file, corrects the key and fills C
 
 	const gradebook = "Student,ID,SIS User ID,Section,Quiz (7)\nSame Name,1,41,A,\nSame Name,2,42,A,\nÉlève 3,3,43,A,\nStudent 4,4,44,A,";
 	await driver.button("Check the files…").click();
-	await pick("Open a class list…", "list.csv", Buffer.from(gradebook, "latin1"));
+	await chooseFile("Open a class list…", "list.csv", Buffer.from(gradebook, "latin1"));
 	await page.getByText("Typo: Not on the class list.").waitFor();
 	expect(await page.locator(".marking-name:has(svg)").allTextContents()).toEqual(["Typo "]);
 	await page.getByRole("button", { name: "Select students…" }).first().click();
@@ -75,7 +75,7 @@ test("a teacher marks 20 questions, matches a file, corrects the key and fills C
 
 	await driver.button("Save the marks…").click();
 	await page.getByRole("menuitem", { name: "Canvas: gradebook…" }).click();
-	await pick("Open the downloaded file…", "list.csv", gradebook);
+	await chooseFile("Open the downloaded file…", "list.csv", gradebook);
 	await page.getByText("Which column gets the points?").waitFor();
 	await expectUsable("fill");
 	const filled = readFileSync(await fixture.lab.saveFile(() => driver.button("Quiz (7)").click()), "utf8");

@@ -19,7 +19,7 @@ test("reading creates no file, and writing leaves one file in rollback-journal m
 	expect([...readFileSync(computer.databasePath).subarray(18, 20)]).toEqual([1, 1]);
 });
 
-test("a draft replaces only its own writer's immediately preceding draft of the block", () => {
+test("a draft replaces the preceding draft only if that is the last entry and has the same writer and block", () => {
 	const computer = computerWithAda();
 	const writer = newWriter();
 	computer.append("ada", [draft("a")], { writer });

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import { answer, Computer, computerWithAda } from "./fixtures.ts";
 
-const sample = (): string => new TextDecoder().decode(computerWithAda().transfer.exportFile("ada"));
+const sampleFileText = (): string => new TextDecoder().decode(computerWithAda().transfer.exportFile("ada"));
 const withLessons = (text: string, lessons: unknown): string => JSON.stringify({ ...JSON.parse(text), lessons });
 
-test.each(["utf8", "utf16le"] as const)("a file saved again as %s with a byte-order mark and CRLF is read", (encoding) => {
+test.each(["utf8", "utf16le"] as const)("a progress file re-saved as %s with a byte-order mark and CRLF can be imported", (encoding) => {
 	const computer = new Computer();
-	computer.import(Buffer.from(`\ufeff${sample().replaceAll("\n", "\r\n")}`, encoding));
+	computer.import(Buffer.from(`\ufeff${sampleFileText().replaceAll("\n", "\r\n")}`, encoding));
 	expect(computer.log("ada")).toEqual([answer("first")]);
 });
 
@@ -22,8 +22,8 @@ test.each<[string, (text: string) => string]>([
 	["is damaged", (text) => JSON.stringify({ ...JSON.parse(text), works: [{ lessons: Array(4).fill({ entries: Array(20_000).fill({}) }) }] })],
 	["the limit is 32 levels", () => "[".repeat(100_000)],
 	["at most 16000000", (text) => text.padEnd(16_000_001)],
-])("an invalid file is rejected with its cause: %s", (cause, change) => {
+])("an invalid progress file is rejected with its cause: %s", (cause, change) => {
 	const computer = new Computer();
-	expect(() => computer.import(change(sample()))).toThrow(cause);
+	expect(() => computer.import(change(sampleFileText()))).toThrow(cause);
 	expect(computer.store.list()).toEqual([]);
 });

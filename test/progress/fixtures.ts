@@ -20,10 +20,11 @@ export function temporaryFolder(): string {
 	return folder;
 }
 
-let writers = 0;
-export const newWriter = (): string => (++writers).toString(16).padStart(16, "0");
+let writerCount = 0;
+/** Returns a new writer id. A writer is one open lesson page that appends to a log. */
+export const newWriter = (): string => (++writerCount).toString(16).padStart(16, "0");
 
-/** One library, used without threads. All logs are those of the lesson `commit`. */
+/** The progress store of one computer's library, used without threads. All logs belong to the lesson `commit`. */
 export class Computer {
 	nowMs = 1_900_000_000_000;
 	readonly folder = temporaryFolder();

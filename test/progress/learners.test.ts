@@ -9,9 +9,9 @@ import { answer, copySampleLibrary } from "./fixtures.ts";
 
 const assignment = "0123456789abcdef";
 const student = { name: "Zoë Example", number: "7" };
-const practice = { lesson: "commit", assignment: null };
-const assigned = { lesson: "commit", assignment };
-const failures: unknown[] = [];
+const practiceLog = { lesson: "commit", assignment: null };
+const assignedLog = { lesson: "commit", assignment };
+const errors: unknown[] = [];
 let lab: TestLab;
 
 beforeEach(() => {
@@ -19,81 +19,81 @@ beforeEach(() => {
 });
 afterEach(async () => {
 	await lab.close();
-	expect(failures.splice(0)).toEqual([]);
+	expect(errors.splice(0)).toEqual([]);
 });
 
 async function openTab(learner: string | null = null): Promise<Learners> {
-	const learners = new Learners({ client: lab.window(), fail: (error) => failures.push(error), remembered: { get: () => learner, set: () => {} } });
+	const learners = new Learners({ client: lab.window(), fail: (error) => errors.push(error), remembered: { get: () => learner, set: () => {} } });
 	await learners.load();
 	return learners;
 }
 
 test("stepping back in an older tab keeps the lessons finished in another", async () => {
-	const older = await openTab();
-	const log = older.logStore(practice);
+	const olderTab = await openTab();
+	const log = olderTab.logStore(practiceLog);
 	await log.append([{ kind: "next", to: 1 }]);
-	const newer = await openTab(older.current?.id);
-	for (const lesson of ["quorum", "raft"]) await newer.logStore({ lesson, assignment: null }).append([{ kind: "finish" }]);
+	const newerTab = await openTab(olderTab.current?.id);
+	for (const lesson of ["quorum", "raft"]) await newerTab.logStore({ lesson, assignment: null }).append([{ kind: "finish" }]);
 	await log.append([{ kind: "back", to: 0 }]);
-	const reloaded = await openTab(older.current?.id);
+	const reloaded = await openTab(olderTab.current?.id);
 	expect(["commit", "quorum", "raft"].map((lesson) => reloaded.progressOf(lesson)?.isDone)).toEqual([false, true, true]);
 });
 
 test("a log store stays bound to its learner when another one begins", async () => {
 	const tab = await openTab();
 	const { id, people } = tab.begin([" Ada ", "Bo", "", "Ada"]);
-	const log = tab.logStore(practice);
+	const log = tab.logStore(practiceLog);
 	tab.begin(["Cy"]);
 	await log.append([answer("ours")]);
 	expect([people, tab.current?.people, tab.progressOf("commit")]).toEqual([["Ada", "Bo"], ["Cy"], null]);
 	tab.choose(id);
-	expect(await tab.logStore(practice).append([])).toEqual([answer("ours")]);
+	expect(await tab.logStore(practiceLog).append([])).toEqual([answer("ours")]);
 });
 
-test("after a restart, the name or the number finds the assigned work", async () => {
-	const before = await openTab();
-	await before.beginAssignedWork(assignment, student);
-	await before.logStore(assigned).append([answer("kept")]);
+test("after a restart, assigned work is found by the student's name or number", async () => {
+	const tabBeforeRestart = await openTab();
+	await tabBeforeRestart.beginAssignedWork(assignment, student);
+	await tabBeforeRestart.logStore(assignedLog).append([answer("kept")]);
 	await lab.service.close();
 	lab = testLab(lab.folder);
-	const after = await openTab();
-	const { all } = after.store.get();
+	const tabAfterRestart = await openTab();
+	const { all } = tabAfterRestart.store.get();
 	const find = (name: string, number = "") => knownStudents(all, assignment, { name, number });
 	expect([find("example,  ZOE"), find("Z.", "7"), find("Bo")]).toMatchObject([[{ work: { student } }], [{ work: { student } }], []]);
 	expect(["exam zoe", "7", "bo"].map((query) => searchLearners(all, query).length)).toEqual([1, 1, 0]);
-	after.choose(all[0]?.id ?? null);
-	await after.beginAssignedWork(assignment, student);
-	expect(await after.logStore(assigned).append([])).toEqual([answer("kept")]);
+	tabAfterRestart.choose(all[0]?.id ?? null);
+	await tabAfterRestart.beginAssignedWork(assignment, student);
+	expect(await tabAfterRestart.logStore(assignedLog).append([])).toEqual([answer("kept")]);
 });
 
-test("dropping an assigned work keeps another tab's answers", async () => {
-	const stale = await openTab();
-	await stale.beginAssignedWork(assignment, student);
-	const working = await openTab(stale.current?.id);
-	const log = working.logStore(assigned);
+test("dropping assigned work in one tab keeps another tab's answers", async () => {
+	const staleTab = await openTab();
+	await staleTab.beginAssignedWork(assignment, student);
+	const workingTab = await openTab(staleTab.current?.id);
+	const log = workingTab.logStore(assignedLog);
 	await log.append([answer("one")]);
-	await stale.dropAssignedWork(assignment);
-	expect(stale.assignedWork(assignment)).toBeNull();
+	await staleTab.dropAssignedWork(assignment);
+	expect(staleTab.assignedWork(assignment)).toBeNull();
 	expect(await log.append([answer("two")])).toEqual([answer("one"), answer("two")]);
-	expect(working.assignedWork(assignment)?.student).toEqual(student);
+	expect(workingTab.assignedWork(assignment)?.student).toEqual(student);
 });
 
-test("a corrected name keeps the answers of its student number", async () => {
+test("correcting a name keeps the answers if the student number is the same", async () => {
 	const tab = await openTab();
 	await tab.beginAssignedWork(assignment, student);
-	await tab.logStore(assigned).append([answer("kept")]);
+	await tab.logStore(assignedLog).append([answer("kept")]);
 	await tab.dropAssignedWork(assignment);
 	const corrected = { ...student, name: "Zoë Sample" };
 	expect([corrected, { ...student, number: "8" }].map((typed) => hasWork(tab.current, assignment, typed))).toEqual([true, false]);
 	await tab.beginAssignedWork(assignment, corrected);
 	expect(tab.assignedWork(assignment)?.student).toEqual(corrected);
-	expect(await tab.logStore(assigned).append([])).toEqual([answer("kept")]);
+	expect(await tab.logStore(assignedLog).append([])).toEqual([answer("kept")]);
 });
 
 test("reset deletes practice only, and an open lesson cannot bring back a removed learner", async () => {
 	const tab = await openTab();
 	await tab.beginAssignedWork(assignment, student);
-	const logs = [tab.logStore(practice), tab.logStore(assigned)] as const;
+	const logs = [tab.logStore(practiceLog), tab.logStore(assignedLog)] as const;
 	for (const log of logs) await log.append([answer("one")]);
 	await tab.reset();
 	expect(await Promise.all(logs.map((log) => log.append([])))).toEqual([[], [answer("one")]]);
@@ -106,9 +106,9 @@ test("a learner who could not be saved is created when an append is retried", as
 	const tab = await openTab();
 	mkdirSync(join(lab.folder, ".progress.db"));
 	tab.begin(["Ada"]);
-	const log = tab.logStore(practice);
+	const log = tab.logStore(practiceLog);
 	await expect(log.append([answer("one")])).rejects.toThrow("cannot be saved");
-	expect(failures.splice(0)).toHaveLength(1);
+	expect(errors.splice(0)).toHaveLength(1);
 	rmdirSync(join(lab.folder, ".progress.db"));
 	expect(await log.append([answer("one")])).toEqual([answer("one")]);
 	expect((await openTab()).store.get().all).toMatchObject([{ people: ["Ada"] }]);
@@ -119,10 +119,10 @@ test("the first list includes the migrated learners", async () => {
 	expect((await openTab()).store.get().all.map(({ people }) => people)).toEqual([["Ada"], ["Zoë", "Bo"]]);
 });
 
-test("a progress file changes the learner and returns to the open assignment; an invalid file does neither", async () => {
+test("opening a progress file switches the learner and returns to the open assignment; an invalid file does neither", async () => {
 	const learners = await openTab();
 	const ada = learners.begin(["Ada"]);
-	void learners.logStore(practice).append([answer("in flight")]);
+	void learners.logStore(practiceLog).append([answer("in flight")]);
 	const text = readFileSync(lab.service.files.get(await learners.exportFile(ada, "Ada.json")).path, "utf8");
 	await learners.remove(ada.id);
 	learners.begin(["Bo"]);
@@ -131,13 +131,13 @@ test("a progress file changes the learner and returns to the open assignment; an
 		state: { page: "assignment" as const },
 		goHome: vi.fn(),
 		notify: vi.fn(),
-		attempt: <Reply>(reply: Promise<Reply>) => reply.catch((error) => void failures.push(error)),
+		attempt: <Reply>(reply: Promise<Reply>) => reply.catch((error) => void errors.push(error)),
 	};
 	for (const content of ["", "{}"]) expect(await continueWithFile(app, new File([content], "notes.json"))).toBe(false);
 	expect(app.notify).toHaveBeenCalledWith("warning", "“notes.json” is empty.", expect.anything());
-	expect(failures.splice(0)).toMatchObject([{ message: "“notes.json” is not a progress file." }]);
+	expect(errors.splice(0)).toMatchObject([{ message: "“notes.json” is not a progress file." }]);
 	expect(learners.current?.people).toEqual(["Bo"]);
 	expect(await continueWithFile(app, new File([text], "Ada.json"))).toBe(true);
 	expect(app.goHome).toHaveBeenCalledExactlyOnceWith("assignment");
-	expect(await learners.logStore(practice).append([])).toEqual([answer("in flight")]);
+	expect(await learners.logStore(practiceLog).append([])).toEqual([answer("in flight")]);
 });

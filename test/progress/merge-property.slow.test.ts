@@ -2,9 +2,9 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { answer, Computer, computerWithAda, draft, newWriter } from "./fixtures.ts";
 
-const fileOf = (computer: Computer): Uint8Array => computer.transfer.exportFile("ada");
+const exportFile = (computer: Computer): Uint8Array => computer.transfer.exportFile("ada");
 
-test("computers that exchange files in any order converge, and lose or repeat no answer", () => {
+test("computers that exchange progress files in any order converge, and neither lose nor duplicate an answer", () => {
 	const step = fc.record({
 		kind: fc.constantFrom("answer", "draft", "draft", "reload", "export", "import"),
 		on: fc.nat(2),
@@ -13,9 +13,9 @@ test("computers that exchange files in any order converge, and lose or repeat no
 	});
 	const property = fc.property(fc.array(step, { minLength: 15, maxLength: 40 }), (steps) => {
 		const first = computerWithAda();
-		const files = [fileOf(first)];
+		const files = [exportFile(first)];
 		const computers = [first, new Computer(), new Computer()];
-		for (const computer of computers) computer.import(fileOf(first));
+		for (const computer of computers) computer.import(exportFile(first));
 		const writers = computers.map(newWriter);
 		const answers = ["first"];
 		const lastDrafts = new Map<string, string>();
@@ -25,7 +25,7 @@ test("computers that exchange files in any order converge, and lose or repeat no
 			computer.nowMs += clockChangeMs;
 			const before = answersOn(computer);
 			if (kind === "reload") writers[on] = newWriter();
-			else if (kind === "export") files.push(fileOf(computer));
+			else if (kind === "export") files.push(exportFile(computer));
 			else if (kind === "import") computer.import(files[pick % files.length] as Uint8Array);
 			else {
 				computer.append("ada", [{ ...answer(text), kind }], { writer });
@@ -35,7 +35,7 @@ test("computers that exchange files in any order converge, and lose or repeat no
 			}
 			expect(answersOn(computer).filter((given) => before.includes(given))).toEqual(before);
 		}
-		for (const file of computers.map(fileOf)) for (const computer of computers) computer.import(file);
+		for (const file of computers.map(exportFile)) for (const computer of computers) computer.import(file);
 		const merged = first.log("ada");
 		for (const file of files) first.import(file);
 		for (const computer of computers) expect([computer.store.list().length, computer.log("ada")]).toEqual([1, merged]);

@@ -2,42 +2,42 @@ import { expect, test } from "vitest";
 import { answer, Computer, computerWithAda } from "./fixtures.ts";
 
 const assignment = "0123456789abcdef";
-const fileOf = (computer: Computer): Uint8Array => computer.transfer.exportFile("ada");
+const exportFile = (computer: Computer): Uint8Array => computer.transfer.exportFile("ada");
 
-test("a name corrected on another computer comes back, and an older file does not undo it", () => {
+test("a name corrected on another computer is imported, and an older file does not revert it", () => {
 	const [school, home] = [computerWithAda(), new Computer()];
-	const older = fileOf(school);
-	home.import(older);
+	const olderFile = exportFile(school);
+	home.import(olderFile);
 	home.store.rename({ learner: "ada", people: ["Ada L."] });
-	school.import(fileOf(home));
-	school.import(older);
+	school.import(exportFile(home));
+	school.import(olderFile);
 	expect(school.store.list()).toMatchObject([{ people: ["Ada L."] }]);
 });
 
 test("copies with different names and different work stay separate learners", () => {
 	const [school, home] = [computerWithAda(), new Computer()];
-	home.import(fileOf(school));
+	home.import(exportFile(school));
 	home.store.rename({ learner: "ada", people: ["Bo"] });
 	home.append("ada", [answer("by Bo")]);
 	school.append("ada", [answer("by Ada")]);
-	const bo = school.import(fileOf(home));
-	expect(school.import(fileOf(home)).id).toBe(bo.id);
+	const bo = school.import(exportFile(home));
+	expect(school.import(exportFile(home)).id).toBe(bo.id);
 	expect(school.log("ada")).toEqual([answer("first"), answer("by Ada")]);
 	expect(school.log(bo.id)).toEqual([answer("first"), answer("by Bo")]);
 });
 
-test("a file does not merge into a namesake who has work", () => {
+test("an imported file is not merged into a learner with the same name who already has work", () => {
 	const home = new Computer();
 	home.store.create({ learner: "namesake", people: ["Ada"] });
 	home.append("namesake", [answer("mine")]);
-	expect(home.import(fileOf(computerWithAda()), "namesake").id).toBe("ada");
+	expect(home.import(exportFile(computerWithAda()), "namesake").id).toBe("ada");
 	expect(home.log("namesake")).toEqual([answer("mine")]);
 });
 
 test("typing the name before opening the file creates no duplicate on either computer", () => {
 	const [school, home] = [computerWithAda(), new Computer()];
 	home.store.create({ learner: "typed", people: ["ada"] });
-	expect(home.import(fileOf(school), "typed").id).toBe("typed");
+	expect(home.import(exportFile(school), "typed").id).toBe("typed");
 	home.append("typed", [answer("second")]);
 	expect(school.import(home.transfer.exportFile("typed")).id).toBe("ada");
 	expect(school.log("ada")).toEqual([answer("first"), answer("second")]);
@@ -48,7 +48,7 @@ test.each([
 	["another number, and so another seed, stays apart", "2", [[answer("school")], [answer("home")]]],
 ])("an assignment begun on a second computer with %s", (_, homeNumber, logs) => {
 	const [school, home] = [computerWithAda(), new Computer()];
-	home.import(fileOf(school));
+	home.import(exportFile(school));
 	home.nowMs += 60_000;
 	for (const [computer, number, text] of [
 		[school, "1", "school"],
@@ -57,7 +57,7 @@ test.each([
 		const { learner } = computer.store.selectWork({ learner: "ada", assignment, student: { name: "Ada", number } });
 		computer.append("ada", [answer(text)], { work: learner.works[0]?.work ?? null });
 	}
-	const works = school.import(fileOf(home)).works.toSorted((a, b) => Number(a.student.number) - Number(b.student.number));
+	const works = school.import(exportFile(home)).works.toSorted((a, b) => Number(a.student.number) - Number(b.student.number));
 	expect(works.map(({ work }) => school.log("ada", work))).toEqual(logs);
 	expect(works.filter(({ isActive }) => isActive)).toMatchObject([{ student: { number: homeNumber } }]);
 });

@@ -8,10 +8,10 @@ import { answer, computerWithAda, copySampleLibrary, newWriter, temporaryFolder 
 
 afterEach(killHosts);
 
-const key = { learner: "ada", work: null, lesson: "commit" };
+const logKey = { learner: "ada", work: null, lesson: "commit" };
 const create = ({ client }: HostProcess) => client.call("progress.create", { learner: "ada", people: ["Ada"] });
-const append = ({ client }: HostProcess, actions: ActionLog) => client.call("progress.append", { ...key, writer: newWriter(), actions });
-const read = async ({ client }: HostProcess): Promise<ActionLog> => (await client.call("progress.read", key)).log;
+const append = ({ client }: HostProcess, actions: ActionLog) => client.call("progress.append", { ...logKey, writer: newWriter(), actions });
+const read = async ({ client }: HostProcess): Promise<ActionLog> => (await client.call("progress.read", logKey)).log;
 
 test("two processes migrate one library and append to one log without losing an entry", async () => {
 	const library = temporaryFolder();
@@ -35,9 +35,9 @@ test("a process killed while it writes keeps every acknowledged append, and no p
 	for (const writesBeforeKill of [1, 2, 3, 5, 8, 13]) {
 		const host = await startHost({ library: computer.folder });
 		let acknowledged = await read(host);
-		let writes = 0;
+		let writeCount = 0;
 		const watcher = watch(computer.folder, (_, name) => {
-			if (name === ".progress.db" && ++writes === writesBeforeKill) host.child.kill("SIGKILL");
+			if (name === ".progress.db" && ++writeCount === writesBeforeKill) host.child.kill("SIGKILL");
 		});
 		const batch = Array.from({ length: 10 }, (_, index) => answer(String(index).repeat(2_000)));
 		const appendUntilKilled = async (): Promise<never> => {
@@ -56,10 +56,10 @@ test("an append waits for another program's lock, while the host answers other c
 	await read(host);
 	const other = Database.open(computer.databasePath, "write");
 	other.execute("BEGIN EXCLUSIVE");
-	const waiting = append(host, [answer("second")]);
+	const pendingAppend = append(host, [answer("second")]);
 	expect((await host.client.call("labs.list", {})).labs).not.toEqual([]);
 	other.close();
-	expect((await waiting).log).toEqual([answer("first"), answer("second")]);
+	expect((await pendingAppend).log).toEqual([answer("first"), answer("second")]);
 });
 
 const wrapper = ["unshare", "--user", "--map-root-user", "--mount"];

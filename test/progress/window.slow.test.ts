@@ -14,7 +14,7 @@ const fixture = setUpWindow({
 	},
 });
 const { driver } = fixture;
-const learnersNamed = (name: string): number => new ProgressStore(fixture.library).list().filter(({ people }) => people.join(", ") === name).length;
+const countLearnersNamed = (name: string): number => new ProgressStore(fixture.library).list().filter(({ people }) => people.join(", ") === name).length;
 
 async function selectInMenu(item: string): Promise<void> {
 	await driver.button(/^Working:/).click();
@@ -27,14 +27,14 @@ async function openAssignmentAs(name: string): Promise<void> {
 	await driver.keyboard.press("Enter");
 }
 
-test("a known name continues an assignment with its answers", async () => {
+test("entering a known name continues the assignment with that learner's answers", async () => {
 	await openAssignmentAs("ada");
 	await driver.button(/^Continue as Ada, number 1001/).click();
 	await driver.page.getByText("2 of 2 answers").waitFor();
-	expect([learnersNamed("Ada"), learnersNamed("ada")]).toEqual([1, 0]);
+	expect([countLearnersNamed("Ada"), countLearnersNamed("ada")]).toEqual([1, 0]);
 });
 
-test("a namesake starts an assignment separately, and can correct the number", async () => {
+test("a second student with the same name starts the assignment separately, and can correct the student number", async () => {
 	await openAssignmentAs("Ada");
 	await driver.button("No, start separately").click();
 	await driver.button("Correct the name…").click();
@@ -43,10 +43,10 @@ test("a namesake starts an assignment separately, and can correct the number", a
 	await driver.button("No, start separately").click();
 	await driver.page.getByText("Name: Ada, number 1002").waitFor();
 	await driver.page.getByText("0 of 2 answers").waitFor();
-	expect(learnersNamed("Ada")).toBe(2);
+	expect(countLearnersNamed("Ada")).toBe(2);
 });
 
-test("the learner dialog offers a known name, and lets a namesake start separately", async () => {
+test("the learner dialog offers to continue as a known learner, or to start separately under the same name", async () => {
 	await driver.button("Who is working?").click();
 	await driver.page.getByLabel("Name 1").fill("student 3");
 	await driver.keyboard.press("Enter");
@@ -56,10 +56,10 @@ test("the learner dialog offers a known name, and lets a namesake start separate
 	await driver.page.getByLabel("Name 1").fill("Student 3");
 	await driver.button("Begin").click();
 	await driver.button("No, start separately").click();
-	await expect.poll(() => learnersNamed("Student 3"), { timeout: 30_000 }).toBe(2);
+	await expect.poll(() => countLearnersNamed("Student 3"), { timeout: 30_000 }).toBe(2);
 });
 
-test("a learner is found among many, finishes with a file, and continues with it", async () => {
+test("a learner searches for their name, saves a progress file, is removed, and continues from the file", async () => {
 	const { page } = driver;
 	await page.getByText("1 file with earlier progress cannot be loaded").waitFor();
 	await driver.button("Who is working?").click();
@@ -69,11 +69,11 @@ test("a learner is found among many, finishes with a file, and continues with it
 	const file = await fixture.lab.saveFile(() => driver.button("Save and finish").click());
 	await driver.button("Remove from this computer").click();
 	await driver.button("Who is working?").click();
-	expect(learnersNamed("Zoë, Bo")).toBe(0);
+	expect(countLearnersNamed("Zoë, Bo")).toBe(0);
 	await fixture.lab.chooseFile(file, () => driver.button("Continue with a file…").click());
 	await page.getByText("Lesson 26, step 5").waitFor();
 	await selectInMenu("Begin all lessons again…");
 	await driver.button("Delete answers and progress").click();
 	await page.getByText("Lesson 1", { exact: true }).waitFor();
-	expect(learnersNamed("Zoë, Bo")).toBe(1);
+	expect(countLearnersNamed("Zoë, Bo")).toBe(1);
 });
