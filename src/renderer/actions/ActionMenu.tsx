@@ -26,6 +26,7 @@ export interface GroupTarget {
 
 export type ActionTarget = Target | GroupTarget;
 
+/** The target of an open menu and the menu's screen position. */
 export interface MenuTarget {
 	readonly target: ActionTarget;
 	readonly x: number;
@@ -118,7 +119,7 @@ interface ActionMenuProps {
 export function ActionMenu({ app, run, menu, onClose }: ActionMenuProps): ReactElement {
 	// Re-render while open: a state change can enable or disable actions.
 	useStore(run.store, (state) => (menu === null ? null : state.listed));
-	const onClosed = (event: Event): void => {
+	const restoreFocus = (event: Event): void => {
 		event.preventDefault();
 		// If the action opened a dialog, the dialog keeps the focus.
 		if (app.state.dialog === null) returnFocus();
@@ -133,7 +134,7 @@ export function ActionMenu({ app, run, menu, onClose }: ActionMenuProps): ReactE
 			)}
 			{menu !== null && (
 				<Menu.Portal>
-					<Menu.Content className="menu" side="right" align="start" collisionPadding={8} aria-label={nameOf(run, menu.target)} onCloseAutoFocus={onClosed}>
+					<Menu.Content className="menu" side="right" align="start" collisionPadding={8} aria-label={nameOf(run, menu.target)} onCloseAutoFocus={restoreFocus}>
 						<Menu.Label className="menu-label label">{nameOf(run, menu.target)}</Menu.Label>
 						<Items actions={actionsOf(run, menu.target)} onChoose={(action) => performAction(app, run, menu.target, action, menu)} />
 					</Menu.Content>

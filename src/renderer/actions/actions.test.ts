@@ -9,8 +9,8 @@ import { linkActions } from "./link-actions.ts";
 import { messageActions } from "./message-actions.ts";
 import { nodeActions } from "./node-actions.ts";
 
-const idle = { services: [] };
-const plan = tinyPlan({ nodes: { a: idle, b: idle, c: idle }, links: [{ a: "a", b: "b" }] }, new Map());
+const emptyNode = { services: [] };
+const plan = tinyPlan({ nodes: { a: emptyNode, b: emptyNode, c: emptyNode }, links: [{ a: "a", b: "b" }] }, new Map());
 const up = { status: "up", factorMilli: 1_000 } as NodeView;
 const down = { ...up, status: "down" } as NodeView;
 const healthy: LinkView = { name: "", forward: "up", backward: "up", dropped: 0, changes: [] };

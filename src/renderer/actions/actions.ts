@@ -34,8 +34,9 @@ export interface Action {
 	readonly id: string;
 	readonly label: string;
 	readonly icon: ActionIcon;
+	/** Keyboard shortcut. */
 	readonly key?: string;
-	/** The command to send; unset for the other kinds of action. */
+	/** The command line to send; unset for the other kinds of action. */
 	readonly line?: string;
 	/** Why the action is not possible in the current state; unset if it is. */
 	readonly disabledReason?: string | undefined;
@@ -53,9 +54,9 @@ export function flattenActions(actions: readonly Action[]): readonly Action[] {
 }
 
 /** The command that partitions the selected nodes from the rest; undefined if either side is empty. */
-export function partitionCommand(plan: Plan, picked: ReadonlySet<number>): string | undefined {
-	const inside = plan.nodes.map((_, node) => node).filter((node) => picked.has(node));
-	const outside = plan.nodes.map((_, node) => node).filter((node) => !picked.has(node));
+export function partitionCommand(plan: Plan, selectedNodes: ReadonlySet<number>): string | undefined {
+	const inside = plan.nodes.map((_, node) => node).filter((node) => selectedNodes.has(node));
+	const outside = plan.nodes.map((_, node) => node).filter((node) => !selectedNodes.has(node));
 	if (inside.length === 0 || outside.length === 0) return undefined;
 	return formatCommand({ kind: "partition", groups: [inside, outside] }, plan);
 }

@@ -13,31 +13,31 @@ const labels = strings.actions;
 export function linkActions(plan: Plan, link: number, view: LinkView | undefined): readonly Action[] {
 	const names = planIndexOf(plan).vertexNames;
 	const { a, b, forward } = plan.links[link] as Plan["links"][number];
-	const [from, to] = [names[a] ?? "", names[b] ?? ""];
+	const [nameA, nameB] = [names[a] ?? "", names[b] ?? ""];
 	const commandFor = (kind: "cut" | "clog" | "heal", direction: LinkDirection = "both"): string => formatCommand({ kind, link, direction }, plan);
-	const set = (property: LinkProperty, value: number): string => formatCommand({ kind: "setLink", link, direction: "both", property, value }, plan);
-	const prefixFor = (property: LinkProperty): string => `set link ${from} ${to} ${property} `;
+	const setCommand = (property: LinkProperty, value: number): string => formatCommand({ kind: "setLink", link, direction: "both", property, value }, plan);
+	const prefixFor = (property: LinkProperty): string => `set link ${nameA} ${nameB} ${property} `;
 	const isUp = view === undefined || linkStateOf(view) === "up" || linkStateOf(view) === "changed";
 	const isClogged = view?.forward === "clogged" && view.backward === "clogged";
 	const isChanged = (property: LinkProperty): boolean => view?.changes.some((change) => change.startsWith(`${property} `)) ?? false;
 	const resetActions = (property: "floorUs" | "lossRatio"): readonly Action[] =>
-		isChanged(property) ? [{ id: `${property}AsMade`, label: labels.resetToLab, icon: "heal", line: set(property, forward[property]) }] : [];
+		isChanged(property) ? [{ id: `${property}AsMade`, label: labels.resetToLab, icon: "heal", line: setCommand(property, forward[property]) }] : [];
 	return [
 		isUp
 			? { id: "cut", label: labels.cut, icon: "cut", key: "x", line: commandFor("cut") }
 			: { id: "heal", label: labels.heal, icon: "heal", key: "x", line: commandFor("heal") },
 		...(isUp && (view?.changes.length ?? 0) > 0 ? [{ id: "heal", label: labels.heal, icon: "heal" as const, line: commandFor("heal") }] : []),
 		{ id: "clog", label: labels.clog, icon: "clog", key: "z", line: commandFor("clog"), disabledReason: isClogged ? labels.disabledReasons.clog : undefined },
-		{ id: "oneWayMenu", label: labels.oneWay, icon: "oneWay", items: oneWayActions({ from, to, view, commandFor }) },
+		{ id: "oneWayMenu", label: labels.oneWay, icon: "oneWay", items: oneWayActions({ from: nameA, to: nameB, view, commandFor }) },
 		{
 			id: "lossMenu",
 			label: labels.losses,
 			icon: "loss",
 			hasSeparator: true,
 			items: [
-				{ id: "loss", label: labels.lossOf("10%"), icon: "loss", line: set("lossRatio", 0.1) },
-				{ id: "loss50", label: labels.lossOf("50%"), icon: "loss", line: set("lossRatio", 0.5) },
-				{ id: "noLoss", label: labels.noLoss, icon: "loss", line: set("lossRatio", 0) },
+				{ id: "loss", label: labels.lossOf("10%"), icon: "loss", line: setCommand("lossRatio", 0.1) },
+				{ id: "loss50", label: labels.lossOf("50%"), icon: "loss", line: setCommand("lossRatio", 0.5) },
+				{ id: "noLoss", label: labels.noLoss, icon: "loss", line: setCommand("lossRatio", 0) },
 				...resetActions("lossRatio"),
 				{ id: "lossBy", label: labels.otherValue, icon: "command", commandPrefix: prefixFor("lossRatio") },
 			],
@@ -47,8 +47,8 @@ export function linkActions(plan: Plan, link: number, view: LinkView | undefined
 			label: labels.latencies,
 			icon: "delay",
 			items: [
-				{ id: "latency", label: labels.latencyOf("100 ms"), icon: "delay", line: set("floorUs", 100_000) },
-				{ id: "latency1s", label: labels.latencyOf("1 s"), icon: "delay", line: set("floorUs", 1_000_000) },
+				{ id: "latency", label: labels.latencyOf("100 ms"), icon: "delay", line: setCommand("floorUs", 100_000) },
+				{ id: "latency1s", label: labels.latencyOf("1 s"), icon: "delay", line: setCommand("floorUs", 1_000_000) },
 				...resetActions("floorUs"),
 				{ id: "latencyBy", label: labels.otherValue, icon: "command", commandPrefix: prefixFor("floorUs") },
 				{ id: "jitterBy", label: labels.jitter, icon: "command", commandPrefix: prefixFor("jitterUs") },
@@ -79,11 +79,11 @@ interface LinkContext {
 
 /** Actions per direction: cut or hold a working direction, heal a broken one. */
 function oneWayActions({ from, to, view, commandFor }: LinkContext): readonly Action[] {
-	const ends = [
+	const directions = [
 		["forward", from, to],
 		["backward", to, from],
 	] as const;
-	return ends.flatMap(([direction, a, b], index): readonly Action[] => {
+	return directions.flatMap(([direction, a, b], index): readonly Action[] => {
 		const hasSeparator = index > 0;
 		if ((view?.[direction] ?? "up") !== "up")
 			return [{ id: `heal ${direction}`, label: labels.healOneWay(a, b), icon: "heal", line: commandFor("heal", direction), hasSeparator }];

@@ -9,12 +9,12 @@ import { clockActions, slowActions } from "./clock-actions.ts";
 import { type LifecycleVerb, lifecycleDisabledReason } from "./disabled-reason.ts";
 
 const labels = strings.actions;
-/** Further drives are reached through the palette. */
+/** Maximum number of drives with a menu item. The others are reached through the palette. */
 const drivesShownMax = 6;
 
 /** The default action comes first: restart for a down node, otherwise crash. */
 export function nodeActions(plan: Plan, node: number, view: NodeView | undefined, isPicked: boolean): readonly Action[] {
-	const line = (command: Command): string => formatCommand(command, plan);
+	const format = (command: Command): string => formatCommand(command, plan);
 	const nodes = [node];
 	const name = plan.nodes[node]?.name ?? "";
 	const isDown = view?.status === "down";
@@ -23,16 +23,16 @@ export function nodeActions(plan: Plan, node: number, view: NodeView | undefined
 	const reasonFor = (verb: LifecycleVerb): string | undefined =>
 		view === undefined ? undefined : lifecycleDisabledReason(verb, nodes, { plan, nodes: { [node]: view } });
 	const others = plan.nodes.map((_, other) => other).filter((other) => other !== node);
-	const isolate: Action = { id: "isolate", label: labels.isolate, icon: "isolate", line: line({ kind: "partition", groups: [nodes, others] }) };
+	const isolate: Action = { id: "isolate", label: labels.isolate, icon: "isolate", line: format({ kind: "partition", groups: [nodes, others] }) };
 	return [
 		isDown
-			? { id: "restart", label: labels.restart, icon: "power", key: "x", line: line({ kind: "restart", nodes }) }
-			: { id: "crash", label: labels.crash, icon: "powerOff", key: "x", line: line({ kind: "crash", nodes }) },
+			? { id: "restart", label: labels.restart, icon: "power", key: "x", line: format({ kind: "restart", nodes }) }
+			: { id: "crash", label: labels.crash, icon: "powerOff", key: "x", line: format({ kind: "crash", nodes }) },
 		isPaused
-			? { id: "resume", label: labels.resume, icon: "play", key: "z", line: line({ kind: "resume", nodes }) }
-			: { id: "pause", label: labels.pause, icon: "pause", key: "z", line: line({ kind: "pause", nodes }), disabledReason: reasonFor("pause") },
+			? { id: "resume", label: labels.resume, icon: "play", key: "z", line: format({ kind: "resume", nodes }) }
+			: { id: "pause", label: labels.pause, icon: "pause", key: "z", line: format({ kind: "pause", nodes }), disabledReason: reasonFor("pause") },
 		isSlow
-			? { id: "fast", label: labels.fast, icon: "turtle", key: "s", line: line({ kind: "slow", nodes, factorMilli: 1_000 }) }
+			? { id: "fast", label: labels.fast, icon: "turtle", key: "s", line: format({ kind: "slow", nodes, factorMilli: 1_000 }) }
 			: { id: "slowMenu", label: labels.slow, icon: "turtle", items: slowActions(plan, nodes, name) },
 		...(others.length === 0 ? [] : [isolate]),
 		{ id: "diskMenu", label: labels.disk, icon: "drive", items: driveActions(plan, node), hasSeparator: true },
@@ -47,18 +47,18 @@ export function nodeActions(plan: Plan, node: number, view: NodeView | undefined
 
 function driveActions(plan: Plan, node: number): readonly Action[] {
 	const name = plan.nodes[node]?.name ?? "";
-	const drives = plan.nodes[node]?.disk.drives ?? 0;
-	const fail = (drive: number): Action => ({
+	const driveCount = plan.nodes[node]?.disk.drives ?? 0;
+	const failDriveAction = (drive: number): Action => ({
 		id: `failDrive${drive}`,
-		label: drives === 1 ? labels.failDrive : labels.failDriveOf(drive),
+		label: driveCount === 1 ? labels.failDrive : labels.failDriveOf(drive),
 		icon: "drive",
 		line: formatCommand({ kind: "failDrive", nodes: [node], drive }, plan),
 	});
 	return [
 		{ id: "wipe", label: labels.wipe, icon: "wipe", line: formatCommand({ kind: "wipe", nodes: [node] }, plan) },
-		...Array.from({ length: Math.min(drives, drivesShownMax) }, (_, drive) => fail(drive)),
-		...(drives > drivesShownMax
-			? [{ id: "failDriveBy", label: labels.failDriveBy(drives), icon: "command" as const, commandPrefix: `fail drive ${name} ` }]
+		...Array.from({ length: Math.min(driveCount, drivesShownMax) }, (_, drive) => failDriveAction(drive)),
+		...(driveCount > drivesShownMax
+			? [{ id: "failDriveBy", label: labels.failDriveBy(driveCount), icon: "command" as const, commandPrefix: `fail drive ${name} ` }]
 			: []),
 	];
 }

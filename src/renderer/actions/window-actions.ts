@@ -23,8 +23,8 @@ function focusedPosition(): Point | undefined {
 	return { x, y: bottom };
 }
 
-/** Runs the selected item's action with this shortcut, or explains why it cannot. */
-const onSelection =
+/** Creates a handler that runs the selected item's action with this shortcut, or explains why the action is unavailable. */
+const selectionShortcut =
 	(key: string): RunHandler =>
 	(run, app) => {
 		const { selection } = run.state;
@@ -60,7 +60,7 @@ const selectMessage =
 		if (run.state.selection?.kind === "message") document.querySelector<HTMLElement>(".topology-graph")?.focus({ preventScroll: true });
 	};
 
-function partition(run: RunController): void {
+function partitionSelectedNodes(run: RunController): void {
 	const line = partitionCommand(run.plan, run.state.picked);
 	if (line === undefined) return;
 	void run.command(line);
@@ -81,13 +81,13 @@ const runHandlers: { readonly [id in RunActionId]: RunHandler } = {
 	newBranch: (run) => void run.fork(shownUs(run.state)),
 	undo: (run) => void run.commands.undo(),
 	endRun: (run) => void run.commands.end(),
-	firstAction: onSelection("x"),
-	secondAction: onSelection("z"),
-	thirdAction: onSelection("s"),
+	firstAction: selectionShortcut("x"),
+	secondAction: selectionShortcut("z"),
+	thirdAction: selectionShortcut("s"),
 	selectForPartition: (run) => {
 		if (run.state.selection?.kind === "node") run.togglePicked(run.state.selection.node);
 	},
-	partition,
+	partition: partitionSelectedNodes,
 	palette: (_, app) => app.openDialog({ kind: "palette", line: "" }),
 	previousMessage: selectMessage(-1),
 	nextMessage: selectMessage(1),

@@ -15,8 +15,8 @@ import type { DiagramArrow, DiagramEvent } from "../../shared/drawing/timeline/t
 import { type CanvasContext, CanvasSurface } from "./canvas-surface.ts";
 
 /** Uses the SVG surface's width estimate, so that text measurement causes no differences. */
-const widthOf = (text: string, font: string): number => textWidth(text, sizeOf(font));
-const sizeOf = (font: string): number => Number(/([\d.]+)px/.exec(font)?.[1]);
+const measureWidth = (text: string, font: string): number => textWidth(text, parseFontSizePx(font));
+const parseFontSizePx = (font: string): number => Number(/([\d.]+)px/.exec(font)?.[1]);
 const round = (value: number): number => Math.round(value * 100) / 100 + 0;
 const describeShape = (kind: string, numbers: readonly number[], style: readonly (string | number | undefined)[]): string =>
 	[kind, ...numbers.map(round), ...style].join(" ");
@@ -71,14 +71,14 @@ class RecordingContext implements CanvasContext {
 	}
 	fillText(text: string, x: number, y: number): void {
 		const anchor = { left: "start", center: "middle", right: "end", start: "", end: "" }[this.textAlign];
-		this.shapes.push(describeShape("text", [x, y], [this.fillStyle, sizeOf(this.font), anchor, text]));
+		this.shapes.push(describeShape("text", [x, y], [this.fillStyle, parseFontSizePx(this.font), anchor, text]));
 	}
 }
 
-function pathNumbers(d: string): number[] {
+function parsePathNumbers(pathData: string): number[] {
 	const numbers: number[] = [];
 	// Bars use relative path commands (h, v) from their corner.
-	for (const [, command, values = ""] of d.matchAll(/([MLhv])([^MLhvZ]*)/g)) {
+	for (const [, command, values = ""] of pathData.matchAll(/([MLhv])([^MLhvZ]*)/g)) {
 		const args = values.trim().split(/ +/).map(Number);
 		if (command === "M" || command === "L") numbers.push(...args);
 		else if (command === "v" || (args[0] as number) > 0) numbers.push(args[0] as number);
@@ -86,34 +86,44 @@ function pathNumbers(d: string): number[] {
 	return numbers;
 }
 
-function shapesInSvg(text: string): readonly string[] {
+function parseSvgShapes(text: string): readonly string[] {
 	const shapes: string[] = [];
 	const root = new DOMParser().parseFromString(`<svg>${text}</svg>`, "image/svg+xml").documentElement as Element;
 	for (const element of root.getElementsByTagName("*")) {
-		const get = (name: string): string | null => element.getAttribute(name);
-		const numericAttributes = (...names: string[]): number[] => names.map((name) => Number(get(name)));
+		const attribute = (name: string): string | null => element.getAttribute(name);
+		const numericAttributes = (...names: string[]): number[] => names.map((name) => Number(attribute(name)));
 		if (element.parentNode?.nodeName === "clipPath") continue;
 		if (element.nodeName === "text") {
 			shapes.push(
 				describeShape("text", numericAttributes("x", "y"), [
-					get("fill") ?? "",
-					Number(get("font-size")),
-					get("text-anchor") ?? "start",
+					attribute("fill") ?? "",
+					Number(attribute("font-size")),
+					attribute("text-anchor") ?? "start",
 					element.textContent ?? "",
 				]),
 			);
 			continue;
 		}
-		const d = get("d") ?? "";
-		const kind = element.nodeName === "path" ? (d.includes("h") ? "rect" : "path") : element.nodeName;
+		const pathData = attribute("d") ?? "";
+		const kind = element.nodeName === "path" ? (pathData.includes("h") ? "rect" : "path") : element.nodeName;
 		if (!["rect", "path", "circle"].includes(kind)) continue;
 		const numbers =
-			kind === "circle" ? numericAttributes("cx", "cy", "r") : element.nodeName === "rect" ? numericAttributes("x", "y", "width", "height") : pathNumbers(d);
-		if (get("fill") !== "none") shapes.push(describeShape(`${kind} fill`, numbers, [get("fill") ?? "", round(Number(get("fill-opacity") ?? 1))]));
-		const stroke = get("stroke");
+			kind === "circle"
+				? numericAttributes("cx", "cy", "r")
+				: element.nodeName === "rect"
+					? numericAttributes("x", "y", "width", "height")
+					: parsePathNumbers(pathData);
+		if (attribute("fill") !== "none")
+			shapes.push(describeShape(`${kind} fill`, numbers, [attribute("fill") ?? "", round(Number(attribute("fill-opacity") ?? 1))]));
+		const stroke = attribute("stroke");
 		if (stroke === null) continue;
 		shapes.push(
-			describeShape(`${kind} stroke`, numbers, [stroke, round(Number(get("stroke-opacity") ?? 1)), Number(get("stroke-width")), get("stroke-dasharray") ?? ""]),
+			describeShape(`${kind} stroke`, numbers, [
+				stroke,
+				round(Number(attribute("stroke-opacity") ?? 1)),
+				Number(attribute("stroke-width")),
+				attribute("stroke-dasharray") ?? "",
+			]),
 		);
 	}
 	return shapes;
@@ -147,7 +157,7 @@ const plan = {
 	names: ["ask"],
 } as unknown as TimelineScene["plan"];
 
-function sceneFor(timeBase: TimelineScene["timeBase"], isDense: boolean): TimelineScene {
+function createScene(timeBase: TimelineScene["timeBase"], isDense: boolean): TimelineScene {
 	const strip = isLogicalTimeBase(timeBase) ? emptyStrip : layOutStrip(bands, 3);
 	const counts = [1, 0, 3, 9, 0, 0, 2, 2, 1];
 	return {
@@ -186,11 +196,11 @@ test.each([
 	["local", true],
 	["causal", true],
 ] as const)("canvas and SVG draw the same shapes (time base %s, density %s)", (timeBase, isDense) => {
-	const scene = sceneFor(timeBase, isDense);
+	const scene = createScene(timeBase, isDense);
 	const context = new RecordingContext();
 	const svg = new SvgSurface("test");
-	const hitAreas = drawTimeline(new CanvasSurface(context, widthOf), scene, new TimelineLayout(scene));
+	const hitAreas = drawTimeline(new CanvasSurface(context, measureWidth), scene, new TimelineLayout(scene));
 	expect(drawTimeline(svg, scene, new TimelineLayout(scene))).toEqual(hitAreas);
 	expect(context.shapes.length).toBeGreaterThan(20);
-	expect(shapesInSvg(svg.take())).toEqual(context.shapes);
+	expect(parseSvgShapes(svg.take())).toEqual(context.shapes);
 });

@@ -4,7 +4,7 @@ import { monoFont, sansFont } from "./fonts.ts";
 
 type FontStyle = Pick<TextStyle, "sizePx" | "weight" | "isMono">;
 
-function fontOf({ sizePx, weight = 400, isMono = false }: FontStyle): string {
+function toCssFont({ sizePx, weight = 400, isMono = false }: FontStyle): string {
 	return `${weight} ${sizePx}px ${isMono ? monoFont : sansFont}`;
 }
 
@@ -38,11 +38,11 @@ export interface CanvasContext {
 
 export class CanvasSurface implements Surface {
 	readonly #context: CanvasContext;
-	readonly #widthOf: (text: string, font: string) => number;
+	readonly #measureText: (text: string, font: string) => number;
 
-	constructor(context: CanvasContext, widthOf: (text: string, font: string) => number) {
+	constructor(context: CanvasContext, measureText: (text: string, font: string) => number) {
 		this.#context = context;
-		this.#widthOf = widthOf;
+		this.#measureText = measureText;
 		context.textBaseline = "alphabetic";
 	}
 
@@ -80,14 +80,14 @@ export class CanvasSurface implements Surface {
 
 	text(text: string, style: TextStyle): void {
 		const context = this.#context;
-		context.font = fontOf(style);
+		context.font = toCssFont(style);
 		context.textAlign = alignments[style.anchor ?? "start"];
 		context.fillStyle = style.fill;
 		context.fillText(text, style.x, style.y);
 	}
 
 	widthOf(text: string, style: FontStyle): number {
-		return this.#widthOf(text, fontOf(style));
+		return this.#measureText(text, toCssFont(style));
 	}
 
 	clipped({ x, y, width, height }: Area, draw: () => void): void {

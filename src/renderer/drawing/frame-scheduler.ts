@@ -32,7 +32,7 @@ export class FrameScheduler {
 	/** @returns a function that unregisters the drawing */
 	register(drawing: Drawing): () => void {
 		this.#drawings.push(drawing);
-		if (this.#requestId === null) this.#requestId = this.#frames.request(this.#step);
+		if (this.#requestId === null) this.#requestId = this.#frames.request(this.#onFrame);
 		return () => {
 			const index = this.#drawings.indexOf(drawing);
 			if (index >= 0) this.#drawings.splice(index, 1);
@@ -42,8 +42,8 @@ export class FrameScheduler {
 		};
 	}
 
-	#step = (nowMs: number): void => {
-		this.#requestId = this.#frames.request(this.#step);
+	#onFrame = (nowMs: number): void => {
+		this.#requestId = this.#frames.request(this.#onFrame);
 		let hasNewState = false;
 		for (const drawing of this.#drawings) hasNewState = drawing.move(nowMs) || hasNewState;
 		for (const drawing of this.#drawings) if (drawing.due() === "now") drawing.paint(nowMs);

@@ -34,8 +34,8 @@ function confirmUnload(event: BeforeUnloadEvent): void {
 
 export function LessonScreen({ lesson }: { readonly lesson: LessonController }): ReactElement {
 	const terms = useMemo(() => new Terms(lesson.state.lesson.terms, glossary), [lesson]);
-	const [shown, explain] = useState<Term | null>(null);
-	const explaining = useMemo(() => ({ terms, shown, explain }), [terms, shown]);
+	const [openTerm, setOpenTerm] = useState<Term | null>(null);
+	const termExplainer = useMemo(() => ({ terms, shown: openTerm, explain: setOpenTerm }), [terms, openTerm]);
 	// Never removed, because pending actions outlive the lesson page.
 	useEffect(() => window.addEventListener("beforeunload", confirmUnload), []);
 	useEffect(() => {
@@ -45,7 +45,7 @@ export function LessonScreen({ lesson }: { readonly lesson: LessonController }):
 	}, [lesson]);
 	return (
 		<LessonContext value={lesson}>
-			<TermExplainerContext value={explaining}>
+			<TermExplainerContext value={termExplainer}>
 				<Page />
 			</TermExplainerContext>
 		</LessonContext>
@@ -59,15 +59,15 @@ function Page(): ReactElement {
 	const isAssigned = useLessonState((state) => state.isAssigned);
 	const classPage = useLessonState((state) => state.classPage);
 	const canExplore = useLessonState((state) => state.work.isDone && state.run !== null && state.activity !== "running" && !wouldRevealAnswer(state));
-	const isAlone = useLessonState((state) => shownPoint(state, state.step) === null);
-	const layoutClass = classPage !== null ? `is-class shows-${classPage}` : isAlone ? "is-alone" : "";
-	const hasStage = classPage !== "text" && !isAlone;
+	const isTextOnly = useLessonState((state) => shownPoint(state, state.step) === null);
+	const layoutClass = classPage !== null ? `is-class shows-${classPage}` : isTextOnly ? "is-alone" : "";
+	const hasStage = classPage !== "text" && !isTextOnly;
 	const lessonNumber = useStore(app.store, ({ lessons }) => positionOnPath(lessons, lesson.id));
 	const title = lessonNumber === 0 ? lesson.title : `${lessonNumber}. ${lesson.title}`;
 	return (
 		<div className="lesson-screen">
 			<TopBar back={{ label: isAssigned ? strings.assignment.back : labels.all, onClick: () => app.lessons.leave() }} title={title}>
-				{classPage !== null && !isOnSummary && <PageButton />}
+				{classPage !== null && !isOnSummary && <ClassPageButton />}
 				{canExplore && (
 					<button type="button" className="button" onClick={() => void app.lessons.explore()}>
 						<Wrench aria-hidden="true" /> {labels.explore}
@@ -103,7 +103,7 @@ function SaveWarning(): ReactElement | null {
 }
 
 /** Switches the class view between text and drawing. */
-function PageButton(): ReactElement {
+function ClassPageButton(): ReactElement {
 	const lesson = useLesson();
 	const isText = useLessonState((state) => state.classPage === "text");
 	return (
@@ -118,7 +118,7 @@ function MoreMenu(): ReactElement {
 	const lesson = useLesson();
 	const isLocked = useLessonState(wouldRevealAnswer);
 	const hasRun = useLessonState(({ run, activity }) => run !== null && activity === "idle");
-	const isClass = useLessonState((state) => state.classPage !== null);
+	const isClassView = useLessonState((state) => state.classPage !== null);
 	const canExplore = !isLocked && hasRun;
 	return (
 		<Menu.Root modal={false}>
@@ -137,7 +137,7 @@ function MoreMenu(): ReactElement {
 						</span>
 					</Menu.Item>
 					<Menu.Item className="menu-item" onSelect={() => lesson.classView.toggle()}>
-						<Presentation size={16} aria-hidden="true" /> {isClass ? labels.classViewEnd : labels.classView}
+						<Presentation size={16} aria-hidden="true" /> {isClassView ? labels.classViewEnd : labels.classView}
 					</Menu.Item>
 				</Menu.Content>
 			</Menu.Portal>

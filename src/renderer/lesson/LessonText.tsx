@@ -8,6 +8,7 @@ import { strings } from "../strings.ts";
 import { useLesson, useLessonState } from "./context.ts";
 import type { Term, Terms } from "./terms.ts";
 
+/** Shares the lesson's terms, and the one whose definition is displayed, between the texts and the definition box. */
 export interface TermExplainer {
 	readonly terms: Terms;
 	readonly shown: Term | null;
@@ -25,11 +26,11 @@ interface LessonTextProps {
 }
 
 export function LessonText({ text, block, isLine = false }: LessonTextProps): ReactElement {
-	const filled = useLessonState((state) => withValues(text, state.values.byPosition[Math.max(0, block)], state.lesson));
-	const explaining = useContext(TermExplainerContext);
+	const interpolated = useLessonState((state) => withValues(text, state.values.byPosition[Math.max(0, block)], state.lesson));
+	const explainer = useContext(TermExplainerContext);
 	const lesson = useLesson();
-	const before = useLessonState((state) => textBefore(state.step, block));
-	const link = (label: string, href: string): ReactNode => {
+	const precedingText = useLessonState((state) => textBefore(state.step, block));
+	const renderLink = (label: string, href: string): ReactNode => {
 		const atUs = timeOfLink(href);
 		if (atUs === undefined) return label;
 		return (
@@ -39,15 +40,17 @@ export function LessonText({ text, block, isLine = false }: LessonTextProps): Re
 		);
 	};
 	// Inline text has no term buttons: in an answer option, a click must select the option.
-	const plain = (part: string): ReactNode =>
-		isLine || explaining === null ? part : <WithTerms text={part} whole={filled} before={before} explaining={explaining} />;
-	const markdown = <Markdown text={filled} headingLevel={3} code={(code) => <strong className="lesson-name">{code}</strong>} plain={plain} link={link} />;
+	const renderPlain = (part: string): ReactNode =>
+		isLine || explainer === null ? part : <WithTerms text={part} whole={interpolated} before={precedingText} explaining={explainer} />;
+	const markdown = (
+		<Markdown text={interpolated} headingLevel={3} code={(code) => <strong className="lesson-name">{code}</strong>} plain={renderPlain} link={renderLink} />
+	);
 	return isLine ? <span className="lesson-line">{markdown}</span> : <div className="lesson-text">{markdown}</div>;
 }
 
-const textBefore = ({ blocks }: StepProgress, block: number): string =>
+const textBefore = ({ blocks }: StepProgress, blockIndex: number): string =>
 	blocks
-		.slice(0, block)
+		.slice(0, blockIndex)
 		.map(({ block: earlier }) => ("text" in earlier ? earlier.text : ""))
 		.join("\n");
 

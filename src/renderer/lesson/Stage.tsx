@@ -31,11 +31,11 @@ const ServiceViewHost = lazy(async () => ({ default: (await import("../panels/Se
 /** Used if the lesson has no `::show` block. */
 const defaultBlock: BlockOf<"show"> = { kind: "show", view: "topology", heading: labels.cluster, series: [], highlight: [], hide: [] };
 /** Whether the view draws the nodes and links of the lab. */
-const isCluster = (view: string): boolean => view === "topology" || viewsByName.get(view)?.lessonCaptions !== undefined;
+const drawsCluster = (view: string): boolean => view === "topology" || viewsByName.get(view)?.lessonCaptions !== undefined;
 const hasOwnDrawing = (view: string): boolean => viewsByName.get(view)?.LessonDrawing !== undefined;
 const defaultShown: ShownBlock = { block: defaultBlock, index: -1, isStale: false };
 
-const roundedUs = (state: RunState): number => Math.round(shownUs(state) / 100_000) * 100_000;
+const roundedShownUs = (state: RunState): number => Math.round(shownUs(state) / 100_000) * 100_000;
 
 export function Stage(): ReactElement {
 	const run = useDrawnRun();
@@ -55,45 +55,52 @@ export function Stage(): ReactElement {
 
 function Drawings({ run }: { readonly run: RunController }): ReactElement {
 	const isRunning = useLessonState((state) => state.activity === "running");
-	const isGoal = useLessonState((state) => canIssueCommands(state) || openBlockOf(state.step)?.block.kind === "select");
-	const isActing = useLessonState(canIssueCommands);
+	const needsSelection = useLessonState((state) => canIssueCommands(state) || openBlockOf(state.step)?.block.kind === "select");
+	const acceptsCommands = useLessonState(canIssueCommands);
 	const step = useLessonState((state) => state.step.index);
 	const steps = useLessonState((state) => state.lesson.steps);
-	const pending = useLessonState((state) => openPosition(state.step));
+	const openIndex = useLessonState((state) => openPosition(state.step));
 	const views = useMemo(() => {
-		const shows = shownBlocks(steps, step, pending);
-		const isDrawn = shows.some(({ block }) => hasOwnDrawing(block.view) || isCluster(block.view) || needsRows(block));
+		const showBlocks = shownBlocks(steps, step, openIndex);
+		const hasSelectableNodes = showBlocks.some(({ block }) => hasOwnDrawing(block.view) || drawsCluster(block.view) || needsRows(block));
 		// A student who must act needs nodes to select.
-		return shows.length === 0 ? [defaultShown] : isGoal && !isDrawn ? [defaultShown, ...shows.slice(-1)] : shows;
-	}, [steps, step, pending, isGoal]);
+		return showBlocks.length === 0 ? [defaultShown] : needsSelection && !hasSelectableNodes ? [defaultShown, ...showBlocks.slice(-1)] : showBlocks;
+	}, [steps, step, openIndex, needsSelection]);
 	return (
 		<>
 			{views.map((shown, position) => (
-				<Figure key={`${step} ${shown.index} ${shown.block.view}`} run={run} shown={shown} isFirst={position === 0} isRunning={isRunning} isActive={isGoal} />
+				<Figure
+					key={`${step} ${shown.index} ${shown.block.view}`}
+					run={run}
+					shown={shown}
+					isFirst={position === 0}
+					isRunning={isRunning}
+					isActive={needsSelection}
+				/>
 			))}
-			{isActing && <ActionBar run={run} />}
+			{acceptsCommands && <ActionBar run={run} />}
 		</>
 	);
 }
 
-/** The run and another one, each with its own heading. */
+/** The lesson's run next to the run that it is compared with, each under its own heading. */
 function Comparison({ run, compared }: { readonly run: RunController; readonly compared: RunController }): ReactElement {
 	const steps = useLessonState((state) => state.lesson.steps);
 	const step = useLessonState((state) => state.step.index);
-	const [own, other] = useMemo(() => {
-		// The comparison stays while the step after it is read.
-		const at = steps[step]?.blocks.at(-1)?.kind === "compare" ? step : step - 1;
-		const comparing = steps[at]?.blocks.at(-1);
-		const shown = shownBlocks(steps, at, steps[at]?.blocks.length ?? 0)[0] ?? defaultShown;
-		const heading = comparing?.kind === "compare" ? comparing.heading : labels.cluster;
+	const [ownBlock, comparedBlock] = useMemo(() => {
+		// The comparison remains visible during the following step.
+		const compareStep = steps[step]?.blocks.at(-1)?.kind === "compare" ? step : step - 1;
+		const compareBlock = steps[compareStep]?.blocks.at(-1);
+		const shown = shownBlocks(steps, compareStep, steps[compareStep]?.blocks.length ?? 0)[0] ?? defaultShown;
+		const heading = compareBlock?.kind === "compare" ? compareBlock.heading : labels.cluster;
 		return [shown, { ...shown, block: { ...shown.block, heading, hide: [] } }];
 	}, [steps, step]);
 	return (
 		<Scroll label={labels.comparison} className="lesson-pair">
 			<ChartScale>
 				{[
-					{ id: "own", controller: run, shown: own },
-					{ id: "other", controller: compared, shown: other },
+					{ id: "own", controller: run, shown: ownBlock },
+					{ id: "other", controller: compared, shown: comparedBlock },
 				].map(({ id, controller, shown }) => (
 					<div key={id} className="lesson-half">
 						<Figure run={controller} shown={{ ...shown, index: -1, isStale: false }} isFirst={false} isRunning={false} isActive={false} />
@@ -117,9 +124,9 @@ interface FigureProps {
 
 function Figure({ run, shown: { block, index, isStale }, isFirst, isRunning, isActive }: FigureProps): ReactElement {
 	const headingUs = useLessonState(({ step }) => pointBefore(step, index)?.atUs ?? null);
-	const atUs = useStore(run.store, roundedUs);
-	const isChanged = useLessonState((state) => pointBefore(state.step, index) !== shownPoint(state, state.step));
-	const isElsewhere = isChanged || headingUs === null || Math.abs(atUs - headingUs) > 100_000;
+	const atUs = useStore(run.store, roundedShownUs);
+	const isRunChanged = useLessonState((state) => pointBefore(state.step, index) !== shownPoint(state, state.step));
+	const isAwayFromHeading = isRunChanged || headingUs === null || Math.abs(atUs - headingUs) > 100_000;
 	const isAtStart = useStore(run.store, (state) => state.run.virtualUs === 0);
 	return (
 		<>
@@ -129,7 +136,7 @@ function Figure({ run, shown: { block, index, isStale }, isFirst, isRunning, isA
 						labels.beforeRun
 					) : isRunning ? (
 						labels.watch
-					) : isStale || (isElsewhere && isFirst) ? (
+					) : isStale || (isAwayFromHeading && isFirst) ? (
 						labels.at(timeText(atUs))
 					) : (
 						<LessonText text={block.heading} block={index} isLine />
@@ -141,7 +148,7 @@ function Figure({ run, shown: { block, index, isStale }, isFirst, isRunning, isA
 			<figure className={`stage-view is-${block.view}`}>
 				<View run={run} block={block} isActive={isActive} />
 			</figure>
-			{isCluster(block.view) && <DrawingLegend run={run} />}
+			{drawsCluster(block.view) && <DrawingLegend run={run} />}
 		</>
 	);
 }
@@ -164,7 +171,7 @@ function View({
 	const { LessonDrawing, lessonCaptions } = viewsByName.get(view) ?? {};
 	if (LessonDrawing !== undefined) return <LessonDrawing {...drawingProps} />;
 	if (lessonCaptions !== undefined) return <CaptionedDrawing {...drawingProps} source={lessonCaptions} />;
-	// Any other name is a service, shown with its view from Explore.
+	// Any other name is a service; show its view from the full workspace.
 	const service = viewsOf(run.plan).find(({ services }) => services.includes(view));
 	return (
 		<RunContext value={run}>
@@ -175,7 +182,7 @@ function View({
 
 function StateChip({ run }: { readonly run: RunController }): ReactElement {
 	const playing = useStore(run.store, isPlaying);
-	const atUs = useStore(run.store, roundedUs);
+	const atUs = useStore(run.store, roundedShownUs);
 	const Icon = playing ? CirclePlay : CirclePause;
 	return (
 		<span className="chip">
@@ -202,7 +209,7 @@ function SeriesLegend({ series }: { readonly series: BlockOf<"show">["series"] }
 function DrawingLegend({ run }: { readonly run: RunController }): ReactElement {
 	const hasLoad = useStore(run.store, ({ listed }) => listed?.view.nodes.some(({ utilisationRatio }) => utilisationRatio >= 0.1) ?? false);
 	const isPartitioned = useStore(run.store, ({ shown }) => (shown?.view.partition ?? null) !== null);
-	const words = { request: labels.drawing.request, answer: labels.drawing.answer } as const;
+	const legendLabels = { request: labels.drawing.request, answer: labels.drawing.answer } as const;
 	return (
 		<ul className="lesson-legend">
 			{(["request", "answer"] as const).map((form) => (
@@ -210,7 +217,7 @@ function DrawingLegend({ run }: { readonly run: RunController }): ReactElement {
 					<svg viewBox="-14 -10 28 20" className="lesson-drawing" aria-hidden="true">
 						<MessageIcon form={form} />
 					</svg>
-					{words[form]}
+					{legendLabels[form]}
 				</li>
 			))}
 			{isPartitioned && (

@@ -18,34 +18,36 @@ import { StepFoot } from "./StepFoot.tsx";
 
 const labels = strings.lesson;
 
+/** Step index -1 is the review question from an earlier lesson, which precedes the lesson's own steps. */
 export function Step(): ReactElement {
 	const step = useLessonState((state) => state.step);
 	const stepIndex = step.index;
-	const heading = useRef<HTMLHeadingElement>(null);
+	const headingRef = useRef<HTMLHeadingElement>(null);
 	const previousIndex = useRef(stepIndex);
 	// Move focus to the heading when the step changes, for screen readers.
 	useEffect(() => {
-		if (previousIndex.current !== stepIndex) heading.current?.focus();
+		if (previousIndex.current !== stepIndex) headingRef.current?.focus();
 		previousIndex.current = stepIndex;
 	}, [stepIndex]);
 	return (
 		<section className="lesson-step" aria-label={labels.stepLabel}>
-			<Progress />
+			<StepIndicator />
 			<Scroll label={labels.text} className="lesson-words scroll">
-				<h2 ref={heading} tabIndex={-1}>
+				<h2 ref={headingRef} tabIndex={-1}>
 					<LessonText text={stepIndex < 0 ? labels.earlier(step.heading) : step.heading} block={0} isLine />
 				</h2>
 				{step.blocks.slice(0, openPosition(step) + 1).map((progress, index) => (
 					<Block key={progress.key} progress={progress} index={index} />
 				))}
 			</Scroll>
-			<Explanation />
+			<TermDefinition />
 			<StepFoot />
 		</section>
 	);
 }
 
-function Progress(): ReactElement {
+/** Back button, step number and one dot per required step. The review question (index -1) has a label instead of a number. */
+function StepIndicator(): ReactElement {
 	const lesson = useLesson();
 	const {
 		lesson: { steps },
@@ -54,7 +56,7 @@ function Progress(): ReactElement {
 		work,
 		activity,
 	} = useLessonState((state) => state);
-	const required = steps.filter(({ isOptional }) => !isOptional).length;
+	const requiredCount = steps.filter(({ isOptional }) => !isOptional).length;
 	return (
 		<div className="lesson-steps">
 			{step !== progress[0] && (
@@ -69,9 +71,9 @@ function Progress(): ReactElement {
 					<ArrowLeft aria-hidden="true" />
 				</button>
 			)}
-			<span>{step.index < 0 ? labels.stepEarlier : step.isOptional ? labels.stepExtra : labels.step(step.index + 1, required)}</span>
+			<span>{step.index < 0 ? labels.stepEarlier : step.isOptional ? labels.stepExtra : labels.step(step.index + 1, requiredCount)}</span>
 			<ol aria-hidden="true">
-				{[...steps.keys()].slice(0, required).map((index) => (
+				{[...steps.keys()].slice(0, requiredCount).map((index) => (
 					<li key={index} className={`lesson-dot ${index === step.index ? "is-here" : index < work.reached ? "is-done" : ""}`} />
 				))}
 			</ol>
@@ -117,17 +119,17 @@ function Block({ progress, index }: { readonly progress: BlockProgress; readonly
 }
 
 /** The definition of the clicked term. Laid out in the flow, so that it covers no text. */
-function Explanation(): ReactElement {
-	const explaining = useContext(TermExplainerContext);
-	const shown = explaining?.shown ?? null;
+function TermDefinition(): ReactElement {
+	const explainer = useContext(TermExplainerContext);
+	const openTerm = explainer?.shown ?? null;
 	return (
 		<div role="status">
-			{shown !== null && (
+			{openTerm !== null && (
 				<div className="lesson-explanation">
 					<p>
-						<strong>{shown.term}</strong>: {shown.text}
+						<strong>{openTerm.term}</strong>: {openTerm.text}
 					</p>
-					<button type="button" className="button quiet icon" aria-label={labels.closeTerm} onClick={() => explaining?.explain(null)}>
+					<button type="button" className="button quiet icon" aria-label={labels.closeTerm} onClick={() => explainer?.explain(null)}>
 						<X aria-hidden="true" />
 					</button>
 				</div>

@@ -17,7 +17,7 @@ type LabelsByKind = { readonly [kind in LessonBlock["kind"]]?: string };
 const incompleteLabels: LabelsByKind = { number: go.number, try: go.number, write: go.write, select: go.select, wait: go.act, task: go.act };
 const submitLabels: LabelsByKind = { choice: go.check, number: go.check, order: go.checkOrder, write: go.compareText };
 
-function buttonOf(state: LessonState): { readonly text: string; readonly icon: LucideIcon; readonly isDisabled?: boolean } {
+function describeMainButton(state: LessonState): { readonly text: string; readonly icon: LucideIcon; readonly isDisabled?: boolean } {
 	const { activity, isAssigned, lesson, step } = state;
 	if (activity === "starting" || activity === "running") return { text: go[activity], icon: LoaderCircle, isDisabled: true };
 	const action = mainAction(state);
@@ -40,15 +40,15 @@ function buttonOf(state: LessonState): { readonly text: string; readonly icon: L
 export function StepFoot(): ReactElement {
 	const app = useApp();
 	const lesson = useLesson();
-	const state = useLessonState((all) => all);
+	const state = useLessonState((lessonState) => lessonState);
 	const { step, activity, isAssigned } = state;
-	const { text, icon: Icon, isDisabled = false } = buttonOf(state);
+	const { text, icon: Icon, isDisabled = false } = describeMainButton(state);
 	const action = mainAction(state);
-	const open = openBlockOf(step);
+	const openBlock = openBlockOf(step);
 	const hasTask = step.blocks.slice(0, openPosition(step) + 1).some(({ block }) => isTaskBlock(block));
-	const isQuestion = open !== undefined && open.block.kind in submitLabels;
-	const canSkip = isTaskBlock(open?.block) || (isQuestion && isAssigned);
-	const isWatching = activity === "running" && open?.clock == null;
+	const isQuestion = openBlock !== undefined && openBlock.block.kind in submitLabels;
+	const canSkip = isTaskBlock(openBlock?.block) || (isQuestion && isAssigned);
+	const isAnimating = activity === "running" && openBlock?.clock == null;
 	return (
 		<footer className="lesson-foot">
 			<button
@@ -61,12 +61,12 @@ export function StepFoot(): ReactElement {
 				{Icon !== ArrowRight && <Icon className={Icon === LoaderCircle ? "turning" : ""} aria-hidden="true" />} {text}
 				{Icon === ArrowRight && <Icon aria-hidden="true" />}
 			</button>
-			{isWatching && (
+			{isAnimating && (
 				<button type="button" className="button quiet" onClick={() => lesson.player.skip()}>
 					{labels.skipToResult}
 				</button>
 			)}
-			{!isWatching && (hasTask || canSkip) && (
+			{!isAnimating && (hasTask || canSkip) && (
 				<div className="lesson-exits">
 					{hasTask && (
 						<button type="button" className="button quiet" onClick={singleClick(() => lesson.restartStep())}>
@@ -80,7 +80,7 @@ export function StepFoot(): ReactElement {
 					)}
 				</div>
 			)}
-			{isQuestion && open.verdict !== null && (
+			{isQuestion && openBlock.verdict !== null && (
 				<button type="button" className="button quiet" onClick={singleClick(() => lesson.showMe())}>
 					{labels.showAnswer}
 				</button>

@@ -17,22 +17,22 @@ export function Summary(): ReactElement {
 	const controller = useLesson();
 	const { id, recap, goals, terms, steps } = useLessonState((state) => state.lesson);
 	const isAfterOptional = useLessonState(({ step }) => step.isOptional);
-	const skipped = useLessonState(({ progress }) => progress.flatMap(({ blocks }) => blocks).filter(({ status }) => status === "skipped").length);
+	const skippedCount = useLessonState(({ progress }) => progress.flatMap(({ blocks }) => blocks).filter(({ status }) => status === "skipped").length);
 	const glossary = useContext(TermExplainerContext)?.terms;
 	const path = lessonPath(useStore(app.store, (state) => state.lessons));
-	const next = path[path.findIndex((listed) => listed.id === id) + 1];
+	const nextLesson = path[path.findIndex((listed) => listed.id === id) + 1];
 	const learned = recap?.learned ?? goals;
-	const called = recap?.called ?? Object.keys(terms);
-	const heading = useRef<HTMLHeadingElement>(null);
-	useEffect(() => heading.current?.focus(), []);
+	const textbookTerms = recap?.called ?? Object.keys(terms);
+	const headingRef = useRef<HTMLHeadingElement>(null);
+	useEffect(() => headingRef.current?.focus(), []);
 	return (
 		<main className="lesson-summary" tabIndex={-1}>
 			<Scroll label={labels.title} className="summary-body scroll">
 				<header>
-					<h2 ref={heading} tabIndex={-1}>
+					<h2 ref={headingRef} tabIndex={-1}>
 						{labels.title}
 					</h2>
-					{skipped > 0 && <p className="soft">{labels.skipped(skipped)}</p>}
+					{skippedCount > 0 && <p className="soft">{labels.skipped(skippedCount)}</p>}
 				</header>
 				<div className="summary-column">
 					{learned.length > 0 && (
@@ -54,11 +54,11 @@ export function Summary(): ReactElement {
 						</section>
 					)}
 				</div>
-				{called.length > 0 && (
+				{textbookTerms.length > 0 && (
 					<section>
 						<h3>{labels.called}</h3>
 						<dl>
-							{called.map((term) => (
+							{textbookTerms.map((term) => (
 								<div key={term}>
 									<dt>{term}</dt>
 									<dd>{glossary?.find(term)?.text}</dd>
@@ -77,8 +77,12 @@ export function Summary(): ReactElement {
 						{labels.optional}
 					</button>
 				)}
-				<button type="button" className="button primary" onClick={singleClick(() => (next === undefined ? app.lessons.leave() : app.lessons.open(next.id)))}>
-					{next === undefined ? labels.allLessons : labels.next(next.title)} <ArrowRight aria-hidden="true" />
+				<button
+					type="button"
+					className="button primary"
+					onClick={singleClick(() => (nextLesson === undefined ? app.lessons.leave() : app.lessons.open(nextLesson.id)))}
+				>
+					{nextLesson === undefined ? labels.allLessons : labels.next(nextLesson.title)} <ArrowRight aria-hidden="true" />
 				</button>
 			</footer>
 		</main>

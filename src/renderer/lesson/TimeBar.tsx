@@ -33,8 +33,8 @@ function Bar({ run }: { readonly run: RunController }): ReactElement {
 	const reachedUs = useStore(run.store, (state) => state.run.virtualUs);
 	const marks = useStore(run.store, (state) => state.marks);
 	const lengthUs = Math.max(horizonUs, reachedUs, 1);
-	const slider = useRef<HTMLDivElement>(null);
-	const metrics = useBarMetrics(slider);
+	const sliderRef = useRef<HTMLDivElement>(null);
+	const metrics = useBarMetrics(sliderRef);
 	const labelled = useMemo(
 		() =>
 			labelMarks(marks, run.plan, (text, { fromUs, toUs }) => {
@@ -46,12 +46,12 @@ function Bar({ run }: { readonly run: RunController }): ReactElement {
 		[marks, run, lengthUs, metrics],
 	);
 	const ticks = useMemo(() => ticksTo(lengthUs), [lengthUs]);
-	const next = paces[(paces.indexOf(pace) + 1) % paces.length] ?? "normal";
+	const nextPace = paces[(paces.indexOf(pace) + 1) % paces.length] ?? "normal";
 	return (
 		<section className="lesson-time" aria-label={labels.label}>
 			<PlayButton run={run} isLocked={locked} lockedReason={isNotStarted ? labels.notStarted : labels.locked} />
 			<div
-				ref={slider}
+				ref={sliderRef}
 				className={locked ? "lesson-slider is-locked" : "lesson-slider"}
 				style={{ ...percentStyle("--now", atUs / lengthUs), ...percentStyle("--reached", reachedUs / lengthUs) }}
 			>
@@ -81,9 +81,9 @@ function Bar({ run }: { readonly run: RunController }): ReactElement {
 						))}
 					</Fragment>
 				))}
-				{ticks.map((tick) => (
-					<span key={tick} className="lesson-tick number" style={percentStyle("--at", tick / lengthUs)}>
-						{timeText(tick, 0)}
+				{ticks.map((tickUs) => (
+					<span key={tickUs} className="lesson-tick number" style={percentStyle("--at", tickUs / lengthUs)}>
+						{timeText(tickUs, 0)}
 					</span>
 				))}
 			</div>
@@ -93,7 +93,7 @@ function Bar({ run }: { readonly run: RunController }): ReactElement {
 				className="button"
 				aria-label={labels.pace(labels.paces[pace])}
 				title={labels.pace(labels.paces[pace])}
-				onClick={() => lesson.player.setPace(next)}
+				onClick={() => lesson.player.setPace(nextPace)}
 			>
 				<Gauge aria-hidden="true" /> {labels.paces[pace]}
 			</button>
@@ -107,17 +107,17 @@ interface BarMetrics {
 	readonly widthPx: number;
 }
 
-function useBarMetrics(box: RefObject<Element | null>): BarMetrics {
+function useBarMetrics(elementRef: RefObject<Element | null>): BarMetrics {
 	const [metrics, setMetrics] = useState<BarMetrics>({ font: "", widthPx: 600 });
 	useEffect(() => {
-		const element = box.current;
+		const element = elementRef.current;
 		if (element === null) return;
 		const observer = new ResizeObserver(() =>
 			setMetrics({ font: `650 ${getComputedStyle(element).fontSize} ${sansFont}`, widthPx: Math.max(1, element.clientWidth) }),
 		);
 		observer.observe(element);
 		return () => observer.disconnect();
-	}, [box]);
+	}, [elementRef]);
 	return metrics;
 }
 

@@ -9,7 +9,7 @@ const mark = (atUs: number, kind: string, node = 0) => ({ index: atUs, atUs, kin
 const fixedWidth =
 	(widthUs: number): LabelLayout =>
 	(_, { fromUs }) => ({ fromUs, toUs: fromUs + widthUs });
-const textsOf = (marks: readonly ReturnType<typeof mark>[], widthUs: number): readonly string[] =>
+const labelTexts = (marks: readonly ReturnType<typeof mark>[], widthUs: number): readonly string[] =>
 	labelMarks(marks, plan, fixedWidth(widthUs)).map(({ text }) => text);
 
 test("faults get labels; initial boots and commands do not", () => {
@@ -23,11 +23,11 @@ test("faults get labels; initial boots and commands do not", () => {
 
 test("marks whose labels would overlap share one label", () => {
 	const crashes = [mark(6, "nodeCrashed"), mark(7, "nodeCrashed", 1)];
-	expect(textsOf([...crashes, mark(8, "linkCut")], 5)).toEqual(["web-1 crashes +2"]);
-	expect(textsOf(crashes, 5)).toEqual(["2 nodes crash"]);
+	expect(labelTexts([...crashes, mark(8, "linkCut")], 5)).toEqual(["web-1 crashes +2"]);
+	expect(labelTexts(crashes, 5)).toEqual(["2 nodes crash"]);
 	const restarts = [mark(7, "diskWiped"), mark(8, "diskWiped", 1), mark(9, "nodeBooted"), mark(9, "nodeBooted", 1)];
-	expect(textsOf([...crashes, ...restarts], 5)).toEqual(["2 nodes crash"]);
-	expect(textsOf([mark(6, "linkCut"), mark(6, "linkCut"), mark(6, "linkCut")], 5)).toEqual(["3 links cut"]);
+	expect(labelTexts([...crashes, ...restarts], 5)).toEqual(["2 nodes crash"]);
+	expect(labelTexts([mark(6, "linkCut"), mark(6, "linkCut"), mark(6, "linkCut")], 5)).toEqual(["3 links cut"]);
 	expect(labelMarks(crashes, plan, fixedWidth(5))[0]?.signs).toHaveLength(2);
 });
 

@@ -44,18 +44,18 @@ function markLabel({ kind, node }: FaultMark, plan: Pick<Plan, "nodes">): string
 /** Returns the time range that a label covers. @param at the range from the group's first mark to its last */
 export type LabelLayout = (text: string, at: TimeRange) => TimeRange;
 
-const spanOf = (marks: readonly FaultMark[]): TimeRange => ({ fromUs: marks[0]?.atUs ?? 0, toUs: marks.at(-1)?.atUs ?? 0 });
+const timeRangeOf = (marks: readonly FaultMark[]): TimeRange => ({ fromUs: marks[0]?.atUs ?? 0, toUs: marks.at(-1)?.atUs ?? 0 });
 
 /** Labels the marks, merging those whose labels would overlap. */
 export function labelMarks(marks: readonly FaultMark[], plan: Pick<Plan, "nodes">, layOutLabel: LabelLayout): readonly LabelledMarks[] {
-	const extentOf = (group: readonly FaultMark[]): TimeRange => layOutLabel(groupLabel(group, plan), spanOf(group));
+	const labelExtent = (group: readonly FaultMark[]): TimeRange => layOutLabel(groupLabel(group, plan), timeRangeOf(group));
 	// Skips the initial boots at time 0.
 	const visible = marks.filter(({ kind, atUs }) => atUs > 0 && !unlabelledKinds.includes(kind)).sort((a, b) => a.atUs - b.atUs);
 	const groups: (readonly FaultMark[])[] = [];
 	for (const mark of visible) {
 		let group: readonly FaultMark[] = [mark];
 		// A merged group has a new label, which may overlap the previous group in turn.
-		for (let last = groups.at(-1); last !== undefined && extentOf(group).fromUs < extentOf(last).toUs; last = groups.at(-1)) {
+		for (let last = groups.at(-1); last !== undefined && labelExtent(group).fromUs < labelExtent(last).toUs; last = groups.at(-1)) {
 			group = [...last, ...group];
 			groups.pop();
 		}
@@ -63,7 +63,7 @@ export function labelMarks(marks: readonly FaultMark[], plan: Pick<Plan, "nodes"
 	}
 	return groups.map((group) => ({
 		text: groupLabel(group, plan),
-		...extentOf(group),
+		...labelExtent(group),
 		signs: group.map(({ atUs, kind }) => ({ atUs, isHealed: healingKinds.includes(kind) })),
 	}));
 }
@@ -72,18 +72,18 @@ export function labelMarks(marks: readonly FaultMark[], plan: Pick<Plan, "nodes"
 function groupLabel(group: readonly FaultMark[], plan: Pick<Plan, "nodes">): string {
 	const texts = group.map((mark) => markLabel(mark, plan));
 	const [text = ""] = texts;
-	const countOf = (wanted: string): number => group.filter(({ kind }) => kind === wanted).length;
-	const crashes = countOf("nodeCrashed");
+	const countKind = (targetKind: string): number => group.filter(({ kind }) => kind === targetKind).length;
+	const crashCount = countKind("nodeCrashed");
 	// Disk wipes and reboots are part of the crash, not separate faults.
-	if (crashes > 1 && group.every(({ kind }) => ["nodeCrashed", "diskWiped", "nodeBooted"].includes(kind))) return labels.crashes(crashes);
-	if (group.length > 1 && countOf("linkCut") === group.length) return labels.cuts(group.length);
-	const others = texts.filter((other) => other !== text).length;
-	return others === 0 ? text : text + labels.more(others);
+	if (crashCount > 1 && group.every(({ kind }) => ["nodeCrashed", "diskWiped", "nodeBooted"].includes(kind))) return labels.crashes(crashCount);
+	if (group.length > 1 && countKind("linkCut") === group.length) return labels.cuts(group.length);
+	const otherCount = texts.filter((other) => other !== text).length;
+	return otherCount === 0 ? text : text + labels.more(otherCount);
 }
 
 /** Tick times for the time bar: round values, at most five intervals. */
 export function ticksTo(horizonUs: number): readonly number[] {
-	const steps = [1, 2, 3, 4, 5, 6, 10, 15, 20, 30, 60, 300, 600, 3_600, 86_400, 864_000, 8_640_000].map((seconds) => seconds * 1_000_000);
-	const step = steps.find((candidate) => horizonUs / candidate <= 5) ?? horizonUs;
-	return horizonUs <= 0 ? [0] : Array.from({ length: Math.floor(horizonUs / step) + 1 }, (_, index) => index * step);
+	const stepsUs = [1, 2, 3, 4, 5, 6, 10, 15, 20, 30, 60, 300, 600, 3_600, 86_400, 864_000, 8_640_000].map((seconds) => seconds * 1_000_000);
+	const stepUs = stepsUs.find((candidate) => horizonUs / candidate <= 5) ?? horizonUs;
+	return horizonUs <= 0 ? [0] : Array.from({ length: Math.floor(horizonUs / stepUs) + 1 }, (_, index) => index * stepUs);
 }

@@ -8,16 +8,16 @@ import { isFaultHidden, withoutHiddenFault } from "./hidden-fault.ts";
 
 const { lesson } = readLesson("review");
 const answered = (...keys: readonly string[]): LessonProgress => [{ blocks: keys.map((key) => ({ key, status: "done" })) }] as unknown as LessonProgress;
-const runOf = (story: readonly string[]): LessonRun =>
-	({ controller: { plan: labPlan("shopping-cart", { variant: "no-faults", story }) } }) as unknown as LessonRun;
+const createRun = (scenario: readonly string[]): LessonRun =>
+	({ controller: { plan: labPlan("shopping-cart", { variant: "no-faults", story: scenario }) } }) as unknown as LessonRun;
 
 test("a fault is hidden until every question about it is answered", () => {
-	const run = runOf(["4s to 8s crash one of web-*"]);
+	const run = createRun(["4s to 8s crash one of web-*"]);
 	expect(isFaultHidden({ lesson, isAssigned: false, run, progress: answered() })).toBe(true);
 	expect(isFaultHidden({ lesson, isAssigned: false, run, progress: answered("node") })).toBe(true);
 	expect(isFaultHidden({ lesson, isAssigned: false, run, progress: answered("node", "time") })).toBe(false);
 	expect(isFaultHidden({ lesson, isAssigned: true, run, progress: answered("node", "time") })).toBe(true);
-	expect(isFaultHidden({ lesson, isAssigned: false, run: runOf(["4s crash web-2"]), progress: answered() })).toBe(false);
+	expect(isFaultHidden({ lesson, isAssigned: false, run: createRun(["4s crash web-2"]), progress: answered() })).toBe(false);
 });
 
 test("withoutHiddenFault removes the marks and shows nodes and links as healthy", () => {

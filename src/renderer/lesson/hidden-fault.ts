@@ -14,11 +14,11 @@ import type { Store } from "../state/store.ts";
  */
 export function isFaultHidden({ lesson, progress, run, isAssigned }: Pick<LessonState, "isAssigned" | "lesson" | "progress" | "run">): boolean {
 	if (run?.controller.plan.hiddenFaults === undefined) return false;
-	const closed = new Set(progress.flatMap(({ blocks }) => blocks.filter(({ status }) => status !== "open").map(({ key }) => key)));
-	return lesson.steps.some(({ blocks }) => blocks.some((block) => "id" in block && asksForHiddenFault(block) && (isAssigned || !closed.has(block.id))));
+	const closedKeys = new Set(progress.flatMap(({ blocks }) => blocks.filter(({ status }) => status !== "open").map(({ key }) => key)));
+	return lesson.steps.some(({ blocks }) => blocks.some((block) => "id" in block && asksForHiddenFault(block) && (isAssigned || !closedKeys.has(block.id))));
 }
 
-/** Whether the full set of tools would reveal the answer to an open question. */
+/** Whether opening the run in the full workspace ("Explore with all tools") would reveal the answer to an open question. */
 export const wouldRevealAnswer = (state: LessonState): boolean => isPredictionOpen(state) || isFaultHidden(state);
 
 type RunSnapshot = NonNullable<RunState["shown"]>;
@@ -46,20 +46,20 @@ const maskedControllers = new WeakMap<RunController, RunController>();
 export function withoutHiddenFault(controller: RunController): RunController {
 	const cached = maskedControllers.get(controller);
 	if (cached !== undefined) return cached;
-	const [present, shown, listed] = [memoiseLast(withoutFaults), memoiseLast(withoutFaults), memoiseLast(withoutFaults)];
-	const stateOf = memoiseLast(
+	const [maskPresent, maskShown, maskListed] = [memoiseLast(withoutFaults), memoiseLast(withoutFaults), memoiseLast(withoutFaults)];
+	const maskState = memoiseLast(
 		(state: RunState): RunState => ({
 			...state,
-			present: present(state.present),
-			shown: shown(state.shown),
-			listed: listed(state.listed),
+			present: maskPresent(state.present),
+			shown: maskShown(state.shown),
+			listed: maskListed(state.listed),
 			nodeRoles: { ...state.nodeRoles, suspectedBy: new Map() },
 			marks: [],
 			marksOmitted: 0,
 			lines: [],
 		}),
 	);
-	const store: Pick<Store<RunState>, "get" | "subscribe"> = { get: () => stateOf(controller.store.get()), subscribe: controller.store.subscribe };
+	const store: Pick<Store<RunState>, "get" | "subscribe"> = { get: () => maskState(controller.store.get()), subscribe: controller.store.subscribe };
 	const masked = new Proxy(controller, {
 		get(target, key) {
 			if (key === "store") return store;

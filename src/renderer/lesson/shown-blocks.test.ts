@@ -10,8 +10,8 @@ const steps: readonly LessonStep[] = [[show("One"), continueBlock], [text, conti
 	isOptional: false,
 	blocks,
 }));
-const headings = (step: number, open: number): readonly string[] =>
-	shownBlocks(steps, step, open).map(({ block, isStale }) => `${block.heading}${isStale ? " (old)" : ""}`);
+const headings = (step: number, openIndex: number): readonly string[] =>
+	shownBlocks(steps, step, openIndex).map(({ block, isStale }) => `${block.heading}${isStale ? " (old)" : ""}`);
 
 test("a step shows its own drawings, or else the latest earlier one", () => {
 	expect(headings(1, 2)).toEqual(["One"]);

@@ -14,14 +14,16 @@ const shownMax = 2;
 
 /** @param openIndex index of the step's open block; later blocks would reveal its result */
 export function shownBlocks(steps: readonly LessonStep[], step: number, openIndex: number): readonly ShownBlock[] {
-	const own = (steps[step]?.blocks ?? []).slice(0, openIndex + 1).flatMap((block, index) => (block.kind === "show" ? [{ block, index, isStale: false }] : []));
-	if (own.length > 0) return own.slice(-shownMax);
+	const ownBlocks = (steps[step]?.blocks ?? [])
+		.slice(0, openIndex + 1)
+		.flatMap((block, index) => (block.kind === "show" ? [{ block, index, isStale: false }] : []));
+	if (ownBlocks.length > 0) return ownBlocks.slice(-shownMax);
 	// A heading describes the run at the end of its own step, so only later steps make it stale.
-	let laterRuns = 0;
+	let laterRunCount = 0;
 	for (const { blocks } of steps.slice(0, Math.max(0, step)).reverse()) {
 		const lastShow = blocks.findLast((block) => block.kind === "show");
-		if (lastShow !== undefined) return [{ block: lastShow, index: -1, isStale: laterRuns > 0 }];
-		laterRuns += blocks.filter((block) => isRunBlock(block) || block.kind === "try").length;
+		if (lastShow !== undefined) return [{ block: lastShow, index: -1, isStale: laterRunCount > 0 }];
+		laterRunCount += blocks.filter((block) => isRunBlock(block) || block.kind === "try").length;
 	}
 	return [];
 }

@@ -6,7 +6,7 @@ export interface Term {
 }
 
 /** A row of the glossary may explain several terms: `| cut, heal | Stop a link; make it work again. |` */
-function glossaryTerms(glossary: string): readonly Term[] {
+function parseGlossary(glossary: string): readonly Term[] {
 	return [...glossary.matchAll(/^\| ([^|]+) \| ([^|]+) \|$/gm)].flatMap(([, terms = "", text = ""]) =>
 		/^-+$/.test(terms) || terms === "term" ? [] : terms.split(", ").map((term) => ({ term, text })),
 	);
@@ -20,9 +20,9 @@ export class Terms {
 	readonly #lessonTermPattern: RegExp | null;
 
 	constructor(lessonTerms: { readonly [term: string]: string }, glossary: string) {
-		const own = Object.entries(lessonTerms).map(([term, text]) => ({ term, text }));
-		this.#byKey = new Map([...glossaryTerms(glossary), ...own].map((entry) => [normaliseTerm(entry.term), entry]));
-		const words = own.map(({ term }) => term.replaceAll(/[^\p{L}\p{N} -]/gu, ".")).sort((a, b) => b.length - a.length);
+		const lessonEntries = Object.entries(lessonTerms).map(([term, text]) => ({ term, text }));
+		this.#byKey = new Map([...parseGlossary(glossary), ...lessonEntries].map((entry) => [normaliseTerm(entry.term), entry]));
+		const words = lessonEntries.map(({ term }) => term.replaceAll(/[^\p{L}\p{N} -]/gu, ".")).sort((a, b) => b.length - a.length);
 		this.#lessonTermPattern = words.length === 0 ? null : new RegExp(`(?<![\\p{L}\\p{N}-])(?:${words.join("|")})s?(?![\\p{L}\\p{N}-])`, "giu");
 	}
 
@@ -32,27 +32,27 @@ export class Terms {
 
 	/**
 	 * Splits a text fragment into plain strings and terms. Only a term's first occurrence is marked.
-	 * @param whole the text that contains the fragment
-	 * @param before the text that precedes `whole` in the step
+	 * @param fullText the text that contains the fragment
+	 * @param precedingText the text that precedes `fullText` in the step
 	 */
-	split(part: string, whole: string, before = ""): readonly (string | Term)[] {
+	split(fragment: string, fullText: string, precedingText = ""): readonly (string | Term)[] {
 		// A fragment without surrounding spaces, such as bold text, is looked up as a whole.
-		const exact = part === part.trim() ? this.find(part) : undefined;
-		if (exact !== undefined) return [{ ...exact, term: part }];
+		const exact = fragment === fragment.trim() ? this.find(fragment) : undefined;
+		if (exact !== undefined) return [{ ...exact, term: fragment }];
 		const pieces: (string | Term)[] = [];
 		let end = 0;
-		for (const { 0: matched, index } of this.#lessonTermPattern === null ? [] : part.matchAll(this.#lessonTermPattern)) {
+		for (const { 0: matched, index } of this.#lessonTermPattern === null ? [] : fragment.matchAll(this.#lessonTermPattern)) {
 			const term = this.find(matched);
-			const start = term === undefined || this.#firstIndexIn(before, term) >= 0 ? -1 : this.#firstIndexIn(whole, term) - index;
-			if (term === undefined || start < 0 || !whole.startsWith(part, start)) continue;
-			pieces.push(part.slice(end, index), { ...term, term: matched });
+			const start = term === undefined || this.#findFirstOccurrence(precedingText, term) >= 0 ? -1 : this.#findFirstOccurrence(fullText, term) - index;
+			if (term === undefined || start < 0 || !fullText.startsWith(fragment, start)) continue;
+			pieces.push(fragment.slice(end, index), { ...term, term: matched });
 			end = index + matched.length;
 		}
-		return [...pieces, part.slice(end)];
+		return [...pieces, fragment.slice(end)];
 	}
 
-	#firstIndexIn(whole: string, { term }: Term): number {
-		const all = this.#lessonTermPattern === null ? [] : [...whole.matchAll(this.#lessonTermPattern)];
-		return all.find(({ 0: matched }) => normaliseTerm(matched) === normaliseTerm(term))?.index ?? -1;
+	#findFirstOccurrence(fullText: string, { term }: Term): number {
+		const matches = this.#lessonTermPattern === null ? [] : [...fullText.matchAll(this.#lessonTermPattern)];
+		return matches.find(({ 0: matched }) => normaliseTerm(matched) === normaliseTerm(term))?.index ?? -1;
 	}
 }

@@ -23,9 +23,9 @@ export interface EventCounts {
 
 /** How many events to take on each side of the cursor. */
 export function windowAround(available: EventCounts, { countMax, isPlaying }: { readonly countMax: number; readonly isPlaying: boolean }): EventCounts {
-	const wantedAfter = Math.floor(countMax * (isPlaying ? aheadRatio.playing : aheadRatio.paused));
+	const preferredAfter = Math.floor(countMax * (isPlaying ? aheadRatio.playing : aheadRatio.paused));
 	// If one side has too few events, the other fills the window.
-	const after = Math.min(available.after, Math.max(wantedAfter, countMax - available.before));
+	const after = Math.min(available.after, Math.max(preferredAfter, countMax - available.before));
 	return { before: Math.min(available.before, countMax - after), after };
 }
 

@@ -4,19 +4,19 @@ import { chartEndUs, completePoints } from "./chart-span.ts";
 
 const second = 1_000_000;
 /** Divides a time range as the lab service does. */
-const gridOf = (toUs: number, points = 120) => ({ fromUs: 0, stepUs: (toUs + 1) / points, points });
+const createGrid = (toUs: number, points = 120) => ({ fromUs: 0, stepUs: (toUs + 1) / points, points });
 
 describe("completePoints", () => {
 	test("counts all points once the log reaches the end, for any length", () => {
 		fc.assert(
-			fc.property(fc.integer({ min: 120, max: 1e13 }), (toUs) => completePoints(gridOf(toUs), toUs) === 120),
+			fc.property(fc.integer({ min: 120, max: 1e13 }), (toUs) => completePoints(createGrid(toUs), toUs) === 120),
 			{ seed: 1 },
 		);
 	});
 
 	test("counts a point once its last microsecond is recorded", () => {
 		// 100 µs per point: 0 to 99, 100 to 199, ...
-		const grid = gridOf(11_999);
+		const grid = createGrid(11_999);
 		expect(completePoints(grid, 98)).toBe(0);
 		expect(completePoints(grid, 99)).toBe(1);
 		expect(completePoints(grid, 198)).toBe(1);

@@ -17,9 +17,9 @@ export function chartEndUs(virtualUs: number, hasEnded: boolean): number {
 	return virtualUs - (virtualUs % stepUs);
 }
 
-/** Number of points whose interval is complete. @param reachUs last recorded time, inclusive */
-export function completePoints({ fromUs, stepUs, points }: Grid, reachUs: number): number {
+/** Number of chart points whose interval is complete. @param recordedUs last recorded time, inclusive */
+export function completePoints({ fromUs, stepUs, points }: Grid, recordedUs: number): number {
 	// Interval ends are usually fractional, so allow for rounding errors.
 	const epsilon = 1e-6;
-	return Math.max(0, Math.min(points, Math.floor((reachUs + 1 - fromUs) / stepUs + epsilon)));
+	return Math.max(0, Math.min(points, Math.floor((recordedUs + 1 - fromUs) / stepUs + epsilon)));
 }

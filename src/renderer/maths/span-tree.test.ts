@@ -38,7 +38,7 @@ test("lists messages in order, with each node's time between receiving and sendi
 	expect(steps.map(({ leftRatio, widthRatio }) => [leftRatio, widthRatio])[2]).toEqual([0.3, 0.1]);
 });
 
-test("an immediate send creates no stay, and each send ends only one stay", () => {
+test("an immediate send creates no stay at the node, and each send ends only one stay", () => {
 	const first = { from: 0, to: 1, sentUs: 100, endUs: 110, fate: "delivered" } as const;
 	const second = { from: 0, to: 1, sentUs: 105, endUs: 115, fate: "delivered" } as const;
 	const immediate = { from: 1, to: 0, sentUs: 110, endUs: 120, fate: "delivered" } as const;

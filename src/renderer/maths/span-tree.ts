@@ -16,6 +16,7 @@ export interface MessageLike {
 	readonly sentUs: number;
 	/** -1 while in flight. */
 	readonly endUs: number;
+	/** Delivery status; `underWay` means in flight. */
 	readonly fate: "delivered" | "lost" | "underWay";
 }
 
@@ -48,18 +49,18 @@ export function layOutRequest<Span extends SpanLike, Message extends MessageLike
 	messages: readonly Message[],
 ): Waterfall<Span, Message> {
 	if (spans.length === 0) return { rows: [], steps: [], fromUs: 0, toUs: 0 };
-	const beginsUs = [...spans.map(({ startedUs }) => startedUs), ...messages.map(({ sentUs }) => sentUs)];
-	const endsUs = [...spans.map(({ finishedUs }) => finishedUs), ...messages.map(({ endUs }) => endUs), ...beginsUs];
-	const fromUs = beginsUs.reduce((min, us) => Math.min(min, us), Number.POSITIVE_INFINITY);
+	const startsUs = [...spans.map(({ startedUs }) => startedUs), ...messages.map(({ sentUs }) => sentUs)];
+	const endsUs = [...spans.map(({ finishedUs }) => finishedUs), ...messages.map(({ endUs }) => endUs), ...startsUs];
+	const fromUs = startsUs.reduce((min, us) => Math.min(min, us), Number.POSITIVE_INFINITY);
 	const toUs = endsUs.reduce((max, us) => Math.max(max, us), 0);
 	const totalUs = Math.max(1, toUs - fromUs);
-	const extent = (beginUs: number, endUs: number): Extent => ({ leftRatio: (beginUs - fromUs) / totalUs, widthRatio: (endUs - beginUs) / totalUs });
-	const rows = spanTree(spans).map(({ span, depth }) => ({ span, depth, ...extent(span.startedUs, span.finishedUs < 0 ? toUs : span.finishedUs) }));
-	const steps = stepsOf(messages, toUs).map((step) => ({ ...step, ...extent(step.fromUs, step.toUs) }));
+	const extent = (startUs: number, endUs: number): Extent => ({ leftRatio: (startUs - fromUs) / totalUs, widthRatio: (endUs - startUs) / totalUs });
+	const rows = flattenSpanTree(spans).map(({ span, depth }) => ({ span, depth, ...extent(span.startedUs, span.finishedUs < 0 ? toUs : span.finishedUs) }));
+	const steps = buildSteps(messages, toUs).map((step) => ({ ...step, ...extent(step.fromUs, step.toUs) }));
 	return { rows, steps, fromUs, toUs };
 }
 
-function spanTree<Span extends SpanLike>(spans: readonly Span[]): readonly { readonly span: Span; readonly depth: number }[] {
+function flattenSpanTree<Span extends SpanLike>(spans: readonly Span[]): readonly { readonly span: Span; readonly depth: number }[] {
 	const keyOf = (node: number, sequence: number): string => `${node}#${sequence}`;
 	const keys = new Set(spans.map(({ node, sequence }) => keyOf(node, sequence)));
 	const ordered = [...spans].sort((a, b) => a.startedUs - b.startedUs);
@@ -76,7 +77,7 @@ function spanTree<Span extends SpanLike>(spans: readonly Span[]): readonly { rea
 	return tree;
 }
 
-function stepsOf<Message extends MessageLike>(messages: readonly Message[], toUs: number) {
+function buildSteps<Message extends MessageLike>(messages: readonly Message[], toUs: number) {
 	const ordered = [...messages].sort((a, b) => a.sentUs - b.sentUs);
 	const matchedSends = new Set<Message>();
 	const stays = ordered.flatMap((received) => {

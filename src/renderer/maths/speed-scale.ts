@@ -8,22 +8,22 @@ const speedMax = 100;
 
 /** Positions are integers, as a range input requires; the last one is "max". */
 export const positionMax = 100;
-const numericMax = 96;
+const numericPositionMax = 96;
 const decades = Math.log10(speedMax / speedMin);
 
 export function speedAt(position: number): Speed {
-	if (position > numericMax) return "max";
-	return rounded(speedMin * 10 ** ((Math.max(0, position) / numericMax) * decades));
+	if (position > numericPositionMax) return "max";
+	return roundSpeed(speedMin * 10 ** ((Math.max(0, position) / numericPositionMax) * decades));
 }
 
 export function positionOf(speed: Speed): number {
 	if (speed === "max") return positionMax;
-	const bounded = Math.min(Math.max(speed, speedMin), speedMax);
-	return Math.round((Math.log10(bounded / speedMin) / decades) * numericMax);
+	const clamped = Math.min(Math.max(speed, speedMin), speedMax);
+	return Math.round((Math.log10(clamped / speedMin) / decades) * numericPositionMax);
 }
 
 /** Rounds to two significant digits. */
-function rounded(speed: number): number {
+function roundSpeed(speed: number): number {
 	return Number(speed.toPrecision(2));
 }
 
@@ -36,7 +36,7 @@ const targetPlaybackSeconds = 60;
 export function initialSpeed(durationUs: number): Speed {
 	const seconds = durationUs / 1_000_000;
 	if (seconds <= realTimeSecondsMax) return 1;
-	const speed = rounded(seconds / targetPlaybackSeconds);
+	const speed = roundSpeed(seconds / targetPlaybackSeconds);
 	return speed > speedMax ? "max" : speed;
 }
 

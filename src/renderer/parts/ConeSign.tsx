@@ -1,4 +1,4 @@
-/** Marker that shows whether an item is a cause or an effect of the selected event. */
+/** Marker for an item in the selected event's causal cone: its causes (past) and its effects (future). */
 import type { ReactElement } from "react";
 import type { ConeSide } from "../../shared/projection/causal-cone.ts";
 import { strings } from "../strings.ts";

@@ -14,7 +14,7 @@ function focusFirstField(event: Event): void {
 	field.focus();
 }
 
-function onClosed(event: Event): void {
+function restoreFocus(event: Event): void {
 	event.preventDefault();
 	returnFocus();
 }
@@ -34,7 +34,7 @@ export function Dialog({
 		<Radix.Root open onOpenChange={(isOpen) => !isOpen && onClose()}>
 			<Radix.Portal>
 				<div className="backdrop">
-					<Radix.Content className={`dialog ${className}`} aria-describedby={undefined} onOpenAutoFocus={focusFirstField} onCloseAutoFocus={onClosed}>
+					<Radix.Content className={`dialog ${className}`} aria-describedby={undefined} onOpenAutoFocus={focusFirstField} onCloseAutoFocus={restoreFocus}>
 						<div className="dialog-head">
 							<Radix.Title asChild>
 								<h2>{title}</h2>

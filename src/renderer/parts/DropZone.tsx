@@ -9,7 +9,7 @@ import { useApp } from "./context.ts";
 const hasFiles = (event: DragEvent): boolean => event.dataTransfer?.types.includes("Files") ?? false;
 
 /** Must be called synchronously in the drop event. */
-function handlesOf(transfer: DataTransfer | null): Promise<readonly (FileHandle | null)[]> {
+function getFileHandles(transfer: DataTransfer | null): Promise<readonly (FileHandle | null)[]> {
 	const items = [...(transfer?.items ?? [])].filter(({ kind }) => kind === "file") as readonly (DataTransferItem & {
 		getAsFileSystemHandle?(): Promise<unknown>;
 	})[];
@@ -38,7 +38,7 @@ export function DropZone(): ReactElement | null {
 			setDragging(false);
 			if (!hasFiles(event)) return;
 			event.preventDefault();
-			void importFiles(app, [...(event.dataTransfer?.files ?? [])], handlesOf(event.dataTransfer));
+			void importFiles(app, [...(event.dataTransfer?.files ?? [])], getFileHandles(event.dataTransfer));
 		};
 		window.addEventListener("dragover", onDragOver);
 		window.addEventListener("dragleave", onLeave);

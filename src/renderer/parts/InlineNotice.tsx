@@ -7,7 +7,7 @@ import { useApp } from "./context.ts";
 
 const marginPx = 8;
 /** Input within this time does not dismiss the notice. */
-const readMsMin = 1_500;
+const displayMsMin = 1_500;
 
 export function InlineNotice(): ReactElement {
 	const app = useApp();
@@ -26,7 +26,7 @@ export function InlineNotice(): ReactElement {
 		// Ignore input that was already in progress when the notice appeared.
 		const onInput = (event: Event): void => {
 			const isEscape = event instanceof KeyboardEvent && event.key === "Escape";
-			if (isEscape || performance.now() - shownAtMs > readMsMin) app.messages.clearRejection();
+			if (isEscape || performance.now() - shownAtMs > displayMsMin) app.messages.clearRejection();
 		};
 		window.addEventListener("keydown", onInput);
 		window.addEventListener("pointerdown", onInput);

@@ -10,24 +10,24 @@ function jobText({ kind, state, error, verdict, file }: JobView): string {
 	if (state === "cancelled") return strings.job.cancelled;
 	if (error !== null) return error.message;
 	if (verdict !== null) {
-		const first = verdict.branches.find(({ same }) => !same);
-		return verdict.result === "same" ? strings.job.same : `${strings.job[verdict.result]} ${first?.text ?? ""}`;
+		const firstMismatch = verdict.branches.find(({ same }) => !same);
+		return verdict.result === "same" ? strings.job.same : `${strings.job[verdict.result]} ${firstMismatch?.text ?? ""}`;
 	}
 	return file?.name ?? strings.job[kind];
 }
 
 export function Jobs(): ReactElement {
 	const app = useApp();
-	const all = useStore(app.store, (state) => state.jobs);
+	const allJobs = useStore(app.store, (state) => state.jobs);
 	// The coupling benchmark is shown in its own view.
-	const jobs = all.filter(({ kind }) => kind !== "coupling");
+	const jobs = allJobs.filter(({ kind }) => kind !== "coupling");
 	return (
 		<div className="jobs" role="status">
 			{jobs.map((job) => {
 				const { state, file, done, total } = job;
-				const isBad = state === "failed" || job.verdict?.result === "differs";
+				const hasFailed = state === "failed" || job.verdict?.result === "differs";
 				return (
-					<div key={job.job} className={isBad ? "notice fault" : `notice work ${state}`}>
+					<div key={job.job} className={hasFailed ? "notice fault" : `notice work ${state}`}>
 						<div>
 							<p>{jobText(job)}</p>
 							{state === "running" && <progress max={Math.max(1, total)} value={done} aria-label={strings.export.working(done, total)} />}

@@ -11,13 +11,13 @@ interface LearnerListProps {
 	onChoose(choice: LearnerChoice): void;
 }
 
-function namesOf({ learner, work }: LearnerChoice): string {
+function displayName({ learner, work }: LearnerChoice): string {
 	if (work !== undefined) return labels.student(work.student.name, work.student.number);
 	return learner.people.length === 0 ? labels.nameless : labels.names(learner.people);
 }
 
 export function LearnerList({ choices, onChoose, label = (names) => names }: LearnerListProps & { label?(names: string): string }): ReactElement {
-	const dates = new Intl.DateTimeFormat("en", { dateStyle: "medium", timeStyle: "short", hourCycle: "h23" });
+	const dateFormat = new Intl.DateTimeFormat("en", { dateStyle: "medium", timeStyle: "short", hourCycle: "h23" });
 	return (
 		<ul className="rows learner-others">
 			{choices.map((choice) => {
@@ -28,8 +28,8 @@ export function LearnerList({ choices, onChoose, label = (names) => names }: Lea
 						<button type="button" className="shelf-row" onClick={() => onChoose(choice)}>
 							<Users aria-hidden="true" />
 							<span>
-								<strong>{label(namesOf(choice))}</strong>
-								<small>{labels.summary(lessons.length, lessons.filter(({ isDone }) => isDone).length, dates.format(learner.savedMs))}</small>
+								<strong>{label(displayName(choice))}</strong>
+								<small>{labels.summary(lessons.length, lessons.filter(({ isDone }) => isDone).length, dateFormat.format(learner.savedMs))}</small>
 							</span>
 						</button>
 					</li>
@@ -39,7 +39,7 @@ export function LearnerList({ choices, onChoose, label = (names) => names }: Lea
 	);
 }
 
-/** Shown when a submitted name is known. It takes the focus, so Enter continues the latest work. */
+/** Offers to continue as a known learner with the entered name. Takes the focus, so that Enter continues the latest work. */
 export function ContinueOffer({ choices, onChoose, onSeparate }: LearnerListProps & { onSeparate(): void }): ReactElement {
 	const section = useRef<HTMLElement>(null);
 	useEffect(() => section.current?.querySelector("button")?.focus(), []);

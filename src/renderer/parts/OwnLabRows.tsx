@@ -12,8 +12,8 @@ export function OwnLabRows(): ReactElement {
 	const labs = useStore(app.store, (state) => state.ownLabs);
 	return (
 		<div role="status">
-			{labs.map((view) => {
-				const { own, file, lab, version, problem } = view;
+			{labs.map((ownLab) => {
+				const { own, file, lab, version, problem } = ownLab;
 				const hasErrors = problem !== "";
 				return (
 					<div key={own} className={hasErrors ? "notice warning own-lab" : "notice work own-lab"}>

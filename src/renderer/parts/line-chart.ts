@@ -88,11 +88,11 @@ function plotOptions({ curves, text, xText, heightPx, limit, yMax, markX, xRange
 			{ ...axis, size: 32, values: (_chart, splits) => splits.map(xText) },
 			{ ...axis, size: axisPx ?? 68, values: (_chart, splits) => splits.map(text) },
 		],
-		series: [{}, ...curves.map((curve) => seriesOf(curve, palette[curve.colour]))],
+		series: [{}, ...curves.map((curve) => toPlotSeries(curve, palette[curve.colour]))],
 	};
 }
 
-function seriesOf({ name, dash, isFilled, isStepped }: Curve, stroke: string): uPlot.Series {
+function toPlotSeries({ name, dash, isFilled, isStepped }: Curve, stroke: string): uPlot.Series {
 	const line: uPlot.Series = { label: name, stroke, width: 2.2, points: { show: false }, spanGaps: true };
 	if (dash !== undefined) line.dash = [...dash];
 	if (isFilled) line.fill = withOpacity(stroke, 0.16);

@@ -1,5 +1,6 @@
 /** Formats simulation times for display: `5 s`, `5.9 s`, `3 min`, `1 day`, `2.5 days`. Pure. */
 
+/** A unit is used for values below its `limit`. */
 const units = [
 	{ us: 1_000_000, end: 180, name: "s" },
 	{ us: 60_000_000, end: 180, name: "min" },

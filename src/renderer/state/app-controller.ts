@@ -45,12 +45,12 @@ export class AppController implements AppHost {
 	readonly learners: Learners;
 	readonly marking: Marking;
 	readonly storedRuns: StoredRuns;
-	readonly #firstStage: AppDependencies["firstStage"];
+	readonly #initialStage: AppDependencies["firstStage"];
 	readonly #menuListeners = new Set<(action: Push<"menu">["action"]) => void>();
 
 	constructor({ client = new LabClient(connectToLab()), firstStage }: AppDependencies) {
 		this.client = client;
-		this.#firstStage = firstStage;
+		this.#initialStage = firstStage;
 		this.learners = new Learners({ client, fail: (error) => this.fail(error) });
 		this.marking = new Marking({ client, fail: (error) => this.fail(error) });
 		const theme = savedTheme();
@@ -94,7 +94,7 @@ export class AppController implements AppHost {
 		try {
 			const opened = await RunController.open(this, run);
 			const previous = this.state.current;
-			const initialStage = this.#firstStage(opened.plan);
+			const initialStage = this.#initialStage(opened.plan);
 			if (initialStage !== undefined) opened.setStage(initialStage);
 			if (previous !== null) {
 				const { stage, side, timeBase, serviceView } = previous.state;
@@ -221,15 +221,15 @@ export class AppController implements AppHost {
 	#listen(): void {
 		const { client } = this;
 		client.onClose((error) => this.store.set({ connection: "lost", disconnectReason: error.message }));
-		const controllerOf = (run: string): RunController | undefined =>
+		const findController = (run: string): RunController | undefined =>
 			[this.state.current, this.state.beside?.other].find((controller) => controller?.id === run) ?? undefined;
-		client.on("status", (status) => controllerOf(status.run.run)?.onStatus(status));
-		client.on("reading", ({ run, done, total }) => controllerOf(run)?.onReading(done, total));
-		client.on("paused", (paused) => controllerOf(paused.run)?.onPaused(paused));
-		client.on("lines", ({ run, lines }) => controllerOf(run)?.onLines(lines));
+		client.on("status", (status) => findController(status.run.run)?.onStatus(status));
+		client.on("reading", ({ run, done, total }) => findController(run)?.onReading(done, total));
+		client.on("paused", (paused) => findController(paused.run)?.onPaused(paused));
+		client.on("lines", ({ run, lines }) => findController(run)?.onLines(lines));
 		client.on("run", ({ run }) => {
 			if (run.isScratch !== true) this.store.set({ runs: [...this.state.runs.filter((other) => other.run !== run.run), run] });
-			controllerOf(run.run)?.onRun(run);
+			findController(run.run)?.onRun(run);
 		});
 		client.on("runClosed", ({ run }) => this.store.set({ runs: this.state.runs.filter((other) => other.run !== run) }));
 		client.on("notice", ({ tone, text, error }) => this.notify(tone, text, error ?? {}));

@@ -13,6 +13,7 @@ import type { RunController } from "./run-controller.ts";
 import type { Point, StageView } from "./run-state.ts";
 import type { Theme } from "./theme.ts";
 
+/** The open dialog. For `newRun`, `like` names the run or user lab file to take the lab from. */
 export type Dialog =
 	| ({ readonly kind: "newRun"; readonly lab: string; readonly like?: string } & Partial<RunOptions>)
 	| { readonly kind: "palette"; readonly line: string }
@@ -37,6 +38,7 @@ export interface InlineRejection {
 export interface AppState {
 	readonly connection: "connecting" | "open" | "lost";
 	readonly disconnectReason: string;
+	/** The host has a native file picker. */
 	readonly hasOpenDialog: boolean;
 	/** The teacher's tools are turned off on this computer. */
 	readonly areAnswersOff: boolean;
@@ -56,8 +58,9 @@ export interface AppState {
 	/** The assignment that the student has opened. */
 	readonly assignment: Assignment | null;
 	readonly lesson: LessonController | null;
-	/** The run is shown with all tools. False while the lesson page is in front. */
+	/** The run is shown in the full workspace ("Explore with all tools"). False while the lesson page is shown. */
 	readonly isExploring: boolean;
+	/** The open run. */
 	readonly current: RunController | null;
 	/** Side-by-side comparison with a second run. */
 	readonly beside: RunComparison | null;

@@ -1,7 +1,7 @@
 /** The assignments that were opened in this tab, for Back, Forward and reload. They are too large for history entries. */
 import { type Assignment, readAssignment } from "../../shared/assignment/assignment.ts";
 
-const keyOf = (id: string): string => `quorate.assignment.${id}`;
+const storageKey = (id: string): string => `quorate.assignment.${id}`;
 
 export class AssignmentCache {
 	readonly #opened = new Map<string, Assignment>();
@@ -9,7 +9,7 @@ export class AssignmentCache {
 	add(assignment: Assignment): void {
 		this.#opened.set(assignment.id, assignment);
 		try {
-			sessionStorage.setItem(keyOf(assignment.id), JSON.stringify(assignment));
+			sessionStorage.setItem(storageKey(assignment.id), JSON.stringify(assignment));
 		} catch {
 			// Storage is disabled or full. After a reload, the student is asked for the file.
 		}
@@ -17,7 +17,7 @@ export class AssignmentCache {
 
 	get(id: string): Assignment | null {
 		try {
-			return this.#opened.get(id) ?? readAssignment(sessionStorage.getItem(keyOf(id)) ?? "", id);
+			return this.#opened.get(id) ?? readAssignment(sessionStorage.getItem(storageKey(id)) ?? "", id);
 		} catch {
 			return null;
 		}

@@ -21,17 +21,17 @@ const run = { hasHiddenFault: true, labId: "shopping-cart" };
 
 type Logs = { readonly [lesson: string]: ActionLog };
 const answer = (block: string) => ({ kind: "answer", block, chosen: [], text: "1" }) as const;
-const progressOf = (logs: Logs) => Object.entries(logs).map(([lesson, log]) => ({ lesson, step: 0, isDone: foldLog(log).isDone }));
+const summariseProgress = (logs: Logs) => Object.entries(logs).map(([lesson, log]) => ({ lesson, step: 0, isDone: foldLog(log).isDone }));
 
 function findBlocking(runView: typeof run, practice: Logs, assigned: Logs = {}) {
-	const works = [{ assignment: "one", work: "0", student: { name: "Ada", number: "" }, isActive: true, lessons: progressOf(assigned) }];
-	return findBlockingLesson(runView, [{ id: "ada", lessons: progressOf(practice), works }], {
+	const works = [{ assignment: "one", work: "0", student: { name: "Ada", number: "" }, isActive: true, lessons: summariseProgress(assigned) }];
+	return findBlockingLesson(runView, [{ id: "ada", lessons: summariseProgress(practice), works }], {
 		readLesson,
 		readLog: async ({ work, lesson }) => (work === null ? practice : assigned)[lesson] ?? [],
 	});
 }
 
-test("a begun lesson hides its run until every fault question is answered or closed", async () => {
+test("a started lesson blocks its run until every fault question is answered or skipped", async () => {
 	expect(await findBlocking(run, { review: [] })).toMatchObject({ title: "Review" });
 	expect(await findBlocking(run, { review: [answer("node"), { ...answer("time"), kind: "draft" }] })).toMatchObject({ title: "Review" });
 	expect(await findBlocking(run, { review: [answer("node"), answer("time")] })).toBeNull();
@@ -39,13 +39,13 @@ test("a begun lesson hides its run until every fault question is answered or clo
 	expect(await findBlocking(run, { review: [answer("node"), answer("time")] }, { review: [] })).toMatchObject({ title: "Review" });
 });
 
-test("a run is shown if the lesson is not begun, uses another lab, or no fault is hidden", async () => {
+test("a run is not blocked if the lesson is not started, uses another lab, or no fault is hidden", async () => {
 	expect(await findBlocking(run, {})).toBeNull();
 	expect(await findBlocking({ ...run, hasHiddenFault: false }, { review: [] })).toBeNull();
 	expect(await findBlocking({ ...run, labId: "ping" }, { review: [] })).toBeNull();
 });
 
-test("a lesson that exists only in an assignment hides the run until it is done", async () => {
+test("a lesson that exists only in an assignment blocks the run until the lesson is finished", async () => {
 	expect(await findBlocking(run, {}, { "own-lesson": [] })).toEqual({ title: null });
 	expect(await findBlocking(run, {}, { "own-lesson": [{ kind: "finish" }] })).toBeNull();
 	expect(await findBlocking(run, { "own-lesson": [] })).toBeNull();

@@ -27,12 +27,12 @@ export async function findBlockingLesson(
 	{ readLesson, readLog }: Sources,
 ): Promise<BlockingLesson | null> {
 	if (!hasHiddenFault) return null;
-	const begun = learners.flatMap(({ id, lessons, works }) =>
+	const startedLogs = learners.flatMap(({ id, lessons, works }) =>
 		[{ work: null, lessons }, ...works.filter(({ isActive }) => isActive)].flatMap(({ work, lessons }) =>
 			lessons.map(({ lesson, isDone }) => ({ key: { learner: id, work, lesson }, isDone })),
 		),
 	);
-	for (const [id, logs] of Map.groupBy(begun, ({ key }) => key.lesson)) {
+	for (const [id, logs] of Map.groupBy(startedLogs, ({ key }) => key.lesson)) {
 		const lesson = await readLesson(id);
 		if (lesson === undefined) {
 			if (logs.some(({ key, isDone }) => key.work !== null && !isDone)) return { title: null };

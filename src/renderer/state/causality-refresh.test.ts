@@ -4,9 +4,9 @@ import { causalityMax } from "./event-detail.ts";
 import type { RunState } from "./run-state.ts";
 import { Store } from "./store.ts";
 
-const causalityOf = (index: number, future: readonly number[]) =>
+const createCausality = (index: number, future: readonly number[]) =>
 	({ index, past: new Set<number>(), future: new Set(future) }) as unknown as RunState["causality"];
-const detail = (neighbours: number) => ({ neighbours: Array.from({ length: neighbours }) }) as unknown as RunState["detail"];
+const createDetail = (neighbourCount: number) => ({ neighbours: Array.from({ length: neighbourCount }) }) as unknown as RunState["detail"];
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
@@ -15,8 +15,8 @@ const advance = (ms = 0): Promise<unknown> => vi.advanceTimersByTimeAsync(ms);
 function setUp() {
 	const store = new Store({
 		selection: { kind: "event", index: 5 },
-		causality: causalityOf(5, []),
-		detail: detail(1),
+		causality: createCausality(5, []),
+		detail: createDetail(1),
 		run: { mode: "running", committedEvents: 10 },
 	} as unknown as RunState);
 	const requested: number[] = [];
@@ -45,27 +45,27 @@ test("refreshes the selected event's effects while the run advances, one request
 	await advance(5_000);
 	await run("running", 40);
 	expect(requested).toEqual([5]);
-	resolvers[0]?.({ causality: causalityOf(5, [22]), detail: detail(1) });
+	resolvers[0]?.({ causality: createCausality(5, [22]), detail: createDetail(1) });
 	await advance();
 	expect([...(store.get().causality?.future ?? [])]).toEqual([22]);
 	// Events that were committed during the request trigger another one.
 	expect(requested).toEqual([5, 5]);
-	resolvers[1]?.({ causality: causalityOf(5, [22, 33]), detail: detail(1) });
+	resolvers[1]?.({ causality: createCausality(5, [22, 33]), detail: createDetail(1) });
 	await advance();
 	expect([...(store.get().causality?.future ?? [])]).toEqual([22, 33]);
 });
 
 test("refreshes a paused run at once, and again only after new events", async () => {
 	const { requested, resolvers, run, store } = setUp();
-	const before = store.get().detail;
+	const initialDetail = store.get().detail;
 	await run("paused", 11);
-	resolvers[0]?.({ causality: causalityOf(5, [10]), detail: detail(1) });
+	resolvers[0]?.({ causality: createCausality(5, [10]), detail: createDetail(1) });
 	await advance();
 	await run("paused", 11);
 	expect(requested).toEqual([5]);
-	expect(store.get().detail).toBe(before);
+	expect(store.get().detail).toBe(initialDetail);
 	await run("paused", 12);
-	resolvers[1]?.({ causality: causalityOf(5, [10]), detail: detail(2) });
+	resolvers[1]?.({ causality: createCausality(5, [10]), detail: createDetail(2) });
 	await advance();
 	expect(store.get().detail?.neighbours).toHaveLength(2);
 });
@@ -73,12 +73,12 @@ test("refreshes a paused run at once, and again only after new events", async ()
 test("ignores a response for a deselected event and stops refreshing a full future cone", async () => {
 	const { requested, resolvers, run, store } = setUp();
 	await run("paused", 11);
-	store.set({ selection: { kind: "event", index: 7 }, causality: causalityOf(7, []) });
-	resolvers[0]?.({ causality: causalityOf(5, [10]), detail: detail(1) });
+	store.set({ selection: { kind: "event", index: 7 }, causality: createCausality(7, []) });
+	resolvers[0]?.({ causality: createCausality(5, [10]), detail: createDetail(1) });
 	await advance();
 	expect(store.get().causality?.index).toBe(7);
 	store.set({
-		causality: causalityOf(
+		causality: createCausality(
 			7,
 			Array.from({ length: causalityMax }, (_, i) => i),
 		),

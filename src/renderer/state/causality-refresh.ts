@@ -22,7 +22,7 @@ export class CausalityRefresh {
 	readonly #requests = new LatestRequest({ run: (_, signal) => this.#reload(signal) });
 	readonly #throttle = new Throttle({ action: () => this.#requests.request(), intervalMs });
 	/** Number of committed events at the last request. */
-	#seenEvents = -1;
+	#seenEventCount = -1;
 
 	constructor(dependencies: CausalityRefreshDependencies) {
 		this.#dependencies = dependencies;
@@ -30,14 +30,14 @@ export class CausalityRefresh {
 
 	/** Call when an event is selected and loaded. */
 	onSelected(): void {
-		this.#seenEvents = this.#dependencies.store.get().run.committedEvents;
+		this.#seenEventCount = this.#dependencies.store.get().run.committedEvents;
 		this.#throttle.trigger(true); // loads nothing, but restarts the interval
 	}
 
 	/** Call on every update of the run. */
 	onRun(): void {
 		const { run } = this.#dependencies.store.get();
-		if (run.committedEvents > this.#seenEvents) this.#throttle.trigger(run.mode !== "running");
+		if (run.committedEvents > this.#seenEventCount) this.#throttle.trigger(run.mode !== "running");
 	}
 
 	close(): void {
@@ -49,8 +49,8 @@ export class CausalityRefresh {
 		const { store, load } = this.#dependencies;
 		const { selection, causality, run } = store.get();
 		if (selection?.kind !== "event" || causality?.index !== selection.index) return;
-		if (run.committedEvents <= this.#seenEvents || causality.future.size >= causalityMax) return;
-		this.#seenEvents = run.committedEvents;
+		if (run.committedEvents <= this.#seenEventCount || causality.future.size >= causalityMax) return;
+		this.#seenEventCount = run.committedEvents;
 		const loaded = await load(selection.index, signal);
 		const latest = store.get();
 		if (latest.selection?.kind !== "event" || latest.selection.index !== selection.index) return;

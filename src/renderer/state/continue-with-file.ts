@@ -1,4 +1,4 @@
-/** Continues on this computer with progress that was saved as a file on another one. */
+/** Imports a learner's progress file from another computer and makes that learner current. */
 import { progressLimits } from "../../shared/contract/progress-calls.ts";
 import { strings } from "../strings.ts";
 import type { Learners } from "./learner.ts";
@@ -11,7 +11,7 @@ export interface ProgressHost {
 	readonly state: Pick<Route, "page">;
 	/** Closes the open lesson. */
 	goHome(page: Route["page"]): void;
-	notify(tone: "note" | "warning", text: string, more?: { readonly advice: string }): void;
+	notify(tone: "note" | "warning", text: string, details?: { readonly advice: string }): void;
 	attempt<Reply>(reply: Promise<Reply>): Promise<Reply | undefined>;
 }
 

@@ -6,7 +6,7 @@ import { causalCone } from "../../shared/projection/causal-cone.ts";
 import { coneRings } from "../../shared/projection/cone-rings.ts";
 import type { RunState } from "./run-state.ts";
 
-/** Maximum number of events fetched for each side of the causal cone. */
+/** Maximum number of events fetched for each side of the causal cone: the event's causes and its effects. */
 export const causalityMax = 5_000;
 
 export async function loadEventDetail(

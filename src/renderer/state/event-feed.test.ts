@@ -22,13 +22,13 @@ class FakeLog {
 	readonly #log = new LogBuilder();
 	requestCount = 0;
 
-	constructor(events: number) {
-		this.grow(events);
+	constructor(eventCount: number) {
+		this.grow(eventCount);
 	}
 
-	grow(events: number): void {
+	grow(eventCount: number): void {
 		const from = this.#log.starts.length;
-		for (let event = from; event < from + events; event++) this.#log.add("timerFired", { atUs: event * intervalUs, node: 0 });
+		for (let event = from; event < from + eventCount; event++) this.#log.add("timerFired", { atUs: event * intervalUs, node: 0 });
 	}
 
 	get run(): FeedRun {
@@ -38,26 +38,26 @@ class FakeLog {
 	#respond({ fromIndex, toIndex, fromUs, limit, backwards }: PageRequest) {
 		this.requestCount++;
 		const { starts, buffer } = this.#log;
-		const all = starts
+		const matching = starts
 			.map((_, index) => index)
 			.filter((index) => index >= (fromIndex ?? 0) && index <= (toIndex ?? starts.length) && index * intervalUs >= (fromUs ?? 0));
-		const page = backwards ? all.slice(-limit) : all.slice(0, limit);
+		const page = backwards ? matching.slice(-limit) : matching.slice(0, limit);
 		const words = page.flatMap((index) => {
 			const start = starts[index] as number;
 			return [...buffer.words.slice(start, start + (buffer.words[start + recordLengthWord] as number))];
 		});
-		const isMore = page.length < all.length;
-		const nextIndex = !isMore ? null : backwards ? (page[0] as number) - 1 : (page.at(-1) as number) + 1;
+		const hasMore = page.length < matching.length;
+		const nextIndex = !hasMore ? null : backwards ? (page[0] as number) - 1 : (page.at(-1) as number) + 1;
 		return { indexes: page, words: new Uint8Array(new Int32Array(words).buffer), nextIndex, eventCount: starts.length };
 	}
 }
 
-const feedOf = (log: FakeLog) => new EventFeed(log.run, parseSearch("", plan) as SearchQuery);
+const createFeed = (log: FakeLog) => new EventFeed(log.run, parseSearch("", plan) as SearchQuery);
 const indexes = (feed: EventFeed) => feed.store.get().rows.map(({ event }) => event.index);
 const hasNoGap = (feed: EventFeed) => indexes(feed).every((index, row, all) => row === 0 || index === (all[row - 1] as number) + 1);
 
 test("seeking to a time loads the last event before it and its neighbours", async () => {
-	const feed = feedOf(new FakeLog(20_000));
+	const feed = createFeed(new FakeLog(20_000));
 	for (const event of [19_000, 300, 12_345, 12_360, 0]) {
 		await feed.show({ atUs: event * intervalUs + 3 });
 		const { rows } = feed.store.get();
@@ -69,7 +69,7 @@ test("seeking to a time loads the last event before it and its neighbours", asyn
 });
 
 test("selecting an event loads it from anywhere in the log", async () => {
-	const feed = feedOf(new FakeLog(20_000));
+	const feed = createFeed(new FakeLog(20_000));
 	await feed.show({ atUs: 199_990 });
 	await feed.show({ index: 77 });
 	expect(indexes(feed)).toContain(77);
@@ -79,7 +79,7 @@ test("selecting an event loads it from anywhere in the log", async () => {
 
 test("of several targets requested during a load, only the last is loaded", async () => {
 	const log = new FakeLog(20_000);
-	const feed = feedOf(log);
+	const feed = createFeed(log);
 	await Promise.all([19_000, 15_000, 9_000, 5_000].map((event) => feed.show({ atUs: event * intervalUs })));
 	await feed.loadLater();
 	expect(indexes(feed)).toContain(5_000);
@@ -88,11 +88,11 @@ test("of several targets requested during a load, only the last is loaded", asyn
 
 test("follows a growing log, even if it grows by more than a page", async () => {
 	const log = new FakeLog(100);
-	const feed = feedOf(log);
+	const feed = createFeed(log);
 	await feed.show({ atUs: 100 * intervalUs });
-	for (const more of [5, 10_000]) {
-		log.grow(more);
-		const { total } = { total: (indexes(feed).at(-1) as number) + more };
+	for (const addedCount of [5, 10_000]) {
+		log.grow(addedCount);
+		const total = (indexes(feed).at(-1) as number) + addedCount;
 		await feed.show({ atUs: total * intervalUs });
 		expect(indexes(feed).at(-1)).toBe(total);
 		expect(hasNoGap(feed)).toBe(true);
@@ -101,7 +101,7 @@ test("follows a growing log, even if it grows by more than a page", async () => 
 });
 
 test("rows evicted at one end are reloaded without a gap", async () => {
-	const feed = feedOf(new FakeLog(30_000));
+	const feed = createFeed(new FakeLog(30_000));
 	await feed.show({ atUs: 299_990 });
 	for (let page = 0; page < 55; page++) await feed.loadEarlier();
 	expect(feed.store.get().isLast).toBe(false);

@@ -50,12 +50,12 @@ interface PageResult {
 	readonly total: number;
 }
 
-const pageEvents = 400;
+const pageSize = 400;
 const rowsMax = 20_000;
 /** Maximum number of pages without a match to skip in one load. */
 const emptyPagesMax = 25;
 
-function rowOf(event: PagedEvent, plan: Plan): EventRow {
+function toRow(event: PagedEvent, plan: Plan): EventRow {
 	return { event, text: eventText(event, plan) };
 }
 
@@ -73,6 +73,7 @@ export function lastUpTo(rows: readonly EventRow[], index: number): number {
 	return lastWhere(rows, ({ event }) => event.index <= index);
 }
 
+/** Binary search for the last row that satisfies `isBefore`; -1 if none. */
 function lastWhere(rows: readonly EventRow[], isBefore: (row: EventRow) => boolean): number {
 	let low = 0;
 	let high = rows.length;
@@ -93,7 +94,7 @@ export class EventFeed {
 	#earlierIndex: number | null = null;
 	/** Event index from which to load later rows; -1 before the first load. */
 	#laterIndex = -1;
-	readonly #seeks = new LatestRequest<FeedTarget>({ run: (target) => this.#enqueue(() => this.#cover(target)) });
+	readonly #seeks = new LatestRequest<FeedTarget>({ run: (target) => this.#enqueue(() => this.#ensureLoaded(target)) });
 	/** Tail of the request queue, which runs one request at a time. */
 	#queue: Promise<void> = Promise.resolve();
 	#isClosed = false;
@@ -135,14 +136,14 @@ export class EventFeed {
 		return this.#queue;
 	}
 
-	async #cover(target: FeedTarget): Promise<void> {
+	async #ensureLoaded(target: FeedTarget): Promise<void> {
 		if (this.#laterIndex < 0) return this.#reload(target);
 		// Try the next page first: the target may be just ahead, or the log may have grown.
 		if (this.#isAfter(target)) await this.#addLater();
-		if (!this.#covers(target)) await this.#reload(target);
+		if (!this.#isLoaded(target)) await this.#reload(target);
 	}
 
-	#covers(target: FeedTarget): boolean {
+	#isLoaded(target: FeedTarget): boolean {
 		const { rows, isFirst, isLast } = this.store.get();
 		const [first, last] = [rows[0], rows.at(-1)];
 		if (first === undefined || last === undefined) return isFirst && isLast;
@@ -170,8 +171,8 @@ export class EventFeed {
 
 	/** Index of the last event at or before `atUs`; null if no event is later. */
 	async #lastIndexAt(atUs: number): Promise<number | null> {
-		const all = { fromIndex: null, toIndex: null, toUs: null, kinds: null, nodes: null, text: null };
-		const page = await this.#run.queryLog("log.events", { ...all, fromUs: Math.max(0, Math.floor(atUs)) + 1, limit: 1, backwards: false });
+		const noFilter = { fromIndex: null, toIndex: null, toUs: null, kinds: null, nodes: null, text: null };
+		const page = await this.#run.queryLog("log.events", { ...noFilter, fromUs: Math.max(0, Math.floor(atUs)) + 1, limit: 1, backwards: false });
 		const next = page?.indexes[0];
 		return next === undefined ? null : Math.max(0, next - 1);
 	}
@@ -215,7 +216,7 @@ export class EventFeed {
 			if (page === undefined) return undefined;
 			const events = [...readEventPage(page)].sort((a, b) => a.index - b.index);
 			const rows = events
-				.map((event) => rowOf(event, this.#run.plan))
+				.map((event) => toRow(event, this.#run.plan))
 				.filter(({ event, text }) => matchesSearch(this.#query, { ...event, peer: peerOf(event), text }));
 			lastIndex = Math.max(lastIndex, events.at(-1)?.index ?? -1);
 			({ nextIndex: next, eventCount: total } = page);
@@ -237,7 +238,7 @@ export class EventFeed {
 			// A message matches at either end, but the service's node filter checks only one.
 			nodes: nodes.length > 0 && kinds.length === 0 && texts.length === 0 ? nodes : null,
 			text: words[0]?.slice(0, 200) ?? null,
-			limit: pageEvents,
+			limit: pageSize,
 			backwards,
 		});
 	}

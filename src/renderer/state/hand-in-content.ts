@@ -1,4 +1,4 @@
-/** What a student would hand in now, derived from the stored logs. */
+/** Builds a student's submission (hand-in) for an assignment from the stored action logs. */
 import { deriveAnswers, type LoggedLesson, readableAnswer, type StudentAnswer } from "../../shared/assignment/answers.ts";
 import type { Assignment } from "../../shared/assignment/assignment.ts";
 import { questionName } from "../../shared/assignment/questions.ts";
@@ -30,7 +30,7 @@ export interface HandInContent {
 	readonly request: CallRequest<"assignments.handIn">;
 }
 
-function warningOf({ question, input, verdict, warning }: StudentAnswer): HandInLine["warning"] {
+function answerWarning({ question, input, verdict, warning }: StudentAnswer): HandInLine["warning"] {
 	if (warning !== null || input === null) return warning;
 	if ("unit" in question && "problem" in readTypedNumber(input.text, question.unit)) return "unreadable";
 	return (question.kind === "task" || question.kind === "try") && !isRight(verdict) ? "unsolved" : null;
@@ -59,7 +59,7 @@ export async function loadHandIn(
 				name: questionName(lesson.id, id),
 				...(await simulation.run(readableAnswer(answer))),
 				isMarkdown: kind === "choice" || kind === "order",
-				warning: warningOf(answer),
+				warning: answerWarning(answer),
 			});
 		}
 	}

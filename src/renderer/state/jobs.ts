@@ -18,7 +18,7 @@ export class Jobs {
 	readonly #client: LabClient;
 	readonly #messages: Messages;
 	/** IDs of export jobs started by this window and not saved yet. */
-	readonly #exports = new Set<string>();
+	readonly #unsavedExports = new Set<string>();
 
 	constructor({ store, client, messages }: JobsDependencies) {
 		this.#store = store;
@@ -41,7 +41,7 @@ export class Jobs {
 	async export(request: CallRequest<"jobs.export">): Promise<void> {
 		const started = await this.#messages.attempt(this.#client.call("jobs.export", request));
 		if (started === undefined) return;
-		this.#exports.add(started.job.job);
+		this.#unsavedExports.add(started.job.job);
 		this.#onJob(started.job);
 		this.#saveExport(started.job.job);
 	}
@@ -49,8 +49,8 @@ export class Jobs {
 	/** Cancels a running job, which stays listed as cancelled, or removes a finished one. */
 	dismiss(job: string): void {
 		const { jobs } = this.#store.get();
-		const known = jobs.find((other) => other.job === job);
-		if (known?.state === "running") void this.#messages.attempt(this.#client.call("jobs.cancel", { job }));
+		const existing = jobs.find((other) => other.job === job);
+		if (existing?.state === "running") void this.#messages.attempt(this.#client.call("jobs.cancel", { job }));
 		else this.#store.set({ jobs: jobs.filter((other) => other.job !== job) });
 	}
 
@@ -70,7 +70,7 @@ export class Jobs {
 	/** Saves this window's export once it is ready. The row stays for a while so that the user can save again. */
 	#saveExport(job: string): void {
 		const file = this.#store.get().jobs.find((other) => other.job === job)?.file;
-		if (file == null || !this.#exports.delete(job)) return;
+		if (file == null || !this.#unsavedExports.delete(job)) return;
 		void this.save(file.ticket).then((outcome) => {
 			if (outcome === "saved" || outcome === "download") setTimeout(() => this.dismiss(job), noteDurationMs);
 		});
@@ -78,8 +78,8 @@ export class Jobs {
 
 	#onJob(job: JobView): void {
 		const { jobs } = this.#store.get();
-		const known = jobs.find((other) => other.job === job.job);
-		if (known !== undefined && known.state !== "running" && job.state === "running") return;
+		const existing = jobs.find((other) => other.job === job.job);
+		if (existing !== undefined && existing.state !== "running" && job.state === "running") return;
 		this.#store.set({ jobs: [...jobs.filter((other) => other.job !== job.job), job] });
 		this.#saveExport(job.job);
 	}

@@ -11,7 +11,7 @@ export interface LatestRequestOptions<Request> {
 export class LatestRequest<Request = void> {
 	readonly #options: LatestRequestOptions<Request>;
 	#pending: { readonly request: Request } | null = null;
-	/** Belongs to the request in flight or in its cooldown; null when idle. */
+	/** Aborts the request that is in flight or in its cooldown; null when idle. */
 	#current: AbortController | null = null;
 	#drained = Promise.resolve();
 	#isClosed = false;

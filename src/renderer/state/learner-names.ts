@@ -5,11 +5,11 @@ import { lessonLimits } from "../../shared/lesson/lesson.ts";
 
 /** Trims names, and drops empty and repeated ones. */
 export function tidyNames(names: readonly string[]): readonly string[] {
-	const tidy = names.map((name) => name.trim().replaceAll(/\s+/g, " ").slice(0, progressLimits.nameChars)).filter((name) => name !== "");
-	return [...new Set(tidy)].slice(0, lessonLimits.people);
+	const trimmed = names.map((name) => name.trim().replaceAll(/\s+/g, " ").slice(0, progressLimits.nameChars)).filter((name) => name !== "");
+	return [...new Set(trimmed)].slice(0, lessonLimits.people);
 }
 
-const wordsOf = (names: readonly string[]): string[] =>
+const tokenise = (names: readonly string[]): string[] =>
 	names
 		.join(" ")
 		.normalize("NFKD")
@@ -20,15 +20,15 @@ const wordsOf = (names: readonly string[]): string[] =>
 
 /** Ignores case, accents and word order. Anonymous learners match nobody. */
 export function isSameName(a: readonly string[], b: readonly string[]): boolean {
-	const key = wordsOf(a).sort().join(" ");
-	return key !== "" && key === wordsOf(b).sort().join(" ");
+	const key = tokenise(a).sort().join(" ");
+	return key !== "" && key === tokenise(b).sort().join(" ");
 }
 
 /** Learners whose names or student numbers contain every word of the query. */
 export function searchLearners(learners: readonly LearnerView[], query: string): readonly LearnerView[] {
-	const words = wordsOf([query]);
+	const words = tokenise([query]);
 	return learners.filter(({ people, works }) => {
-		const text = wordsOf([...people, ...works.flatMap(({ student }) => [student.name, student.number])]).join(" ");
+		const text = tokenise([...people, ...works.flatMap(({ student }) => [student.name, student.number])]).join(" ");
 		return words.every((word) => text.includes(word));
 	});
 }
@@ -46,11 +46,11 @@ export function hasWork(learner: LearnerView | null, assignment: string, student
 
 /** Work on this assignment under the student's name or number. If there is none, the learners with that name. */
 export function knownStudents(learners: readonly LearnerView[], assignment: string, student: Student): readonly LearnerChoice[] {
-	const begun = learners.flatMap((learner) =>
+	const started = learners.flatMap((learner) =>
 		learner.works
 			.filter((work) => work.assignment === assignment && (work.isActive || work.lessons.length > 0))
 			.filter((work) => identityOf(work.student) === identityOf(student) || isSameName([work.student.name], [student.name]))
 			.map((work) => ({ learner, work })),
 	);
-	return begun.length > 0 ? begun : learners.filter(({ people }) => isSameName(people, [student.name])).map((learner) => ({ learner }));
+	return started.length > 0 ? started : learners.filter(({ people }) => isSameName(people, [student.name])).map((learner) => ({ learner }));
 }

@@ -1,4 +1,4 @@
-/** The learner who works in this window, and a cached list of all learners. The library's progress database is the source of truth. */
+/** The current learner of this window, and a cached list of all learners. The library's progress database is the source of truth. */
 import type { Student } from "../../shared/assignment/student.ts";
 import type { LabClient } from "../../shared/contract/client.ts";
 import type { LearnerView, LessonProgress, LogKey, UnreadableFile } from "../../shared/contract/progress-calls.ts";
@@ -23,7 +23,7 @@ const randomHex = (bytes: number): string => [...crypto.getRandomValues(new Uint
 
 const storageKey = "quorate.learner";
 
-/** Per tab: it survives a reload, and a new tab asks who is working. */
+/** The current learner's ID, stored per tab: it survives a reload, while a new tab asks for the learner's name. */
 const rememberedId = {
 	get: (): string | null => {
 		try {
@@ -37,7 +37,7 @@ const rememberedId = {
 			if (id === null) sessionStorage.removeItem(storageKey);
 			else sessionStorage.setItem(storageKey, id);
 		} catch {
-			// Without storage, a reload asks who is working.
+			// Without storage, a reload asks for the learner's name again.
 		}
 	},
 };
@@ -79,7 +79,7 @@ export class Learners {
 		});
 	}
 
-	/** Starts a new learner, even if the names are known. It is current at once, and saved in the background. */
+	/** Creates a learner, even if the names are known. The learner becomes current at once and is saved in the background. */
 	begin(people: readonly string[]): Learner {
 		const learner = this.#add(people);
 		this.#enqueue(() => this.#ensureSaved(learner.id)).catch(this.#fail);
@@ -104,7 +104,7 @@ export class Learners {
 	/** A new writer, bound to the current learner (an anonymous one if there is none) and to the assignment's active work. */
 	logStore({ lesson, assignment }: { readonly lesson: string; readonly assignment: string | null }): LessonLogStore {
 		const work = assignment === null ? null : this.assignedWork(assignment)?.work;
-		assert(work !== undefined, "an assignment is begun before its lessons are opened");
+		assert(work !== undefined, "an assignment must be started before its lessons are opened");
 		const key: LogKey = { learner: (this.current ?? this.#add([])).id, work, lesson };
 		const writer = randomHex(8);
 		return {

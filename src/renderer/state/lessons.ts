@@ -1,4 +1,4 @@
-/** Opens lessons and assignments, and switches between a lesson and its run in the full tool view. */
+/** Opens lessons and assignments, and switches between a lesson and its run in the full workspace. */
 import type { Assignment } from "../../shared/assignment/assignment.ts";
 import type { AssignedCase } from "../../shared/assignment/student.ts";
 import { defaultLessonSeed } from "../../shared/lesson/simulation.ts";
@@ -67,7 +67,7 @@ export class Lessons {
 		this.#app.goHome(this.#app.state.lesson?.state.isAssigned === true ? "assignment" : "start");
 	}
 
-	/** Opens the lesson's run with all tools, at the same simulation time. */
+	/** Opens a copy of the lesson's run in the full workspace, at the same simulation time. */
 	async explore(): Promise<void> {
 		const { lesson, isOpening } = this.#app.state;
 		if (lesson === null || isOpening) return;
@@ -77,7 +77,7 @@ export class Lessons {
 		const run = await this.#app.attempt(lesson.explore());
 		if (run != null && this.#app.state.lesson === lesson) await this.#app.openRun(run);
 		this.#app.store.set({ isOpening: false });
-		// A rewound step has its cursor 1 µs before its point. That is the copy's present, so it needs no seek.
+		// A rewound step has its cursor 1 µs before the step's time. The copy starts at that time, so it needs no seek.
 		if (run != null && cursorUs !== null && cursorUs < presentUs - 1) this.#app.state.current?.seek(cursorUs);
 	}
 

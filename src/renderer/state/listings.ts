@@ -36,12 +36,12 @@ export class Listings {
 		if (reply !== undefined) this.#store.set({ runs: reply.runs });
 	}
 
-	/** @param others further loading to await before labs and lessons are shown */
-	async refreshAll(others: Promise<unknown>): Promise<void> {
+	/** @param prerequisite awaited before labs and lessons are shown */
+	async refreshAll(prerequisite: Promise<unknown>): Promise<void> {
 		const [labs, lessons] = await Promise.all([
 			this.#messages.attempt(this.#client.call("labs.list", {})),
 			this.#messages.attempt(this.#client.call("lessons.list", { language: userLanguage() })),
-			this.#messages.attempt(others),
+			this.#messages.attempt(prerequisite),
 			this.refreshRuns(),
 			this.refreshSessions(),
 		]);

@@ -10,14 +10,14 @@ export interface OpenAnswer {
 }
 
 /** The next unmarked answer. Goes question by question, so that all students are judged alike. Skipped answers come last. */
-export function nextUnmarked({ contenders, students }: ClassResults, open: OpenAnswer | null): OpenAnswer | null {
+export function nextUnmarked({ contenders, students }: ClassResults, openAnswer: OpenAnswer | null): OpenAnswer | null {
 	const positionOf = (question: number, row: number): number => question * contenders.length + row;
-	const from =
-		open === null
+	const currentPosition =
+		openAnswer === null
 			? -1
 			: positionOf(
-					open.question,
-					contenders.findIndex(({ id }) => id === open.attempt),
+					openAnswer.question,
+					contenders.findIndex(({ id }) => id === openAnswer.attempt),
 				);
 	const unmarked = contenders
 		.flatMap((attempt, row) =>
@@ -25,22 +25,23 @@ export function nextUnmarked({ contenders, students }: ClassResults, open: OpenA
 		)
 		.sort((a, b) => a.position - b.position);
 	const next =
-		unmarked.find(({ position }) => position > from) ?? unmarked.find(({ attempt, question }) => attempt.id !== open?.attempt || question !== open.question);
+		unmarked.find(({ position }) => position > currentPosition) ??
+		unmarked.find(({ attempt, question }) => attempt.id !== openAnswer?.attempt || question !== openAnswer.question);
 	const owner = next && students.find(({ attempts }) => attempts.includes(next.attempt));
 	return next === undefined || owner === undefined ? null : { student: owner.student.id, attempt: next.attempt.id, question: next.question };
 }
 
 /** Keeps the open attempt when results change, also if it now belongs to another student. */
-export function preserveSelection(results: ClassResults, open: OpenAnswer | null): OpenAnswer | null {
-	const owners = results.students.filter(({ attempts }) => attempts.some(({ id }) => id === open?.attempt));
-	const selected = (owners.length > 0 ? owners : results.students).find(({ student }) => student.id === open?.student) ?? owners[0];
+export function preserveSelection(results: ClassResults, openAnswer: OpenAnswer | null): OpenAnswer | null {
+	const owners = results.students.filter(({ attempts }) => attempts.some(({ id }) => id === openAnswer?.attempt));
+	const selected = (owners.length > 0 ? owners : results.students).find(({ student }) => student.id === openAnswer?.student) ?? owners[0];
 	const unmarked = selected === undefined ? nextUnmarked(results, null) : null;
 	const result = selected ?? results.students[0];
 	if (unmarked !== null || result === undefined) return unmarked;
-	const attempt = result.attempts.find(({ id }) => id === open?.attempt) ?? result.attempts[0];
+	const attempt = result.attempts.find(({ id }) => id === openAnswer?.attempt) ?? result.attempts[0];
 	return {
 		student: result.student.id,
 		attempt: attempt?.id ?? null,
-		question: open !== null && open.question < (attempt?.marks.length ?? 0) ? open.question : 0,
+		question: openAnswer !== null && openAnswer.question < (attempt?.marks.length ?? 0) ? openAnswer.question : 0,
 	};
 }

@@ -3,9 +3,20 @@ import type { MarkedHandIn } from "../../shared/assignment/marked-hand-in.ts";
 import type { MarkEdit, MarkValue, TeacherMark } from "../../shared/marking/records.ts";
 import { Marking, type MarkingDependencies } from "./marking.ts";
 
-const text = { lesson: "one-link", kind: "write", asked: "Why?", answer: "So.", expected: "", criteria: [], run: 1, branch: 2, atUs: 3, pointsMax: 2 } as const;
+const writtenQuestion = {
+	lesson: "one-link",
+	kind: "write",
+	asked: "Why?",
+	answer: "So.",
+	expected: "",
+	criteria: [],
+	run: 1,
+	branch: 2,
+	atUs: 3,
+	pointsMax: 2,
+} as const;
 
-function handIn(name: string, unmarked: readonly boolean[]): MarkedHandIn {
+function createHandIn(name: string, unmarked: readonly boolean[]): MarkedHandIn {
 	return {
 		file: `${name}.quorate`,
 		hash: name,
@@ -15,11 +26,16 @@ function handIn(name: string, unmarked: readonly boolean[]): MarkedHandIn {
 		work: name,
 		isMarked: true,
 		flags: [],
-		questions: unmarked.map((isUnmarked, index) => ({ ...text, question: `q${index}`, state: isUnmarked ? "toMark" : "right", points: isUnmarked ? null : 2 })),
+		questions: unmarked.map((isUnmarked, index) => ({
+			...writtenQuestion,
+			question: `q${index}`,
+			state: isUnmarked ? "toMark" : "right",
+			points: isUnmarked ? null : 2,
+		})),
 	};
 }
 
-const handIns = [handIn("Ada", [true, true]), handIn("Bob", [false, true]), handIn("Cleo", [true, true])];
+const handIns = [createHandIn("Ada", [true, true]), createHandIn("Bob", [false, true]), createHandIn("Cleo", [true, true])];
 
 /** Opens a marking on a fake lab service whose saves fail while `disk.isFull`. */
 async function openMarking() {

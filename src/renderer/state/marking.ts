@@ -1,4 +1,7 @@
-/** The class that is being marked: its records, the open answer, and input that is not saved yet. It outlives the screen. */
+/**
+ * Controls the marking of a class's submissions (hand-ins): the records, the open answer and unsaved input. Outlives the marking
+ * screen.
+ */
 import { type CallReply, uploadPartBytesMax } from "../../shared/contract/calls.ts";
 import type { LabClient } from "../../shared/contract/client.ts";
 import { type Attempt, type Mark, targetOf } from "../../shared/marking/attempts.ts";
@@ -9,9 +12,9 @@ import { strings } from "../strings.ts";
 import { nextUnmarked, type OpenAnswer, preserveSelection } from "./marking-order.ts";
 import { Store } from "./store.ts";
 
-type View = CallReply<"marking.open">;
+type MarkingView = CallReply<"marking.open">;
 
-export interface MarkingState extends View {
+export interface MarkingState extends MarkingView {
 	/** Derived from `records` and the unsaved input. */
 	readonly results: ClassResults;
 	readonly isSaved: boolean;
@@ -19,14 +22,14 @@ export interface MarkingState extends View {
 	readonly progress: { readonly kind: "reading" | "marking"; readonly done: number; readonly total: number } | null;
 }
 
-interface Unsaved {
+interface UnsavedChange {
 	readonly assignment: string;
 	readonly change: MarkEdit | Decision;
 	isSent: boolean;
 }
 
 /** The file's path without the selected folder, unless that folder names a Moodle participant. */
-function pathOf({ webkitRelativePath: path = "", name }: File & { readonly webkitRelativePath?: string }): string {
+function submissionPath({ webkitRelativePath: path = "", name }: File & { readonly webkitRelativePath?: string }): string {
 	const parts = path.split("/");
 	return (parts.slice(parts[0]?.includes("_assignsubmission_") ? 0 : 1).join("/") || name).replaceAll("\\", "/");
 }
@@ -39,11 +42,11 @@ export interface MarkingDependencies {
 }
 
 export class Marking {
-	/** Null: no key is open. */
+	/** `opened` is null while no answer key is open. */
 	readonly store = new Store<{ readonly opened: MarkingState | null }>({ opened: null });
 	readonly #client: MarkingDependencies["client"];
 	readonly #fail: MarkingDependencies["fail"];
-	#unsaved: Unsaved[] = [];
+	#unsaved: UnsavedChange[] = [];
 	#saveTimer: ReturnType<typeof setTimeout> | undefined;
 	#saving: Promise<unknown> = Promise.resolve();
 	/** Serialises uploads and marking runs. */
@@ -70,19 +73,19 @@ export class Marking {
 		if (this.#state?.assignment === assignment) this.store.set({ opened: { ...this.#state, ...changes } });
 	}
 
-	#derive(view: View, open: OpenAnswer | null): Omit<MarkingState, "progress"> {
+	#derive(view: MarkingView, open: OpenAnswer | null): Omit<MarkingState, "progress"> {
 		const changes = this.#unsaved.flatMap(({ assignment, change }) => (assignment === view.assignment ? change : []));
 		const marks = [...view.records.marks, ...changes.filter((entry) => "target" in entry).map(({ target, after }) => ({ target, value: after, revision: "" }))];
 		const results = deriveClass({ ...view.records, marks, decisions: [...view.records.decisions, ...changes.filter((entry) => "kind" in entry)] });
 		return { ...view, results, isSaved: changes.length === 0, open: preserveSelection(results, open) };
 	}
 
-	#update(view: View): void {
+	#update(view: MarkingView): void {
 		const warnings = [...new Set([...(this.#state?.warnings ?? []), ...view.warnings])];
 		this.#set(view.assignment, this.#derive({ ...view, warnings }, this.#state?.open ?? null));
 	}
 
-	/** Opens a key, restores its earlier hand-ins, and resumes interrupted marking. */
+	/** Opens an answer key, restores its earlier hand-ins, and resumes interrupted marking. */
 	async openKey(key: string): Promise<void> {
 		await this.save();
 		await this.#open(await this.#client.call("marking.open", { key }));
@@ -98,7 +101,7 @@ export class Marking {
 		return (await this.#client.call("marking.list", {})).assignments;
 	}
 
-	async #open(view: View): Promise<void> {
+	async #open(view: MarkingView): Promise<void> {
 		this.store.set({ opened: { ...this.#derive(view, null), progress: null } });
 		if (!view.isComplete) await this.#markAfter(() => this.save());
 	}
@@ -114,15 +117,15 @@ export class Marking {
 			for (const [done, file] of files.entries()) {
 				this.#set(assignment, { progress: { kind: "reading", done, total: files.length } });
 				try {
-					await this.#client.call("marking.add", { assignment, upload: await this.#upload(file), path: pathOf(file) });
+					await this.#client.call("marking.add", { assignment, upload: await this.#upload(file), path: submissionPath(file) });
 				} catch (error) {
-					this.#set(assignment, { warnings: [...(this.#state?.warnings ?? []), strings.marking.notAdded(pathOf(file), (error as Error).message)] });
+					this.#set(assignment, { warnings: [...(this.#state?.warnings ?? []), strings.marking.notAdded(submissionPath(file), (error as Error).message)] });
 				}
 			}
 		});
 	}
 
-	/** Corrects the key and marks again. Null undoes the last correction. */
+	/** Corrects the answer key and marks again. Null undoes the last correction. */
 	correct(correction: KeyCorrection | null): Promise<void> {
 		return this.#markAfter(async (assignment) => {
 			await this.save();
@@ -154,11 +157,12 @@ export class Marking {
 	/** Uploads cannot be empty, so an empty file becomes a space. It is unreadable either way. */
 	async #upload(file: File): Promise<string> {
 		const content = file.size === 0 ? new Blob([" "]) : file;
-		const read = async (at: number): Promise<Uint8Array> => new Uint8Array(await content.slice(at, at + uploadPartBytesMax).arrayBuffer());
+		const readPart = async (offset: number): Promise<Uint8Array> => new Uint8Array(await content.slice(offset, offset + uploadPartBytesMax).arrayBuffer());
 		// Read first, so that a locked file does not occupy one of the few upload slots.
-		const first = await read(0);
+		const firstPart = await readPart(0);
 		const { upload } = await this.#client.call("uploads.begin", { name: file.name, bytes: content.size });
-		for (let at = 0; at < content.size; at += uploadPartBytesMax) await this.#client.call("uploads.part", { upload, part: at === 0 ? first : await read(at) });
+		for (let offset = 0; offset < content.size; offset += uploadPartBytesMax)
+			await this.#client.call("uploads.part", { upload, part: offset === 0 ? firstPart : await readPart(offset) });
 		return upload;
 	}
 
@@ -189,14 +193,14 @@ export class Marking {
 		if (this.#state !== null) this.select(nextUnmarked(this.#state.results, this.#state.open) ?? this.#state.open);
 	}
 
-	/** Shown at once, and saved when the teacher stops typing. */
+	/** Edits a mark. The change is shown at once, and saved when the teacher stops typing. */
 	edit(attempt: Attempt, mark: Mark, fields: Partial<MarkValue>): void {
-		const [target, shown] = [targetOf(attempt, mark), mark.given?.value ?? emptyMark];
+		const [target, currentValue] = [targetOf(attempt, mark), mark.given?.value ?? emptyMark];
 		const last = this.#unsaved.at(-1);
 		const queued = last?.isSent === false && "target" in last.change ? last.change : null;
-		const isContinued = queued?.target.attempt === target.attempt && queued.target.question === target.question;
-		if (isContinued) this.#unsaved.pop();
-		this.#enqueue({ target, before: isContinued ? queued.before : shown, after: { ...shown, ...fields } });
+		const isSameTarget = queued?.target.attempt === target.attempt && queued.target.question === target.question;
+		if (isSameTarget) this.#unsaved.pop();
+		this.#enqueue({ target, before: isSameTarget ? queued.before : currentValue, after: { ...currentValue, ...fields } });
 	}
 
 	decide(decision: Decision): void {
@@ -204,7 +208,7 @@ export class Marking {
 		void this.save();
 	}
 
-	#enqueue(change: Unsaved["change"]): void {
+	#enqueue(change: UnsavedChange["change"]): void {
 		if (this.#state === null) return;
 		this.#unsaved.push({ assignment: this.#assignment, change, isSent: false });
 		this.#update(this.#state);
@@ -212,7 +216,10 @@ export class Marking {
 		this.#saveTimer = setTimeout(() => void this.save(), saveDebounceMs);
 	}
 
-	/** Sends at once, also while the page unloads. Failed input is sent again the next time. @returns whether all input is saved */
+	/**
+	 * Sends unsaved input at once, also while the page unloads. Failed input is retried on the next save. @returns whether all input
+	 * is saved
+	 */
 	async save(): Promise<boolean> {
 		clearTimeout(this.#saveTimer);
 		const batches = Map.groupBy(
@@ -224,11 +231,11 @@ export class Marking {
 		return this.#state?.isSaved !== false;
 	}
 
-	async #send(assignment: string, batch: readonly Unsaved[]): Promise<void> {
+	async #send(assignment: string, batch: readonly UnsavedChange[]): Promise<void> {
 		for (const unsaved of batch) unsaved.isSent = true;
 		try {
 			const { conflicts, ...saved } = await this.#client.call("marking.save", { assignment, changes: batch.map(({ change }) => change) });
-			// After an earlier batch failed, this one is repeated behind it, so that the older input cannot win.
+			// If an earlier batch failed, keep this one queued behind it, so that the retry of the older input cannot overwrite it.
 			const isInOrder = this.#unsaved.find((entry) => entry.assignment === assignment) === batch[0];
 			if (isInOrder) this.#unsaved = this.#unsaved.filter((entry) => !batch.includes(entry));
 			if (this.#state?.assignment === assignment) this.#update({ ...this.#state, records: { ...this.#state.records, ...saved }, warnings: conflicts });

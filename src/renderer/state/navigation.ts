@@ -38,15 +38,15 @@ export class Navigation {
 
 	#sync({ replace = false } = {}): void {
 		const { screens, history } = this.#dependencies;
-		const shown = screens.route();
-		if (shown === null || this.#isRestoring) return;
+		const currentRoute = screens.route();
+		if (currentRoute === null || this.#isRestoring) return;
 		const entry = parseRoute(history.state);
 		const isRestorePending = this.#isRestorePending;
 		this.#isRestorePending = false;
-		if (isSameRoute(shown, entry)) return;
+		if (isSameRoute(currentRoute, entry)) return;
 		if (isRestorePending) void this.#show(entry);
-		else if (replace || isSameScreen(shown, entry)) history.replaceState(shown, "");
-		else history.pushState(shown, "");
+		else if (replace || isSameScreen(currentRoute, entry)) history.replaceState(currentRoute, "");
+		else history.pushState(currentRoute, "");
 	}
 
 	async #show(route: Route): Promise<void> {

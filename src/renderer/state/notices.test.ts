@@ -18,7 +18,7 @@ test("long notes, notes with advice, warnings and errors are not brief", () => {
 describe("notice retention", () => {
 	const brief = (id: number): Notice => ({ ...note, id, text: `crash web-${id}` });
 	const warning = (id: number): Notice => ({ ...brief(id), tone: "warning" });
-	const retainedIds = (all: readonly Notice[]): readonly number[] => all.reduce(withNotice, [] as readonly Notice[]).map(({ id }) => id);
+	const retainedIds = (notices: readonly Notice[]): readonly number[] => notices.reduce(withNotice, [] as readonly Notice[]).map(({ id }) => id);
 
 	test("brief notices never evict an unread warning", () => {
 		expect(retainedIds([warning(1), brief(2), brief(3), brief(4), brief(5), brief(6)])).toEqual([1, 3, 4, 5, 6]);

@@ -26,7 +26,7 @@ export async function openOwnLab(app: AppController, file: File, handle: FileHan
 	const lab = await upload(app, file, null);
 	if (lab === undefined) return;
 	app.showOwnLab(lab, { isOpened: true });
-	if (handle !== null) watch(app, lab.own, handle, file.lastModified);
+	if (handle !== null) pollForChanges(app, lab.own, handle, file.lastModified);
 }
 
 /** The browser cannot read a file that was moved or that an editor is replacing. */
@@ -34,12 +34,12 @@ function ignoreUnreadable(error: unknown): undefined {
 	return error instanceof DOMException ? undefined : ignoreRejection(error);
 }
 
-function watch(app: AppController, own: string, handle: FileHandle, lastModifiedMs: number): void {
+function pollForChanges(app: AppController, own: string, handle: FileHandle, lastModifiedMs: number): void {
 	setTimeout(async () => {
 		const file = await handle.getFile().catch(ignoreUnreadable);
 		const isChanged = file !== undefined && file.lastModified !== lastModifiedMs;
 		const lab = isChanged ? await upload(app, file, own).catch(ignoreUnreadable) : undefined;
 		if (lab !== undefined) app.showOwnLab(lab, { isOpened: false });
-		watch(app, own, handle, file?.lastModified ?? lastModifiedMs);
+		pollForChanges(app, own, handle, file?.lastModified ?? lastModifiedMs);
 	}, pollIntervalMs);
 }

@@ -39,7 +39,7 @@ beforeEach(() => {
 afterEach(() => vi.unstubAllGlobals());
 
 /** Advances the clock and runs the pending animation frames. */
-function frame(afterMs: number): void {
+function advanceFrame(afterMs: number): void {
 	nowMs += afterMs;
 	for (const step of frames.splice(0)) step(nowMs);
 }
@@ -47,10 +47,10 @@ function frame(afterMs: number): void {
 function startPlayback(speed: PlaybackState["speed"], cursorUs = 0) {
 	const store = new modules.Store({ cursorUs, isReplaying: false, speed, run: { virtualUs: 20_000_000 } });
 	const requestedTimes: number[] = [];
-	let ends = 0;
-	const playback = new modules.Playback(store, { requestSnapshot: (atUs: number) => void requestedTimes.push(atUs), onEnd: () => void ends++ });
+	let endCount = 0;
+	const playback = new modules.Playback(store, { requestSnapshot: (atUs: number) => void requestedTimes.push(atUs), onEnd: () => void endCount++ });
 	playback.start();
-	return { store, requestedTimes, playback, ends: () => ends };
+	return { store, requestedTimes, playback, ends: () => endCount };
 }
 
 test.each([
@@ -60,7 +60,7 @@ test.each([
 	["max", 10_000_000],
 ] as const)("at speed %s, 100 ms of playback advances %i us", (speed, us) => {
 	const { store, requestedTimes } = startPlayback(speed);
-	for (let i = 0; i < 5; i++) frame(20);
+	for (let i = 0; i < 5; i++) advanceFrame(20);
 	expect(store.get().cursorUs).toBeCloseTo(us, 3);
 	expect(requestedTimes).toEqual([...requestedTimes].sort((a, b) => a - b));
 	expect(requestedTimes.every(Number.isInteger)).toBe(true);
@@ -68,19 +68,19 @@ test.each([
 
 test("a speed change applies from the next frame", () => {
 	const { store } = startPlayback(1);
-	frame(100);
+	advanceFrame(100);
 	store.set({ speed: 10 });
-	frame(100);
+	advanceFrame(100);
 	expect(store.get().cursorUs).toBeCloseTo(1_100_000, 3);
 });
 
 test("playback stops once at the end of the recording, or on request", () => {
 	const nearEnd = startPlayback(1, 19_950_000);
-	frame(100);
+	advanceFrame(100);
 	expect([nearEnd.ends(), nearEnd.store.get().isReplaying, frames.length]).toEqual([1, false, 0]);
 	const stopped = startPlayback(0.01);
-	frame(33);
+	advanceFrame(33);
 	stopped.playback.stop();
-	frame(1_000);
+	advanceFrame(1_000);
 	expect([stopped.store.get().cursorUs, stopped.store.get().isReplaying, stopped.ends()]).toEqual([330, false, 0]);
 });

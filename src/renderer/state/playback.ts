@@ -2,7 +2,8 @@
 import type { RunState } from "./run-state.ts";
 import type { Store } from "./store.ts";
 
-const maxRatio = 100;
+/** Playback speed for "max", in simulated seconds per wall-clock second. */
+const speedRatioMax = 100;
 
 export interface PlaybackHost {
 	requestSnapshot(atUs: number): void;
@@ -13,7 +14,7 @@ export interface PlaybackHost {
 export class Playback {
 	readonly #store: Store<RunState>;
 	readonly #host: PlaybackHost;
-	#frame = 0;
+	#frameId = 0;
 	#lastMs = 0;
 
 	constructor(store: Store<RunState>, host: PlaybackHost) {
@@ -24,7 +25,7 @@ export class Playback {
 	start(): void {
 		this.#store.set({ isReplaying: true });
 		this.#lastMs = performance.now();
-		this.#frame = requestAnimationFrame(this.#step);
+		this.#frameId = requestAnimationFrame(this.#onFrame);
 	}
 
 	stop(): void {
@@ -35,13 +36,13 @@ export class Playback {
 
 	/** Cancels the pending frame without changing the state. */
 	cancelFrame(): void {
-		cancelAnimationFrame(this.#frame);
+		cancelAnimationFrame(this.#frameId);
 	}
 
-	#step = (nowMs: number): void => {
+	#onFrame = (nowMs: number): void => {
 		const { cursorUs, isReplaying, speed, run } = this.#store.get();
 		if (!isReplaying || cursorUs === null) return;
-		const ratio = speed === "max" ? maxRatio : speed;
+		const ratio = speed === "max" ? speedRatioMax : speed;
 		const nextUs = cursorUs + Math.max(0, nowMs - this.#lastMs) * 1_000 * ratio;
 		this.#lastMs = nowMs;
 		if (nextUs >= run.virtualUs) {
@@ -51,6 +52,6 @@ export class Playback {
 		}
 		this.#store.set({ cursorUs: nextUs, paceRatio: ratio });
 		this.#host.requestSnapshot(Math.floor(nextUs));
-		this.#frame = requestAnimationFrame(this.#step);
+		this.#frameId = requestAnimationFrame(this.#onFrame);
 	};
 }

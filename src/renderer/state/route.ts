@@ -14,12 +14,12 @@ export type Route = Infer<typeof routeSchema>;
 
 export const startRoute: Route = { page: "start", assignment: null, lesson: null, run: null };
 
-/** A new tab has no state, and another version of Quorate may have written a different one. */
+/** Falls back to the start route: a new tab has no state, and another version of Quorate may have written an incompatible one. */
 export function parseRoute(state: unknown): Route {
 	return routeSchema.safeParse(state).data ?? startRoute;
 }
 
-/** Another branch of a session, or another key on the marking page, is not a step for the Back button. */
+/** Whether two routes share a history entry. Switching the branch, or the assignment on the marking page, adds no entry. */
 export function isSameScreen(a: Route, b: Route): boolean {
 	return a.page === b.page && a.lesson === b.lesson && a.run?.session === b.run?.session && (a.page === "marking" || a.assignment === b.assignment);
 }

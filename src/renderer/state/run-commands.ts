@@ -106,8 +106,8 @@ export class RunCommands {
 			.sort((a, b) => a.index - b.index)
 			.map(({ atUs, body }) => ({ atUs, line: String(decodeOrNull(body) ?? "") }));
 		const { cursorUs } = this.#state;
-		const own = this.#history.filter(({ atUs }) => cursorUs === null || atUs <= cursorUs);
-		const remaining = commandsBeforeLast(logged, own);
+		const sent = this.#history.filter(({ atUs }) => cursorUs === null || atUs <= cursorUs);
+		const remaining = commandsBeforeLast(logged, sent);
 		if (remaining === null) host.notify("warning", labels.nothingToUndo);
 		else await this.#forkWith(remaining.atUs, remaining.lines, labels.undone);
 	}
@@ -139,16 +139,19 @@ interface AppliedCommand {
 /**
  * Returns the time of the last command and the commands before it at that time, or null if there are no commands.
  * @param logged commands in the session file, in order
- * @param own commands sent by this window, which may not be in the file yet
+ * @param sent commands sent by this window, which may not be in the file yet
  */
 export function commandsBeforeLast(
 	logged: readonly AppliedCommand[],
-	own: readonly AppliedCommand[],
+	sent: readonly AppliedCommand[],
 ): { readonly atUs: number; readonly lines: readonly string[] } | null {
-	const atUs = Math.max(logged.at(-1)?.atUs ?? -1, own.at(-1)?.atUs ?? -1);
+	const atUs = Math.max(logged.at(-1)?.atUs ?? -1, sent.at(-1)?.atUs ?? -1);
 	if (atUs < 0) return null;
-	const [loggedLines, ownLines] = [logged, own].map((list) => list.filter((command) => command.atUs === atUs).map(({ line }) => line)) as [string[], string[]];
-	return { atUs, lines: (ownLines.length > loggedLines.length ? ownLines : loggedLines).slice(0, -1) };
+	const [loggedLines, sentLines] = [logged, sent].map((list) => list.filter((command) => command.atUs === atUs).map(({ line }) => line)) as [
+		string[],
+		string[],
+	];
+	return { atUs, lines: (sentLines.length > loggedLines.length ? sentLines : loggedLines).slice(0, -1) };
 }
 
 /** Whether the run is live and has not ended. */

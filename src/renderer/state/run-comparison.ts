@@ -10,7 +10,7 @@ import { Store } from "./store.ts";
 const compareIntervalMs = 1_500;
 
 export interface ComparisonState {
-	/** Null until the first comparison. */
+	/** Null until the first comparison. `here` and `there` are the first differing events of the current and the other run. */
 	readonly result: CompareView | null;
 }
 
@@ -21,7 +21,7 @@ export class RunComparison {
 	readonly #unsubscribe: () => void;
 	#atUs = -1;
 	#comparedVersion = "";
-	#isBusy = false;
+	#isComparing = false;
 	#timer: ReturnType<typeof setTimeout> | undefined;
 	#isClosed = false;
 
@@ -60,7 +60,7 @@ export class RunComparison {
 	}
 
 	#scheduleCompare(): void {
-		if (this.#isBusy || this.#timer !== undefined || this.#isClosed) return;
+		if (this.#isComparing || this.#timer !== undefined || this.#isClosed) return;
 		this.#timer = setTimeout(() => {
 			this.#timer = undefined;
 			void this.#compare();
@@ -70,12 +70,12 @@ export class RunComparison {
 	/** A divergence is final once found; until then, compare again whenever either run has new events. */
 	async #compare(): Promise<void> {
 		const version = `${this.current.state.run.committedEvents} ${this.other.state.run.committedEvents}`;
-		const known = this.store.get().result;
-		if (version === this.#comparedVersion || (known !== null && known.here !== null && known.there !== null)) return;
+		const previous = this.store.get().result;
+		if (version === this.#comparedVersion || (previous !== null && previous.here !== null && previous.there !== null)) return;
 		this.#comparedVersion = version;
-		this.#isBusy = true;
+		this.#isComparing = true;
 		const result = await this.current.queryLog("log.compare", { other: this.other.id });
-		this.#isBusy = false;
+		this.#isComparing = false;
 		if (result === undefined || this.#isClosed) return;
 		this.store.set({ result });
 		this.current.setDivergence(result.here);

@@ -57,7 +57,7 @@ export class RunController {
 	readonly #playback: Playback;
 	readonly #causalityRefresh: CausalityRefresh;
 	readonly #snapshots: SnapshotFeed;
-	readonly #marks: Throttle;
+	readonly #marksThrottle: Throttle;
 	#isClosed = false;
 	/** Label of the pending "run until" condition; empty if there is none. */
 	#waitLabel = "";
@@ -78,12 +78,12 @@ export class RunController {
 		});
 		this.arrangement = new Arrangement(host.client, plan, this.store);
 		this.#snapshots = new SnapshotFeed({ client: host.client, store: this.store, fail: (error) => host.fail(error) });
-		this.#marks = createMarksFeed(host.client, this.store, this.#lifetime.signal);
+		this.#marksThrottle = createMarksFeed(host.client, this.store, this.#lifetime.signal);
 		this.#playback = new Playback(this.store, {
 			requestSnapshot: (atUs) => this.#snapshots.request(atUs),
 			onEnd: () => (this.canAdvance ? this.#toPresent() : this.seek(this.state.run.virtualUs)),
 		});
-		this.notes = new RunNotes({ client: host.client, store: this.store, attempt: (reply) => this.#try(reply) });
+		this.notes = new RunNotes({ client: host.client, store: this.store, attempt: (reply) => this.#attempt(reply) });
 		this.commands = new RunCommands({ host, store: this.store, canAdvance: () => this.canAdvance, stopReplay: () => this.#playback.stop() });
 	}
 
@@ -127,7 +127,7 @@ export class RunController {
 		const changes = { run, speed, paceRatio, present: now };
 		if (cursorUs === null) this.#snapshots.show(now, changes);
 		else this.store.set(changes);
-		this.#marks.trigger();
+		this.#marksThrottle.trigger();
 		this.#causalityRefresh.onRun();
 	}
 
@@ -135,7 +135,7 @@ export class RunController {
 		const previous = this.state.run;
 		this.#notifyIfEnded(run);
 		this.store.set({ run });
-		if (previous.mode !== run.mode || previous.committedEvents !== run.committedEvents) this.#marks.trigger(true);
+		if (previous.mode !== run.mode || previous.committedEvents !== run.committedEvents) this.#marksThrottle.trigger(true);
 		this.#causalityRefresh.onRun();
 	}
 
@@ -172,7 +172,7 @@ export class RunController {
 	async play(): Promise<void> {
 		const { cursorUs, run } = this.state;
 		if (cursorUs === null) {
-			if (run.mode === "paused") await this.#try(this.client.call("runs.play", { run: this.id }));
+			if (run.mode === "paused") await this.#attempt(this.client.call("runs.play", { run: this.id }));
 			if (this.canAdvance) return;
 			// The run has ended: replay it.
 			this.seek(0);
@@ -184,7 +184,7 @@ export class RunController {
 	}
 
 	async pause(): Promise<void> {
-		if (this.state.cursorUs === null) await this.#try(this.client.call("runs.pause", { run: this.id }));
+		if (this.state.cursorUs === null) await this.#attempt(this.client.call("runs.pause", { run: this.id }));
 		else this.#playback.stop();
 	}
 
@@ -195,16 +195,16 @@ export class RunController {
 
 	async setSpeed(speed: Speed): Promise<void> {
 		this.store.set({ speed });
-		if (this.canAdvance) await this.#try(this.client.call("runs.setSpeed", { run: this.id, speed: speedOfRun(speed) }));
+		if (this.canAdvance) await this.#attempt(this.client.call("runs.setSpeed", { run: this.id, speed: speedOfRun(speed) }));
 	}
 
 	/** Moves the cursor to `atUs` and pauses a live run, so that the user misses nothing. */
 	seek(atUs: number): void {
 		const { run, cursorUs } = this.state;
-		const boundedUs = Math.min(Math.max(0, Math.round(atUs)), run.virtualUs);
-		if (cursorUs === null && run.mode === "running") void this.#try(this.client.call("runs.pause", { run: this.id }));
-		this.store.set({ cursorUs: boundedUs });
-		this.#snapshots.request(boundedUs);
+		const clampedUs = Math.min(Math.max(0, Math.round(atUs)), run.virtualUs);
+		if (cursorUs === null && run.mode === "running") void this.#attempt(this.client.call("runs.pause", { run: this.id }));
+		this.store.set({ cursorUs: clampedUs });
+		this.#snapshots.request(clampedUs);
 	}
 
 	toStart(): void {
@@ -217,7 +217,7 @@ export class RunController {
 		this.#playback.stop();
 		const { cursorUs, run } = this.state;
 		if (cursorUs === null) {
-			await this.#try(this.client.call("runs.toEnd", { run: this.id }));
+			await this.#attempt(this.client.call("runs.toEnd", { run: this.id }));
 			return;
 		}
 		if (this.canAdvance) this.#toPresent();
@@ -231,13 +231,13 @@ export class RunController {
 	}
 
 	async stepEvent(): Promise<void> {
-		if (this.state.cursorUs === null) await this.#try(this.client.call("runs.stepEvent", { run: this.id }));
+		if (this.state.cursorUs === null) await this.#attempt(this.client.call("runs.stepEvent", { run: this.id }));
 		else await this.#stepRecorded({ kinds: null, backwards: false });
 	}
 
 	async stepMessage(): Promise<void> {
 		this.#waitLabel = "";
-		if (this.state.cursorUs === null) await this.#try(this.client.call("runs.stepMessage", { run: this.id }));
+		if (this.state.cursorUs === null) await this.#attempt(this.client.call("runs.stepMessage", { run: this.id }));
 		else await this.#stepRecorded({ kinds: ["messageDelivered"], backwards: false });
 	}
 
@@ -256,14 +256,14 @@ export class RunController {
 		}
 		this.#toPresent();
 		this.#waitLabel = label;
-		await this.#try(this.client.call("runs.runUntil", { run: this.id, ...until }));
+		await this.#attempt(this.client.call("runs.runUntil", { run: this.id, ...until }));
 	}
 
 	/** Seeks to the next or previous event time and selects that event, unless a node is being inspected. */
 	async #stepRecorded({ kinds, backwards }: { readonly kinds: readonly EventKind[] | null; readonly backwards: boolean }): Promise<void> {
 		const atUs = shownUs(this.state);
 		const bounds = backwards ? { fromUs: null, toUs: Math.max(0, atUs - 1) } : { fromUs: atUs + 1, toUs: null };
-		const page = await this.#try(
+		const page = await this.#attempt(
 			this.client.call("log.events", { run: this.id, fromIndex: null, toIndex: null, ...bounds, kinds, nodes: null, text: null, limit: 1, backwards }),
 		);
 		const event = page === undefined ? undefined : readEventPage(page)[0];
@@ -291,7 +291,7 @@ export class RunController {
 	// --- selection and layout
 
 	async select(selection: Selection): Promise<void> {
-		// Cancel the requests for the previous selection: a causal cone can be slow to compute.
+		// Cancel the requests for the previous selection: its causes and effects can be slow to compute.
 		this.#selectionAbort.abort();
 		this.#selectionAbort = new AbortController();
 		const { signal } = this.#selectionAbort;
@@ -299,7 +299,7 @@ export class RunController {
 		if (selection?.kind !== "event") return;
 		const { index } = selection;
 		this.#causalityRefresh.onSelected();
-		const loaded = await this.#try(loadEventDetail(this.client, { run: this.id, plan: this.plan }, index, signal), signal);
+		const loaded = await this.#attempt(loadEventDetail(this.client, { run: this.id, plan: this.plan }, index, signal), signal);
 		if (!signal.aborted) this.store.set(loaded ?? { detail: null, causality: null });
 	}
 
@@ -318,6 +318,7 @@ export class RunController {
 		if (flight !== undefined) void this.select({ kind: "message", flight });
 	}
 
+	/** Sets the nodes that are selected for a partition. */
 	pick(nodes: Iterable<number>): void {
 		this.store.set({ picked: new Set(nodes) });
 	}
@@ -364,7 +365,7 @@ export class RunController {
 	}
 
 	async refreshBranches(): Promise<void> {
-		const described = await this.#try(this.client.call("sessions.describe", { session: this.state.run.session }));
+		const described = await this.#attempt(this.client.call("sessions.describe", { session: this.state.run.session }));
 		if (described !== undefined) this.store.set({ branches: described.branches });
 	}
 
@@ -380,9 +381,9 @@ export class RunController {
 			if (view !== undefined && this.state.shown === null) this.#snapshots.show(view);
 		});
 		await this.arrangement.restore();
-		await this.#try(this.client.call("runs.watch", { run: this.id }));
+		await this.#attempt(this.client.call("runs.watch", { run: this.id }));
 		if (run.kind === "live" && !this.canAdvance) this.store.set({ cursorUs: run.virtualUs });
-		this.#marks.trigger(true);
+		this.#marksThrottle.trigger(true);
 	}
 
 	/**
@@ -404,7 +405,7 @@ export class RunController {
 	}
 
 	/** Awaits `reply` and reports a failure, unless the run was closed or `cancelSignal` was aborted. */
-	async #try<Reply>(reply: Promise<Reply>, cancelSignal?: AbortSignal): Promise<Reply | undefined> {
+	async #attempt<Reply>(reply: Promise<Reply>, cancelSignal?: AbortSignal): Promise<Reply | undefined> {
 		try {
 			return await reply;
 		} catch (error) {

@@ -33,7 +33,7 @@ export interface EventDetail {
 	readonly neighbours: readonly EventNeighbour[];
 }
 
-/** Causes and effects of the selected event, which all views highlight. */
+/** The causal cone of the selected event: its causes (past) and effects (future), which all views highlight. */
 export interface Causality {
 	/** Index of the selected event. */
 	readonly index: number;
@@ -78,11 +78,13 @@ export interface RunState {
 	readonly causality: Causality | null;
 	readonly positions: ReadonlyMap<number, Point>;
 	readonly lanes: LaneOrder;
+	/** The view in the main area. */
 	readonly stage: StageView;
 	/** A second view below `stage`; null in the split view, which already has two. */
 	readonly below: Exclude<StageView, "split"> | null;
 	/** Title of the selected service view; empty for the first. */
 	readonly serviceView: string;
+	/** The active tab of the side panel. */
 	readonly side: SideTab;
 	readonly timeBase: TimeBase;
 	readonly search: string;

@@ -3,11 +3,11 @@ import { describe, expect, test } from "vitest";
 import { tinyPlan } from "../../../test/support/tiny-plan.ts";
 import { readLayout, writeLayout } from "./saved-layout.ts";
 
-const idle = { services: [] };
-const plan = tinyPlan({ nodes: { a: idle, b: idle, c: idle } }, new Map());
+const emptyNode = { services: [] };
+const plan = tinyPlan({ nodes: { a: emptyNode, b: emptyNode, c: emptyNode } }, new Map());
 /** An edited lab: `z` was added in front and `b` was removed. */
-const editedPlan = tinyPlan({ nodes: { z: idle, a: idle, c: idle } }, new Map());
-const arranged = {
+const editedPlan = tinyPlan({ nodes: { z: emptyNode, a: emptyNode, c: emptyNode } }, new Map());
+const savedLayout = {
 	positions: new Map([
 		[0, { x: 10, y: -20 }],
 		[2, { x: 300, y: 4 }],
@@ -17,11 +17,11 @@ const arranged = {
 
 describe("a saved layout", () => {
 	test("round-trips positions, lane order and hidden lanes", () => {
-		expect(readLayout(writeLayout(arranged, plan), plan)).toEqual(arranged);
+		expect(readLayout(writeLayout(savedLayout, plan), plan)).toEqual(savedLayout);
 	});
 
 	test("matches nodes by name after the lab is edited", () => {
-		const { positions, lanes } = readLayout(writeLayout(arranged, plan), editedPlan) ?? { positions: new Map(), lanes: { order: [], hidden: new Set() } };
+		const { positions, lanes } = readLayout(writeLayout(savedLayout, plan), editedPlan) ?? { positions: new Map(), lanes: { order: [], hidden: new Set() } };
 		expect([...positions]).toEqual([
 			[1, { x: 10, y: -20 }],
 			[2, { x: 300, y: 4 }],
@@ -30,7 +30,7 @@ describe("a saved layout", () => {
 	});
 
 	test("rounds positions to whole pixels", () => {
-		const text = writeLayout({ ...arranged, positions: new Map([[1, { x: 0.4, y: 99.6 }]]) }, plan);
+		const text = writeLayout({ ...savedLayout, positions: new Map([[1, { x: 0.4, y: 99.6 }]]) }, plan);
 		expect(readLayout(text, plan)?.positions).toEqual(new Map([[1, { x: 0, y: 100 }]]));
 	});
 });

@@ -44,14 +44,14 @@ export function readLayout(text: string, plan: Plan): SavedLayout | undefined {
 	const value = parseObject(text);
 	if (value?.version !== layoutVersion) return undefined;
 	const { vertexOf } = planIndexOf(plan);
-	const vertices = (names: unknown): number[] =>
+	const resolveNodes = (names: unknown): number[] =>
 		(Array.isArray(names) ? names : []).flatMap((name) => (typeof name === "string" ? (vertexOf(name) ?? []) : [])).filter((node) => node < plan.nodes.length);
 	const positions = new Map<number, Point>();
 	for (const [name, position] of Object.entries((value.places ?? {}) as object)) {
 		const vertex = vertexOf(name);
 		if (vertex !== undefined && isPosition(position)) positions.set(vertex, { x: position[0], y: position[1] });
 	}
-	const order = [...new Set([...vertices(value.order), ...initialOrder(plan.nodes.length).order])];
-	const hidden = new Set(vertices(value.hidden));
+	const order = [...new Set([...resolveNodes(value.order), ...initialOrder(plan.nodes.length).order])];
+	const hidden = new Set(resolveNodes(value.hidden));
 	return { positions, lanes: { order, hidden: hidden.size < plan.nodes.length ? hidden : new Set() } };
 }

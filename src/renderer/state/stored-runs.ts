@@ -31,16 +31,16 @@ export class StoredRuns {
 		const { host, runs } = this.#dependencies;
 		const live = runs().find((run) => run.session === session && run.branch === branch && run.kind === "live");
 		const run = live ?? (await host.attempt(host.client.call("runs.open", { session, branch, salvage: true })))?.run;
-		return run === undefined || (await this.#isLockedByLesson(run)) ? undefined : run;
+		return run === undefined || (await this.#isBlockedByLesson(run)) ? undefined : run;
 	}
 
-	async #isLockedByLesson(run: RunView): Promise<boolean> {
+	async #isBlockedByLesson(run: RunView): Promise<boolean> {
 		const { host, learners, isTeaching } = this.#dependencies;
 		if (!run.hasHiddenFault || isTeaching()) return false;
 		// A file can be opened at startup, before the learners are loaded.
 		await host.attempt(learners.load());
 		const { current, all } = learners.store.get();
-		const lockingLesson = await findBlockingLesson(run, current === null ? all : [current], {
+		const blockingLesson = await findBlockingLesson(run, current === null ? all : [current], {
 			readLesson: (lesson) =>
 				host.client.call("lessons.read", { lesson, language: userLanguage() }).then(
 					(reply) => reply.lesson,
@@ -48,7 +48,7 @@ export class StoredRuns {
 				),
 			readLog: async (key) => (await host.attempt(learners.readLog(key))) ?? [],
 		});
-		if (lockingLesson !== null) host.notify("warning", strings.lesson.faultAsked(lockingLesson.title), { run: run.run });
-		return lockingLesson !== null;
+		if (blockingLesson !== null) host.notify("warning", strings.lesson.faultAsked(blockingLesson.title), { run: run.run });
+		return blockingLesson !== null;
 	}
 }

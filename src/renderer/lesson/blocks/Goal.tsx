@@ -1,4 +1,4 @@
-/** Something that the student has to do: select a part of the drawing, cause a fault, solve a task. */
+/** Renders a task for the student: selecting a part of the drawing, causing a fault or reaching a goal state. */
 import { CircleCheck, Hand, SkipForward } from "lucide-react";
 import type { ReactElement } from "react";
 import { inputOf } from "../../state/lesson/lesson-state.ts";
@@ -17,7 +17,7 @@ const classes = { open: "goal", done: "goal is-done", revealed: "goal is-done", 
 const selectionName = (text: string): string => text.replace(/^node /, "");
 
 /** Why an open task is not done yet; empty before the first attempt. */
-function remarkOn({ block, verdict, clock, answer, warning }: BlockProps<"task">["progress"]): string {
+function taskFeedback({ block, verdict, clock, answer, warning }: BlockProps<"task">["progress"]): string {
 	if (warning !== null) return strings.assignment.warnings[warning];
 	if (verdict === null) return "";
 	if (block.kind === "select") return labels.wrongSelection(answer?.text.startsWith("node ") === true ? selectionName(answer.text) : null);
@@ -25,11 +25,11 @@ function remarkOn({ block, verdict, clock, answer, warning }: BlockProps<"task">
 }
 
 export function Goal({ block, progress, index }: BlockProps<"select" | "wait" | "task">): ReactElement {
-	const state = useLessonState((all) => all);
+	const state = useLessonState((lessonState) => lessonState);
 	const { status } = progress;
 	const isAssignedSelection = state.isAssigned && block.kind === "select";
 	const selected = inputOf(state, progress).text;
-	const remark = status === "open" ? remarkOn(progress) : "";
+	const feedback = status === "open" ? taskFeedback(progress) : "";
 	const Icon = icons[status];
 	return (
 		<div className={classes[status]}>
@@ -38,9 +38,9 @@ export function Goal({ block, progress, index }: BlockProps<"select" | "wait" | 
 				<LessonText text={block.text} block={index} />
 				{isAssignedSelection && selected !== "" && <p>{strings.assignment.selected(selectionName(selected))}</p>}
 				{isAssignedSelection && <SavedAnswer progress={progress} />}
-				{remark !== "" && (
+				{feedback !== "" && (
 					<p ref={scrollIntoView} role="status">
-						{remark}
+						{feedback}
 					</p>
 				)}
 				{status !== "open" && !isAssignedSelection && (

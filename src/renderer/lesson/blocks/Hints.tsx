@@ -10,7 +10,7 @@ const labels = strings.lesson;
 export function Hints({ hints, index }: { readonly hints: readonly string[]; readonly index: number }): ReactElement {
 	const lesson = useLesson();
 	const shownCount = useLessonState((state) => state.hints);
-	const canShow = useLessonState((state) => state.canShow);
+	const canShowSolution = useLessonState((state) => state.canShow);
 	return (
 		<div className="goal-body" aria-live="polite">
 			{hints.slice(0, shownCount).map((hint) => (
@@ -22,7 +22,7 @@ export function Hints({ hints, index }: { readonly hints: readonly string[]; rea
 					</div>
 				</div>
 			))}
-			{canShow && (
+			{canShowSolution && (
 				<button type="button" className="button" onClick={() => void lesson.showMe()}>
 					{labels.showMe}
 				</button>

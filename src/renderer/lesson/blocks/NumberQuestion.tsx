@@ -1,4 +1,4 @@
-/** A question whose answer is a number. The right one may be a value of the run. */
+/** A question with a numeric answer. The expected answer may be computed from the run. */
 import type { ReactElement } from "react";
 import { isRight } from "../../../shared/lesson/marking.ts";
 import { nounAfter } from "../../../shared/lesson/noun-after-number.ts";
@@ -25,16 +25,16 @@ export function NumberQuestion(props: BlockProps<"number">): ReactElement {
 }
 
 function NumberFeedback({ block, progress, index }: BlockProps<"number">): ReactElement | null {
-	const state = useLessonState((all) => all);
+	const state = useLessonState((lessonState) => lessonState);
 	const { key, status, verdict, answer } = progress;
 	const expected = state.values.expected.get(key);
 	if (state.isAssigned || expected == null) return null;
 	if (status === "open") {
-		const read = readTypedNumber(answer?.text ?? "", expected.unit);
-		if (!isRejected(state, progress) || verdict === null || "problem" in verdict || "problem" in read) return null;
+		const parsed = readTypedNumber(answer?.text ?? "", expected.unit);
+		if (!isRejected(state, progress) || verdict === null || "problem" in verdict || "problem" in parsed) return null;
 		return (
 			<Feedback tone="wrong" title={labels.tryAgain}>
-				{read.value > expected.value ? labels.tooHigh : labels.tooLow}
+				{parsed.value > expected.value ? labels.tooHigh : labels.tooLow}
 			</Feedback>
 		);
 	}

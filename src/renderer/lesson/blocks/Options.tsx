@@ -17,26 +17,26 @@ const labels = strings.lesson.question;
 
 export function Options({ block: question, progress, index }: BlockProps<"predict" | "choice">): ReactElement {
 	const lesson = useLesson();
-	const state = useLessonState((all) => all);
+	const state = useLessonState((lessonState) => lessonState);
 	const { isAssigned } = state;
 	const answer = inputOf(state, progress);
-	const isClass = state.classPage !== null;
+	const isClassView = state.classPage !== null;
 	// A prediction is final as soon as its run plays.
 	const isClosed = progress.status !== "open" || (question.kind === "predict" && state.work.blocks.get(progress.key)?.attempts[0] !== undefined);
 	const mistakes = question.options.filter(({ isRight }, option) => !isRight && answer.chosen.includes(option));
-	const name = useId();
-	const isSeveral = question.kind === "choice" && question.severalRight;
+	const groupName = useId();
+	const isMultiSelect = question.kind === "choice" && question.severalRight;
 	const isShort = question.options.length === 2 && question.options.every(({ text }) => text.length < 12);
 	const choose = (option: number): void => {
 		const { chosen } = answer;
-		const next = !isSeveral ? [option] : chosen.includes(option) ? chosen.filter((other) => other !== option) : [...chosen, option];
+		const next = !isMultiSelect ? [option] : chosen.includes(option) ? chosen.filter((other) => other !== option) : [...chosen, option];
 		void lesson.edit(progress, { chosen: next });
 	};
 	return (
-		<fieldset className={isShort && !isClosed && !isClass ? "choices is-short" : "choices"}>
+		<fieldset className={isShort && !isClosed && !isClassView ? "choices is-short" : "choices"}>
 			<legend>
 				<LessonText text={question.text} block={index} isLine />
-				{isSeveral && <small>{labels.several}</small>}
+				{isMultiSelect && <small>{labels.several}</small>}
 			</legend>
 			{shuffledOptions(question.options, shuffleSalt(state, progress.key)).map((option) => {
 				const { text, isRight, feedback } = question.options[option] as (typeof question.options)[number];
@@ -54,21 +54,21 @@ export function Options({ block: question, progress, index }: BlockProps<"predic
 								)}
 								{isMarked && feedback !== "" && <LessonText text={feedback} block={index} />}
 							</div>
-							{isClass && <VoteResults question={question} option={option} />}
+							{isClassView && <VoteResults question={question} option={option} />}
 						</div>
 					);
 				}
 				return (
 					<div key={option} className="choice-row">
 						<label className="choice">
-							<input type={isSeveral ? "checkbox" : "radio"} name={name} checked={isChosen} onChange={() => choose(option)} />
+							<input type={isMultiSelect ? "checkbox" : "radio"} name={groupName} checked={isChosen} onChange={() => choose(option)} />
 							<LessonText text={text} block={index} isLine />
 						</label>
-						{isClass && <HandCounts question={question} option={option} />}
+						{isClassView && <HandCounts question={question} option={option} />}
 					</div>
 				);
 			})}
-			{isClass && !isClosed && <Discussion question={question} />}
+			{isClassView && !isClosed && <Discussion question={question} />}
 			{question.kind === "choice" && <SavedAnswer progress={progress} />}
 			{isRejected(state, progress) && (
 				<Feedback tone="wrong" title={labels.tryAgain}>
@@ -79,25 +79,25 @@ export function Options({ block: question, progress, index }: BlockProps<"predic
 	);
 }
 
-interface HandsProps {
+interface VoteProps {
 	readonly question: BlockOf<"predict" | "choice">;
 	readonly option: number;
 }
 
 /** Inputs for an option's hand count: the teacher uses the buttons or types a number. */
-function HandCounts({ question: { id, options }, option }: HandsProps): ReactElement {
+function HandCounts({ question: { id, options }, option }: VoteProps): ReactElement {
 	const lesson = useLesson();
-	const hands = useLessonState((state) => state.work.votes.get(id));
+	const countsByRound = useLessonState((state) => state.work.votes.get(id));
 	const isSecondVote = useLessonState(({ discussed }) => discussed.has(id));
-	const votes = isSecondVote ? ([0, 1] as const) : ([0] as const);
+	const rounds = isSecondVote ? ([0, 1] as const) : ([0] as const);
 	const classLabels = strings.lesson.class;
 	const text = plainLineOf(options[option]?.text ?? "");
 	return (
 		<span className="hands">
-			{votes.map((vote) => {
-				const count = hands?.[vote]?.[option] ?? 0;
-				const isOpen = vote === votes.length - 1;
-				const set = (next: number): void => lesson.classView.count(id, { vote, option, options: options.length, hands: next });
+			{rounds.map((vote) => {
+				const count = countsByRound?.[vote]?.[option] ?? 0;
+				const isOpen = vote === rounds.length - 1;
+				const setCount = (next: number): void => lesson.classView.count(id, { vote, option, options: options.length, hands: next });
 				const label = classLabels.hands(text, vote === 0 ? classLabels.first : classLabels.second);
 				if (!isOpen)
 					return (
@@ -107,7 +107,7 @@ function HandCounts({ question: { id, options }, option }: HandsProps): ReactEle
 					);
 				return (
 					<span key={vote} className="hands-count">
-						<button type="button" className="button icon" aria-label={classLabels.less(text)} onClick={() => set(count - 1)}>
+						<button type="button" className="button icon" aria-label={classLabels.less(text)} onClick={() => setCount(count - 1)}>
 							<Minus aria-hidden="true" />
 						</button>
 						<input
@@ -115,9 +115,9 @@ function HandCounts({ question: { id, options }, option }: HandsProps): ReactEle
 							inputMode="numeric"
 							aria-label={label}
 							value={count}
-							onChange={({ currentTarget }) => set(Number.parseInt(currentTarget.value, 10) || 0)}
+							onChange={({ currentTarget }) => setCount(Number.parseInt(currentTarget.value, 10) || 0)}
 						/>
-						<button type="button" className="button icon" aria-label={classLabels.more(text)} onClick={() => set(count + 1)}>
+						<button type="button" className="button icon" aria-label={classLabels.more(text)} onClick={() => setCount(count + 1)}>
 							<Plus aria-hidden="true" />
 						</button>
 					</span>
@@ -128,11 +128,11 @@ function HandCounts({ question: { id, options }, option }: HandsProps): ReactEle
 }
 
 /** An option's vote results, before and after the discussion. */
-export function VoteResults({ question: { id }, option }: HandsProps): ReactElement | null {
-	const hands = useLessonState((state) => state.work.votes.get(id));
-	if (hands === undefined) return null;
+export function VoteResults({ question: { id }, option }: VoteProps): ReactElement | null {
+	const countsByRound = useLessonState((state) => state.work.votes.get(id));
+	if (countsByRound === undefined) return null;
 	const classLabels = strings.lesson.class;
-	const votes = hands.filter((vote) => vote.some((count) => count > 0));
+	const votes = countsByRound.filter((vote) => vote.some((count) => count > 0));
 	return (
 		<dl className="hands-shown">
 			{votes.map((vote, index) => {
@@ -152,11 +152,11 @@ export function VoteResults({ question: { id }, option }: HandsProps): ReactElem
 	);
 }
 
-function Discussion({ question: { id } }: Pick<HandsProps, "question">): ReactElement {
+function Discussion({ question: { id } }: Pick<VoteProps, "question">): ReactElement {
 	const lesson = useLesson();
 	const classLabels = strings.lesson.class;
-	const hands = useLessonState((state) => state.work.votes.get(id));
-	const total = (hands?.[0] ?? []).reduce((sum, count) => sum + count, 0);
+	const countsByRound = useLessonState((state) => state.work.votes.get(id));
+	const total = (countsByRound?.[0] ?? []).reduce((sum, count) => sum + count, 0);
 	const isSecondVote = useLessonState(({ discussed }) => discussed.has(id));
 	if (isSecondVote)
 		return (

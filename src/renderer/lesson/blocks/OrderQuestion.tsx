@@ -17,7 +17,7 @@ const labels = strings.lesson.question;
 export function OrderQuestion({ block, progress, index }: BlockProps<"order">): ReactElement {
 	const { text, items, feedback } = block;
 	const lesson = useLesson();
-	const state = useLessonState((all) => all);
+	const state = useLessonState((lessonState) => lessonState);
 	const order = inputOf(state, progress).chosen;
 	const isClosed = progress.status !== "open";
 	const isSolved = isRight(progress.verdict);

@@ -11,7 +11,7 @@ const labels = strings.lesson.result;
 
 export function Result({ block, index }: { readonly block: BlockOf<"result">; readonly index: number }): ReactElement {
 	const prediction = useLessonState(({ progress }) => progress.flatMap(({ blocks }) => blocks).find(({ key }) => key === block.of));
-	const isClass = useLessonState(({ classPage, work }) => classPage !== null && work.votes.has(block.of));
+	const hasClassVotes = useLessonState(({ classPage, work }) => classPage !== null && work.votes.has(block.of));
 	const question = prediction?.block.kind === "predict" ? prediction.block : undefined;
 	const option = question?.options[prediction?.answer?.chosen[0] ?? -1];
 	const isAssigned = useLessonState((state) => state.isAssigned);
@@ -36,7 +36,7 @@ export function Result({ block, index }: { readonly block: BlockOf<"result">; re
 					</dd>
 				</div>
 			</dl>
-			{isClass && question !== undefined && <Votes question={question} index={index} />}
+			{hasClassVotes && question !== undefined && <Votes question={question} index={index} />}
 			{option !== undefined && option.feedback !== "" && <LessonText text={option.feedback} block={index} />}
 		</>
 	);

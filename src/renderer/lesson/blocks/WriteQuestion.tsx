@@ -13,11 +13,11 @@ const labels = strings.lesson.question;
 export function WriteQuestion({ block, progress, index }: BlockProps<"write">): ReactElement {
 	const { text, start, model, criteria } = block;
 	const lesson = useLesson();
-	const state = useLessonState((all) => all);
+	const state = useLessonState((lessonState) => lessonState);
 	const answer = inputOf(state, progress);
 	const isClosed = progress.status !== "open";
-	const field = useId();
-	const toggle = (criterion: number): void => {
+	const inputId = useId();
+	const toggleCriterion = (criterion: number): void => {
 		const { chosen } = answer;
 		void lesson.submit(progress, {
 			text: answer.text,
@@ -26,11 +26,11 @@ export function WriteQuestion({ block, progress, index }: BlockProps<"write">): 
 	};
 	return (
 		<div className="question">
-			<label htmlFor={field}>
+			<label htmlFor={inputId}>
 				<LessonText text={text} block={index} isLine />
 			</label>
 			<textarea
-				id={field}
+				id={inputId}
 				className="input"
 				rows={3}
 				maxLength={lessonLimits.textChars}
@@ -51,7 +51,7 @@ export function WriteQuestion({ block, progress, index }: BlockProps<"write">): 
 							<legend>{labels.criteria}</legend>
 							{criteria.map((criterion, criterionIndex) => (
 								<label key={criterion}>
-									<input type="checkbox" checked={answer.chosen.includes(criterionIndex)} onChange={() => toggle(criterionIndex)} />
+									<input type="checkbox" checked={answer.chosen.includes(criterionIndex)} onChange={() => toggleCriterion(criterionIndex)} />
 									<LessonText text={criterion} block={index} isLine />
 								</label>
 							))}

@@ -33,7 +33,7 @@ const margin = { left: 70, right: 14, bottom: 30 };
 /** Height of a label row above the bars. */
 const lineHeight = 24;
 
-function numberText(value: number, unit: Unit): string {
+function formatValue(value: number, unit: Unit): string {
 	if (unit === "ratio") return `${Math.round(value * 100)}%`;
 	if (unit === "us") return timeText(value, 2);
 	return value >= 1_000 ? formatThousands(Math.round(value)) : String(Number(value.toFixed(1)));
@@ -112,31 +112,31 @@ function Bars({ run, data: { span, reply }, width, height, unitName }: BarsProps
 	const bars = isStacked ? stack(numbers) : numbers.map((row) => row.map((number) => ({ from: 0, to: number ?? 0 })));
 	const yMax = useSharedAxisMax(axisMax(Math.max(unit === "ratio" ? 0.1 : 1, ...bars.flatMap((row) => row.map(({ to }) => to)))));
 	const plotWidth = width - margin.left - margin.right;
-	const xOf = (atUs: number): number => margin.left + (atUs / span.toUs) * plotWidth;
+	const timeToX = (atUs: number): number => margin.left + (atUs / span.toUs) * plotWidth;
 	const faultLabels = useMemo(() => {
-		const toUs = (units: number): number => (units / plotWidth) * span.toUs;
+		const widthToUs = (labelWidth: number): number => (labelWidth / plotWidth) * span.toUs;
 		return labelMarks(marks, run.plan, (text, { fromUs }) => {
-			const widthUs = toUs(widthOf(text, markFont) + 2 * markGap);
+			const widthUs = widthToUs(widthOf(text, markFont) + 2 * markGap);
 			return isNearEnd(fromUs, span) ? { fromUs: fromUs - widthUs, toUs: fromUs } : { fromUs, toUs: fromUs + widthUs };
 		});
 	}, [marks, run, span, plotWidth]);
 	// The unit label shares a row with the fault labels if it fits, and otherwise goes above them.
 	const unitWidth = widthOf(unitName, markFont) + markGap;
-	const isLeftFree = faultLabels.every(({ fromUs }) => xOf(fromUs) > margin.left + unitWidth);
-	const isRightFree = faultLabels.every(({ toUs }) => xOf(toUs) < width - margin.right - unitWidth);
+	const isLeftFree = faultLabels.every(({ fromUs }) => timeToX(fromUs) > margin.left + unitWidth);
+	const isRightFree = faultLabels.every(({ toUs }) => timeToX(toUs) < width - margin.right - unitWidth);
 	const marksTop = unitName === "" || isLeftFree || isRightFree ? 0 : lineHeight;
 	const plotTop = marksTop + lineHeight + 10;
-	const yOf = (value: number): number => plotTop + (height - plotTop - margin.bottom) * (1 - value / yMax);
+	const valueToY = (value: number): number => plotTop + (height - plotTop - margin.bottom) * (1 - value / yMax);
 	const isUnitLeft = isLeftFree || !isRightFree;
-	const slot = plotWidth / span.points;
-	const barWidth = (slot * 0.82) / (isStacked ? 1 : bars.length);
+	const intervalWidth = plotWidth / span.points;
+	const barWidth = (intervalWidth * 0.82) / (isStacked ? 1 : bars.length);
 	const rects = bars.flatMap((row, series) =>
 		row.flatMap(({ from, to }, point) => {
-			const x = margin.left + point * slot + slot * 0.09 + (isStacked ? 0 : series * barWidth);
-			const barHeight = yOf(from) - yOf(to);
+			const x = margin.left + point * intervalWidth + intervalWidth * 0.09 + (isStacked ? 0 : series * barWidth);
+			const barHeight = valueToY(from) - valueToY(to);
 			return barHeight <= 0
 				? []
-				: [{ key: `${series} ${point}`, className: `lesson-bar series-${series % 3}`, x, y: yOf(to), width: barWidth, height: barHeight }];
+				: [{ key: `${series} ${point}`, className: `lesson-bar series-${series % 3}`, x, y: valueToY(to), width: barWidth, height: barHeight }];
 		}),
 	);
 	const tickEvery = Math.max(1, Math.ceil(span.points / Math.floor(plotWidth / tickLabelWidth)));
@@ -150,9 +150,9 @@ function Bars({ run, data: { span, reply }, width, height, unitName }: BarsProps
 			</defs>
 			{[0, 0.5, 1].map((ratio) => (
 				<g key={ratio}>
-					<path className="chart-grid" d={`M${margin.left} ${yOf(yMax * ratio)}H${width - margin.right}`} />
-					<text className="fact number" x={margin.left - 10} y={yOf(yMax * ratio) + 6} textAnchor="end">
-						{numberText(yMax * ratio, unit)}
+					<path className="chart-grid" d={`M${margin.left} ${valueToY(yMax * ratio)}H${width - margin.right}`} />
+					<text className="fact number" x={margin.left - 10} y={valueToY(yMax * ratio) + 6} textAnchor="end">
+						{formatValue(yMax * ratio, unit)}
 					</text>
 				</g>
 			))}
@@ -162,14 +162,14 @@ function Bars({ run, data: { span, reply }, width, height, unitName }: BarsProps
 			{rects.map(({ key, ...rect }) => (
 				<rect key={key} {...rect} />
 			))}
-			<path className="chart-axis" d={`M${margin.left} ${yOf(0)}H${width - margin.right}`} />
+			<path className="chart-axis" d={`M${margin.left} ${valueToY(0)}H${width - margin.right}`} />
 			{Array.from({ length: span.points + 1 }, (_, point) => point)
 				.filter((point) => point % tickEvery === 0)
 				.map((point) => (
 					<text
 						key={point}
 						className="fact number"
-						x={xOf(point * span.stepUs)}
+						x={timeToX(point * span.stepUs)}
 						y={height - 8}
 						textAnchor={point === 0 ? "start" : point === span.points ? "end" : "middle"}
 					>
@@ -182,8 +182,8 @@ function Bars({ run, data: { span, reply }, width, height, unitName }: BarsProps
 				const gap = isNearEnd(atUs, span) ? -markGap : markGap;
 				return (
 					<g key={atUs}>
-						<path className={isHealed ? "chart-mark is-healed" : "chart-mark"} d={`M${xOf(atUs)} ${marksTop + 6}V${yOf(0)}`} />
-						<text className={isHealed ? "fact is-good" : "fact is-bad"} x={xOf(atUs) + gap} y={marksTop + 18} textAnchor={gap < 0 ? "end" : "start"}>
+						<path className={isHealed ? "chart-mark is-healed" : "chart-mark"} d={`M${timeToX(atUs)} ${marksTop + 6}V${valueToY(0)}`} />
+						<text className={isHealed ? "fact is-good" : "fact is-bad"} x={timeToX(atUs) + gap} y={marksTop + 18} textAnchor={gap < 0 ? "end" : "start"}>
 							{text}
 						</text>
 					</g>
@@ -215,7 +215,7 @@ export function ChartTable({ data: { span, reply }, seriesNames }: { readonly da
 						<th scope="row">{timeText(point * span.stepUs, 2)}</th>
 						{reply.series.map(({ numbers, unit }, index) => {
 							const value = numbers[point];
-							return <td key={seriesNames[index]}>{value === null || value === undefined ? "" : numberText(value, unit)}</td>;
+							return <td key={seriesNames[index]}>{value === null || value === undefined ? "" : formatValue(value, unit)}</td>;
 						})}
 					</tr>
 				))}

@@ -5,6 +5,7 @@ const barsMax = 16;
 
 export interface ChartSpan {
 	readonly toUs: number;
+	/** Number of intervals; each has one bar per series. */
 	readonly points: number;
 	readonly stepUs: number;
 }

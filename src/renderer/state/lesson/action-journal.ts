@@ -1,20 +1,20 @@
-/** The page's view of an action log: what is stored, followed by what is waiting to be. Failed writes are retried. */
+/** The page's copy of an action log: the stored actions, followed by those not written yet. Failed writes are retried. */
 import { QuorateError } from "../../../shared/errors.ts";
 import type { ActionLog, LessonLogStore } from "../../../shared/lesson/action-log.ts";
 
 const retryMs = 3_000;
 
 /** Journals with pending actions. They outlive their lesson page, so that leaving it loses nothing. */
-const unsaved = new Set<ActionJournal>();
+const unsavedJournals = new Set<ActionJournal>();
 
 /** Call before reading a log. @returns whether everything is stored */
 export async function flushJournals(): Promise<boolean> {
-	await Promise.all([...unsaved].map((journal) => journal.sync()));
-	return unsaved.size === 0;
+	await Promise.all([...unsavedJournals].map((journal) => journal.sync()));
+	return unsavedJournals.size === 0;
 }
 
-/** Whether closing the page would lose actions. Those in flight are stored without it. */
-export const hasPendingActions = (): boolean => [...unsaved].some((journal) => journal.hasPending);
+/** Whether closing the page would lose actions. Writes already in flight complete without the page. */
+export const hasPendingActions = (): boolean => [...unsavedJournals].some((journal) => journal.hasPending);
 
 export class ActionJournal {
 	/** Why the pending actions are not stored; null if the last write succeeded. */
@@ -26,7 +26,7 @@ export class ActionJournal {
 	#pending: ActionLog = [];
 	#lastWrite: Promise<void> = Promise.resolve();
 	#isWriteQueued = false;
-	#retry: ReturnType<typeof setTimeout> | undefined;
+	#retryTimer: ReturnType<typeof setTimeout> | undefined;
 
 	constructor(store: LessonLogStore, stored: ActionLog) {
 		this.#store = store;
@@ -46,7 +46,7 @@ export class ActionJournal {
 		const [last, first] = [this.#pending.at(-1), actions[0]];
 		const isSuperseded = last?.kind === "draft" && first?.kind === "draft" && last.block === first.block;
 		this.#pending = [...(isSuperseded ? this.#pending.slice(0, -1) : this.#pending), ...actions];
-		unsaved.add(this);
+		unsavedJournals.add(this);
 		this.onChange();
 		return this.sync();
 	}
@@ -59,7 +59,7 @@ export class ActionJournal {
 	}
 
 	async #write(): Promise<void> {
-		clearTimeout(this.#retry);
+		clearTimeout(this.#retryTimer);
 		this.#isWriteQueued = false;
 		[this.#inFlight, this.#pending] = [this.#pending, []];
 		try {
@@ -72,8 +72,8 @@ export class ActionJournal {
 		this.#inFlight = [];
 		// Retrying cannot help if the learner was removed, or the log is full.
 		const isPermanent = this.error instanceof QuorateError && this.error.code === "usage";
-		if (this.#pending.length === 0 || isPermanent) unsaved.delete(this);
-		else if (this.error !== null) this.#retry = setTimeout(() => void this.sync(), retryMs);
+		if (this.#pending.length === 0 || isPermanent) unsavedJournals.delete(this);
+		else if (this.error !== null) this.#retryTimer = setTimeout(() => void this.sync(), retryMs);
 		this.onChange();
 	}
 }

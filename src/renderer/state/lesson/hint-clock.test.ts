@@ -6,8 +6,8 @@ afterEach(() => void vi.useRealTimers());
 
 test('offers a hint every 30 seconds, then "Show me"', () => {
 	const offered: (number | string)[] = [];
-	const clock = new HintClock({ onHint: (shown) => offered.push(shown), onCanShow: () => offered.push("show me") });
-	clock.start(2);
+	const timer = new HintClock({ onHint: (shownCount) => offered.push(shownCount), onCanShow: () => offered.push("show me") });
+	timer.start(2);
 	vi.advanceTimersByTime(29_999);
 	expect(offered).toEqual([]);
 	vi.advanceTimersByTime(1);
@@ -18,9 +18,9 @@ test('offers a hint every 30 seconds, then "Show me"', () => {
 
 test("offers nothing after it is stopped", () => {
 	const offered: number[] = [];
-	const clock = new HintClock({ onHint: (shown) => offered.push(shown), onCanShow: () => offered.push(0) });
-	clock.start(1);
-	clock.stop();
+	const timer = new HintClock({ onHint: (shownCount) => offered.push(shownCount), onCanShow: () => offered.push(0) });
+	timer.start(1);
+	timer.stop();
 	vi.advanceTimersByTime(120_000);
 	expect(offered).toEqual([]);
 });

@@ -1,6 +1,6 @@
 /** Timer that reveals one hint every 30 seconds, and finally offers "Show me". */
 
-const hintEveryMs = 30_000;
+const hintIntervalMs = 30_000;
 
 export interface HintClockDependencies {
 	onHint(shownCount: number): void;
@@ -21,10 +21,10 @@ export class HintClock {
 			if (shownCount > hintCount) this.#dependencies.onCanShow();
 			else {
 				this.#dependencies.onHint(shownCount);
-				this.#timer = setTimeout(() => offer(shownCount + 1), hintEveryMs);
+				this.#timer = setTimeout(() => offer(shownCount + 1), hintIntervalMs);
 			}
 		};
-		this.#timer = setTimeout(() => offer(1), hintEveryMs);
+		this.#timer = setTimeout(() => offer(1), hintIntervalMs);
 	}
 
 	stop(): void {

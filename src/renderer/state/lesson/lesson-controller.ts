@@ -1,6 +1,6 @@
 /**
- * Connects the lesson page to the engine. Each input becomes actions in the log; the controller then derives the progress, plays
- * the run up to it, and publishes it. Inputs are handled one at a time.
+ * Connects the lesson page to the lesson engine. Each input becomes actions in the log; the controller then derives the progress,
+ * advances the run to match, and updates the store. Inputs are handled one at a time.
  */
 import type { ActionLog, AnswerInput, LessonAction, LessonLogStore } from "../../../shared/lesson/action-log.ts";
 import { deriveProgress } from "../../../shared/lesson/engine.ts";
@@ -25,17 +25,17 @@ import { shownPoint, stepValues } from "./step-view.ts";
 const busyDelayMs = 200;
 
 /** Counts the actions that can change the progress. */
-const decisiveCount = (log: ActionLog): number => log.filter(({ kind }) => kind !== "draft" && kind !== "vote").length;
+const countProgressActions = (log: ActionLog): number => log.filter(({ kind }) => kind !== "draft" && kind !== "vote").length;
 
 /** The animation for a block's change from `previous` to its state in `progress`. */
-function animationOf(previous: BlockProgress, progress: LessonProgress): Animation | null {
+function chooseAnimation(previous: BlockProgress, progress: LessonProgress): Animation | null {
 	const current = progress.flatMap(({ blocks }) => blocks).find(({ key }) => key === previous.key);
 	if (current === undefined || current.after === null || (current.verdict !== null && "problem" in current.verdict && current.status === "open")) return null;
 	const { block, before, after: to, compared, status, clock } = current;
-	if (compared !== null) return { slot: "compared", kind: "stretch", from: null, to: compared };
+	if (compared !== null) return { slot: "compared", kind: "segment", from: null, to: compared };
 	if (clock !== null && status !== "revealed") return { slot: "run", kind: "turn", from: previous.after, to };
-	if (clock !== null || block.kind === "continue") return { slot: "run", kind: "stretch", from: before, to };
-	return block.kind === "run" || block.kind === "try" ? { slot: "run", kind: "stretch", from: null, to } : null;
+	if (clock !== null || block.kind === "continue") return { slot: "run", kind: "segment", from: before, to };
+	return block.kind === "run" || block.kind === "try" ? { slot: "run", kind: "segment", from: null, to } : null;
 }
 
 export class LessonController {
@@ -45,14 +45,14 @@ export class LessonController {
 	readonly #host: RunHost;
 	readonly #journal: ActionJournal;
 	readonly #simulation: SimulationClient;
-	readonly #hints: HintClock;
-	/** Runs forked by "Explore with all tools", keyed by their starting point. */
-	readonly #explored = new Map<string, RunView>();
+	readonly #hintTimer: HintClock;
+	/** Runs forked by "Explore with all tools", keyed by their serialised `RunPoint`. */
+	readonly #exploredRuns = new Map<string, RunView>();
 	#queue: Promise<void> = Promise.resolve();
-	#queued = 0;
-	/** `decisiveCount` of the log that the published progress was derived from. */
+	#queuedCount = 0;
+	/** `countProgressActions` of the log that the published progress was derived from. */
 	#derivedCount = 0;
-	#hintedBlock = "";
+	#hintedBlockKey = "";
 	#unwatchSelection: () => void = () => {};
 	#isClosed = false;
 
@@ -63,7 +63,7 @@ export class LessonController {
 		this.store = new Store(state);
 		this.player = new RunPlayer(this.store, host);
 		this.classView = new ClassView(this.store, (actions) => void journal.append(actions));
-		this.#hints = new HintClock({ onHint: (hints) => this.store.set({ hints }), onCanShow: () => this.store.set({ canShow: !state.isAssigned }) });
+		this.#hintTimer = new HintClock({ onHint: (hints) => this.store.set({ hints }), onCanShow: () => this.store.set({ canShow: !state.isAssigned }) });
 		journal.onChange = () => this.store.set({ work: foldLog(journal.log), saveError: journal.error });
 		void this.#enqueue(() => this.#apply([]));
 	}
@@ -111,16 +111,16 @@ export class LessonController {
 
 	close(): void {
 		this.#isClosed = true;
-		this.#hints.stop();
+		this.#hintTimer.stop();
 		this.#unwatchSelection();
 		this.player.close();
-		for (const { run } of this.#explored.values()) this.#host.client.call("runs.stop", { run }).catch(ignoreRejection);
+		for (const { run } of this.#exploredRuns.values()) this.#host.client.call("runs.stop", { run }).catch(ignoreRejection);
 	}
 
-	/** Picks up what other tabs have done. The shown step stays. */
+	/** Applies actions logged by other tabs, without changing the displayed step. */
 	async refresh(): Promise<void> {
 		await this.#journal.sync();
-		if (this.#queued === 0 && decisiveCount(this.#journal.log) !== this.#derivedCount) await this.#enqueue(() => this.#apply([]));
+		if (this.#queuedCount === 0 && countProgressActions(this.#journal.log) !== this.#derivedCount) await this.#enqueue(() => this.#apply([]));
 	}
 
 	/** Presses the step's main button. */
@@ -133,7 +133,7 @@ export class LessonController {
 		if (action.kind === "submit") await this.#perform([submit(action.target)], action.target);
 		if (action.kind !== "run") return;
 		const { target, prediction } = action;
-		// The next step explains the run, so it opens by itself.
+		// The next step explains the run, so advance to it automatically.
 		const next = state.step.index < state.lesson.steps.length - 1 ? nextActions(state, state.step) : [];
 		await this.#perform([...(prediction === null ? [] : [submit(prediction)]), { kind: "run", block: target.key }, ...next], target);
 	}
@@ -143,7 +143,7 @@ export class LessonController {
 		if (activity === "idle" && (isOnSummary || step !== progress[0])) await this.#perform([{ kind: "back", to: isOnSummary ? step.index : step.index - 1 }]);
 	}
 
-	/** From the summary to the optional part. */
+	/** Moves from the summary to the first optional step. */
 	openOptional(): Promise<void> {
 		return this.#perform([{ kind: "next", to: this.state.lesson.steps.findIndex(({ isOptional }) => isOptional) }]);
 	}
@@ -179,8 +179,8 @@ export class LessonController {
 	}
 
 	/**
-	 * Issues the commands at the same simulation time and runs one turn. With none, only lets time pass. Commands issued during a turn
-	 * wait for its end.
+	 * Issues the commands at the same simulation time and advances the run by one turn of the task. With no commands, only advances.
+	 * Commands issued during a turn wait for its end.
 	 */
 	command(...lines: readonly string[]): Promise<void> {
 		return this.#onOpenBlock(async (target) => {
@@ -201,7 +201,7 @@ export class LessonController {
 		if (run === null || point === null) return null;
 		const { client } = this.#host;
 		const key = JSON.stringify(point);
-		const existing = (await client.call("runs.list", {})).runs.find((view) => view.run === this.#explored.get(key)?.run);
+		const existing = (await client.call("runs.list", {})).runs.find((view) => view.run === this.#exploredRuns.get(key)?.run);
 		if (existing !== undefined) return existing;
 		const copy = await client.call("runs.fork", {
 			run: run.controller.id,
@@ -212,12 +212,15 @@ export class LessonController {
 			speed: 1,
 			startPaused: true,
 		});
-		this.#explored.set(key, copy.run);
+		this.#exploredRuns.set(key, copy.run);
 		if (isAssigned) await this.#journal.append([{ kind: "attach", session: copy.run.session }]);
 		return copy.run;
 	}
 
-	/** Input for a block that has closed by the time it is handled must not reach the next one. */
+	/**
+	 * Queues `handle` for the currently open block. It is dropped if that block closes first, so that the input cannot reach the next
+	 * block.
+	 */
 	#onOpenBlock(handle: (target: BlockProgress) => Promise<void>): Promise<void> {
 		const key = openBlockOf(this.state.step)?.key;
 		return this.#enqueue(async () => {
@@ -231,7 +234,7 @@ export class LessonController {
 	}
 
 	#enqueue(operation: () => Promise<void>): Promise<void> {
-		if (this.#queued++ > 0) this.player.skip();
+		if (this.#queuedCount++ > 0) this.player.skip();
 		if (this.state.activity === "idle") this.store.set({ activity: "saving" });
 		const timer = setTimeout(() => this.state.activity === "saving" && this.store.set({ activity: "starting" }), busyDelayMs);
 		this.#queue = this.#queue
@@ -239,7 +242,7 @@ export class LessonController {
 			.catch((error: unknown) => this.#report(error))
 			.finally(() => {
 				clearTimeout(timer);
-				if (--this.#queued === 0) this.store.set({ activity: "idle" });
+				if (--this.#queuedCount === 0) this.store.set({ activity: "idle" });
 			});
 		return this.#queue;
 	}
@@ -252,46 +255,46 @@ export class LessonController {
 	async #apply(actions: ActionLog, animated?: BlockProgress): Promise<void> {
 		if (actions.length > 0) await this.#journal.append(actions);
 		if (this.#isClosed) return;
-		const before = this.state;
-		this.#derivedCount = decisiveCount(this.#journal.log);
-		const progress = await this.#simulation.run(deriveProgress(before, before.work));
-		const move = actions.findLast((action) => action.kind === "next" || action.kind === "back");
-		const step = stepAt(progress, move?.to ?? before.step.index);
-		const isOnSummary = move === undefined && !before.isAssigned && (before.isOnSummary || actions.at(-1)?.kind === "finish");
-		const animation = animated === undefined ? null : animationOf(animated, progress);
+		const previousState = this.state;
+		this.#derivedCount = countProgressActions(this.#journal.log);
+		const progress = await this.#simulation.run(deriveProgress(previousState, previousState.work));
+		const navigation = actions.findLast((action) => action.kind === "next" || action.kind === "back");
+		const step = stepAt(progress, navigation?.to ?? previousState.step.index);
+		const isOnSummary = navigation === undefined && !previousState.isAssigned && (previousState.isOnSummary || actions.at(-1)?.kind === "finish");
+		const animation = animated === undefined ? null : chooseAnimation(animated, progress);
 		if (animation !== null) this.classView.showPage("drawing");
 		const [values] = await Promise.all([
-			this.#simulation.run(stepValues(before.lesson, step)),
+			this.#simulation.run(stepValues(previousState.lesson, step)),
 			// A failed animation must not block the student's progress.
-			animation === null ? undefined : this.player.play(animation, () => this.#queued > 1).catch((error: unknown) => this.#report(error)),
+			animation === null ? undefined : this.player.play(animation, () => this.#queuedCount > 1).catch((error: unknown) => this.#report(error)),
 		]);
 		this.store.set({ progress, step, isOnSummary, values });
-		if (move !== undefined || animated?.block.kind === "try") this.classView.showPage("text");
-		await this.#draw();
+		if (navigation !== undefined || animated?.block.kind === "try") this.classView.showPage("text");
+		await this.#updateView();
 	}
 
-	async #draw(): Promise<void> {
+	async #updateView(): Promise<void> {
 		const { step, progress, lesson } = this.state;
 		const open = openBlockOf(step);
 		this.#offerHints(open);
 		this.#unwatchSelection();
-		// A comparison stays while the step after it is read, unless that step has a task.
-		const comparing = [progress[progress.indexOf(step) - 1], step.index === lesson.steps.length - 1 ? step : undefined];
-		const compared = comparing.map((candidate) => candidate?.blocks.at(-1)?.compared).findLast((point) => point != null) ?? null;
+		// A comparison remains visible during the following step, unless that step has a task.
+		const candidateSteps = [progress[progress.indexOf(step) - 1], step.index === lesson.steps.length - 1 ? step : undefined];
+		const compared = candidateSteps.map((candidate) => candidate?.blocks.at(-1)?.compared).findLast((point) => point != null) ?? null;
 		await this.player.show("compared", isTaskBlock(open?.block) ? null : compared);
 		await this.player.show("run", shownPoint(this.state, step), { maySeek: open === undefined && step !== progress.at(-1) });
 		if (open?.block.kind === "select") this.#watchSelection(open);
 	}
 
 	#offerHints(open: BlockProgress | undefined): void {
-		if (this.#isClosed || this.#hintedBlock === open?.key) return;
-		this.#hintedBlock = open?.key ?? "";
-		this.#hints.stop();
+		if (this.#isClosed || this.#hintedBlockKey === open?.key) return;
+		this.#hintedBlockKey = open?.key ?? "";
+		this.#hintTimer.stop();
 		this.store.set({ hints: 0, canShow: false });
-		if (isTaskBlock(open?.block)) this.#hints.start(open.block.hints.length);
+		if (isTaskBlock(open?.block)) this.#hintTimer.start(open.block.hints.length);
 	}
 
-	/** In practice each selection is an attempt. In an assignment the student submits one. */
+	/** Records the student's selections: as attempts in a practice lesson, or as a draft to submit in an assignment. */
 	#watchSelection(target: BlockProgress): void {
 		const controller = this.state.run?.controller;
 		if (controller === undefined) return;

@@ -1,4 +1,7 @@
-/** A scratch run that draws the engine's run points. It decides nothing: a reload rebuilds it from the log. */
+/**
+ * A temporary run that displays a `RunPoint` of the lesson engine: a lab setup, seed, commands and time. It does not affect
+ * progress, and a reload rebuilds it from the action log.
+ */
 import { leadsTo, type RunPoint } from "../../../shared/lesson/simulation.ts";
 import type { Speed } from "../../maths/speed-scale.ts";
 import { ignoreRejection } from "../ignore-rejection.ts";
@@ -12,14 +15,14 @@ export class LessonRun {
 	readonly #host: RunHost;
 	readonly #unsubscribe: readonly (() => void)[];
 	/** The run's current position, or its target while it advances. */
-	#point: RunPoint;
+	#target: RunPoint;
 	#cancelWait: () => void = () => {};
 	#isClosed = false;
 
 	private constructor(host: RunHost, controller: RunController, point: RunPoint) {
 		this.#host = host;
 		this.controller = controller;
-		this.#point = point;
+		this.#target = point;
 		const { client } = host;
 		this.#unsubscribe = [
 			client.on("status", (status) => status.run.run === controller.id && controller.onStatus(status)),
@@ -49,20 +52,20 @@ export class LessonRun {
 	}
 
 	get point(): RunPoint {
-		return this.#point;
+		return this.#target;
 	}
 
 	canReach(point: RunPoint): boolean {
-		return this.controller.canAdvance && leadsTo(this.#point, point);
+		return this.controller.canAdvance && leadsTo(this.#target, point);
 	}
 
-	/** Sends the outstanding commands of a reachable point. @returns those that the cluster rejected immediately */
+	/** Sends the commands of a reachable `RunPoint` that were not sent yet. @returns those that the cluster rejected immediately */
 	async schedule({ commands }: RunPoint): Promise<readonly { readonly line: string; readonly refusal: string }[]> {
 		this.toPresent();
 		const replies = [];
-		for (const command of commands.slice(this.#point.commands.length)) {
+		for (const command of commands.slice(this.#target.commands.length)) {
 			const { refusal } = await this.#host.client.call("runs.command", { run: this.controller.id, ...command });
-			this.#point = { ...this.#point, commands: [...this.#point.commands, command] };
+			this.#target = { ...this.#target, commands: [...this.#target.commands, command] };
 			replies.push({ line: command.line, refusal });
 		}
 		return replies.filter(({ refusal }) => refusal !== "");
@@ -70,9 +73,9 @@ export class LessonRun {
 
 	/** Resolves when the run has paused at this time, has failed, or is closed. */
 	async advance(atUs: number, speed: Speed): Promise<void> {
-		if (atUs <= this.#point.atUs || this.#isClosed) return;
-		this.segmentFromUs = this.#point.atUs;
-		this.#point = { ...this.#point, atUs };
+		if (atUs <= this.#target.atUs || this.#isClosed) return;
+		this.segmentFromUs = this.#target.atUs;
+		this.#target = { ...this.#target, atUs };
 		await this.resume(speed);
 		await new Promise<void>((resolve) => {
 			const check = (): void => {
@@ -87,11 +90,11 @@ export class LessonRun {
 		});
 	}
 
-	/** Continues towards its point, never past it. */
+	/** Resumes the run until its target time. */
 	async resume(speed: Speed): Promise<void> {
 		const { controller } = this;
-		if (controller.state.run.virtualUs >= this.#point.atUs) return;
-		await Promise.all([controller.setSpeed(speed), this.#host.client.call("runs.runUntil", { run: controller.id, untilUs: this.#point.atUs, waitFor: null })]);
+		if (controller.state.run.virtualUs >= this.#target.atUs) return;
+		await Promise.all([controller.setSpeed(speed), this.#host.client.call("runs.runUntil", { run: controller.id, untilUs: this.#target.atUs, waitFor: null })]);
 	}
 
 	toPresent(): void {

@@ -23,9 +23,8 @@ export interface LessonState extends LessonCase {
 	readonly saveError: Error | null;
 	readonly run: LessonRun | null;
 	readonly compared: LessonRun | null;
-	/** `saving` is too short to show; after a moment it becomes `starting`. */
+	/** `saving` has no busy indicator; it becomes `starting`, which has one, if the operation takes longer. */
 	readonly activity: "idle" | "saving" | "starting" | "running";
-	/** How many hints are shown. */
 	readonly hints: number;
 	/** "Show me" is offered. */
 	readonly canShow: boolean;
@@ -40,14 +39,14 @@ const noInput: AnswerInput = { chosen: [], text: "" };
 
 export const shuffleSalt = ({ lesson, seed }: LessonCase, key: string): string => `${seed} ${lesson.id} ${key}`;
 
-/** What the field or the options of a question show. */
+/** The input to display for a question: the submitted answer, the draft or the last attempt. */
 export function inputOf(state: LessonState, { key, block, status, answer }: BlockProgress): AnswerInput {
 	const work = state.work.blocks.get(key);
 	// Ticking a criterion of a `write` block is a new attempt, and must show without waiting for the engine.
 	const submitted = block.kind === "write" ? (work?.attempts.at(-1) ?? answer) : answer;
 	const input = (status === "done" ? submitted : (work?.draft ?? work?.attempts.at(-1))) ?? noInput;
 	if (block.kind !== "order" || input.chosen.length === block.items.length) return input;
-	// An assignment file has its items shuffled already, and another shuffle could solve them.
+	// An assignment file has its items shuffled already, and a second shuffle could restore the correct order.
 	return { text: "", chosen: state.isAssigned ? [...block.items.keys()] : shuffledItems(block.items, shuffleSalt(state, key)) };
 }
 
@@ -84,15 +83,15 @@ export function mainAction(state: LessonState): MainAction {
 		: { kind: "submit", target };
 }
 
-/** A prediction is open in the furthest step: other tools would show its result. */
+/** Whether the furthest step has an unanswered prediction, whose result the full workspace would reveal. */
 export const isPredictionOpen = ({ progress }: LessonState): boolean => openBlockOf(progress.at(-1) as StepProgress)?.block.kind === "predict";
 
-/** Play and the slider are off while the shown step asks for a prediction. */
+/** Playback controls are disabled while the displayed step asks for a prediction. */
 export const isLocked = ({ step }: LessonState): boolean => openBlockOf(step)?.block.kind === "predict";
 
-/** The student may give commands. */
+/** Whether the open task accepts commands. */
 export const canIssueCommands = ({ step }: LessonState): boolean => openBlockOf(step)?.clock?.isExhausted === false;
 
-/** The last step of a completed lesson is done. */
+/** Whether the lesson is complete and its last step is displayed with no open block. */
 export const isAtEnd = ({ lesson, work, step }: LessonState): boolean =>
 	work.isDone && step.index === lesson.steps.length - 1 && openBlockOf(step) === undefined;

@@ -1,4 +1,7 @@
-/** Moves the drawn run to a run point, instantly or animated, and implements play, seek and speed. None of this changes an outcome. */
+/**
+ * Moves the displayed run to a `RunPoint` (a lab setup, seed, commands and time), instantly or animated, and implements play, seek
+ * and speed. Never affects the lesson's progress.
+ */
 import { leadsTo, type RunPoint } from "../../../shared/lesson/simulation.ts";
 import type { Speed } from "../../maths/speed-scale.ts";
 import { strings } from "../../strings.ts";
@@ -9,15 +12,15 @@ import type { Store } from "../store.ts";
 import { LessonRun } from "./lesson-run.ts";
 import { isLocked, type LessonState, type Pace } from "./lesson-state.ts";
 
-/** Target wall-clock duration by animation kind. Longer segments are sped up to fit. */
-const watchMs = { stretch: 6_000, turn: 2_500 } as const;
+/** Target wall-clock duration of an animation: a scripted run `segment`, or one `turn` of a task. Longer ones are sped up to fit. */
+const targetDurationMs = { segment: 6_000, turn: 2_500 } as const;
 const paceRatios: { readonly [pace in Pace]: number } = { slow: 0.25, normal: 1, fast: 4 };
 
 type Slot = "run" | "compared";
 
 export interface Animation {
 	readonly slot: Slot;
-	readonly kind: keyof typeof watchMs;
+	readonly kind: keyof typeof targetDurationMs;
 	/** Null: from the start of the run. */
 	readonly from: RunPoint | null;
 	readonly to: RunPoint;
@@ -27,7 +30,7 @@ export class RunPlayer {
 	readonly #store: Store<LessonState>;
 	readonly #host: RunHost;
 	/** Simulated seconds per second at the normal pace. */
-	#ratio = 1;
+	#baseSpeed = 1;
 	#isClosed = false;
 
 	constructor(store: Store<LessonState>, host: RunHost) {
@@ -36,7 +39,7 @@ export class RunPlayer {
 	}
 
 	get #speed(): Speed {
-		return this.#ratio * paceRatios[this.#store.get().pace];
+		return this.#baseSpeed * paceRatios[this.#store.get().pace];
 	}
 
 	/** @param maySeek an earlier point may be shown by rewinding, which leaves the later events on the time bar */
@@ -44,7 +47,7 @@ export class RunPlayer {
 		if (this.#isClosed) return;
 		let run = this.#store.get()[slot];
 		if (maySeek && point !== null && run !== null && point.atUs < run.point.atUs && leadsTo(point, run.point)) {
-			// The cursor includes the events at its time, and a point does not.
+			// The cursor includes the events at its time, whereas a `RunPoint` excludes them.
 			run.controller.seek(point.atUs - 1);
 			return;
 		}
@@ -61,8 +64,8 @@ export class RunPlayer {
 		}
 	}
 
-	/** @param isHurried whether more input is queued, in which case the animation runs at full speed */
-	async play({ slot, kind, from, to }: Animation, isHurried: () => boolean): Promise<void> {
+	/** @param hasQueuedInput if it returns true, the animation runs at full speed */
+	async play({ slot, kind, from, to }: Animation, hasQueuedInput: () => boolean): Promise<void> {
 		const start = from !== null && leadsTo(from, to) ? from : { ...to, commands: [], atUs: 0 };
 		if (slot === "run") await this.show("compared", null);
 		await this.show(slot, start);
@@ -71,13 +74,13 @@ export class RunPlayer {
 		const [rejected] = await run.schedule(to);
 		if (kind === "turn" && rejected !== undefined) this.#host.showRejection(strings.run.rejected(rejected.line, rejected.refusal));
 		this.#fitSpeed(to.atUs - start.atUs, kind);
-		const arrival = run.advance(to.atUs, isHurried() ? "max" : this.#speed);
+		const arrival = run.advance(to.atUs, hasQueuedInput() ? "max" : this.#speed);
 		this.#store.set({ activity: "running" });
 		await arrival;
 	}
 
 	#fitSpeed(durationUs: number, kind: Animation["kind"]): void {
-		this.#ratio = Math.max(1, Math.round(durationUs / 1_000 / watchMs[kind]));
+		this.#baseSpeed = Math.max(1, Math.round(durationUs / 1_000 / targetDurationMs[kind]));
 	}
 
 	async togglePlay(): Promise<void> {
@@ -88,7 +91,7 @@ export class RunPlayer {
 		if (state.activity === "running") await this.#host.attempt(isPlaying(controller.state) ? controller.pause() : run.resume(this.#speed));
 		if (state.activity !== "idle" || isLocked(state)) return;
 		if (controller.state.cursorUs === null) controller.seek(run.segmentFromUs);
-		this.#fitSpeed(run.point.atUs - run.segmentFromUs, "stretch");
+		this.#fitSpeed(run.point.atUs - run.segmentFromUs, "segment");
 		await Promise.all([controller.setSpeed(this.#speed), controller.togglePlay()]);
 	}
 

@@ -1,4 +1,7 @@
-/** Drives engine functions in the page: their queries go to the lab service, and the results are cached. */
+/**
+ * Runs the lesson engine's generator functions in the page: sends the queries that they yield to the lab service, and caches the
+ * results.
+ */
 import { LRUCache } from "lru-cache";
 import type { LabClient } from "../../../shared/contract/client.ts";
 import { expressionsInLesson } from "../../../shared/lesson/expressions.ts";
@@ -7,12 +10,12 @@ import type { Simulated, SimulationResult } from "../../../shared/lesson/simulat
 
 export class SimulationClient {
 	readonly #client: LabClient;
-	readonly #watch: readonly string[];
+	readonly #watchedExpressions: readonly string[];
 	readonly #cache = new LRUCache<string, SimulationResult>({ max: 2_000 });
 
 	constructor(client: LabClient, lesson: Lesson) {
 		this.#client = client;
-		this.#watch = expressionsInLesson(lesson);
+		this.#watchedExpressions = expressionsInLesson(lesson);
 	}
 
 	/** @throws QuorateError if the lab service rejects a query */
@@ -20,7 +23,7 @@ export class SimulationClient {
 		let next = task.next();
 		while (next.done !== true) {
 			const key = JSON.stringify(next.value);
-			const result = this.#cache.get(key) ?? (await this.#client.call("lessons.simulate", { query: next.value, watch: this.#watch }));
+			const result = this.#cache.get(key) ?? (await this.#client.call("lessons.simulate", { query: next.value, watch: this.#watchedExpressions }));
 			this.#cache.set(key, result);
 			next = task.next(result);
 		}

@@ -1,4 +1,7 @@
-/** Everything that the page shows of one step, derived by the engine. Pure. */
+/**
+ * Derives the data that the page shows for one step. A point (`RunPoint`) identifies a run state: lab setup, seed, commands and
+ * time. Pure.
+ */
 import { expressionsInLesson } from "../../../shared/lesson/expressions.ts";
 import type { Lesson } from "../../../shared/lesson/lesson.ts";
 import { fillValues } from "../../../shared/lesson/lesson-text.ts";
@@ -10,29 +13,29 @@ import type { TypedNumber } from "../../../shared/lesson/typed-number.ts";
 export interface StepValues {
 	/** The values before each visible block, and after the last. */
 	readonly byPosition: readonly RunValues[];
-	/** What each tried value showed, by block key. */
+	/** The result text of each tried value, by block key. */
 	readonly trials: ReadonlyMap<string, readonly string[]>;
 	/** The right answers of number questions, by block key. */
 	readonly expected: ReadonlyMap<string, Pick<TypedNumber, "value" | "unit"> | null>;
 }
 
-/** Position of the block that waits for the student; the number of blocks if none does. Later blocks are hidden. */
+/** Index of the block that waits for the student; the number of blocks if none does. Later blocks are hidden. */
 export function openPosition({ blocks }: StepProgress): number {
 	const index = blocks.findIndex(({ status }) => status === "open");
 	return index < 0 ? blocks.length : index;
 }
 
-/** The run that a text at this position refers to. */
-export function pointBefore({ before, blocks }: StepProgress, position: number): RunPoint | null {
-	return blocks[position]?.before ?? blocks[position - 1]?.after ?? before;
+/** The run state that a text at this block index refers to. */
+export function pointBefore({ before, blocks }: StepProgress, blockIndex: number): RunPoint | null {
+	return blocks[blockIndex]?.before ?? blocks[blockIndex - 1]?.after ?? before;
 }
 
-/** The run to draw. A completed step shows what its texts describe: the run before its button continued it. */
+/** The run state to draw. A completed step shows the state that its texts describe, from before its final run block. */
 export function shownPoint(lessonCase: LessonCase, step: StepProgress): RunPoint | null {
 	const last = step.blocks.at(-1);
-	const isContinued = isRunBlock(last?.block) && step.index < lessonCase.lesson.steps.length - 1;
+	const endsWithRun = isRunBlock(last?.block) && step.index < lessonCase.lesson.steps.length - 1;
 	const open = openBlockOf(step);
-	const point = open !== undefined ? open.after : pointBefore(step, step.blocks.length - Number(isContinued));
+	const point = open !== undefined ? open.after : pointBefore(step, step.blocks.length - Number(endsWithRun));
 	if (point !== null) return point;
 	// Before the first run, its cluster is drawn at time 0.
 	const upcoming = step.blocks.map(({ block }) => block).find((block) => block.kind === "run" || block.kind === "try");
@@ -43,7 +46,7 @@ export function* stepValues(lesson: Lesson, step: StepProgress): Simulated<StepV
 	const expressions = expressionsInLesson(lesson);
 	const visible = step.blocks.slice(0, openPosition(step) + 1).filter(({ block }) => !isRunBlock(block));
 	const byPosition: RunValues[] = [];
-	for (let position = 0; position <= visible.length; position++) byPosition.push(yield* valuesAt(pointBefore(step, position), expressions));
+	for (let blockIndex = 0; blockIndex <= visible.length; blockIndex++) byPosition.push(yield* valuesAt(pointBefore(step, blockIndex), expressions));
 	const trials = new Map<string, readonly string[]>();
 	const expected = new Map<string, Pick<TypedNumber, "value" | "unit"> | null>();
 	for (const { key, block, before, trials: tried } of visible) {
