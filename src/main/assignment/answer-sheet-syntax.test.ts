@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
 import { parseAnswerSheet } from "./answer-sheet-syntax.ts";
 
-const read = (answer: string) => parseAnswerSheet(`quiz:\n  first: &one 1\n  why: ${answer}\n  # a comment\n  last: 2\n`, "a.yaml").get("quiz")?.get("why");
+const parseAnswer = (answer: string) =>
+	parseAnswerSheet(`quiz:\n  first: &one 1\n  why: ${answer}\n  # a comment\n  last: 2\n`, "a.yaml").get("quiz")?.get("why");
 
 test.each([
 	"Server #3 is down",
@@ -18,14 +19,14 @@ test.each([
 	"!important",
 	"@web-1",
 	"1.000",
-])("the text %s is kept as typed", (typed) => expect(read(typed)?.text).toBe(typed));
+])("the text %s is kept as typed", (typed) => expect(parseAnswer(typed)?.text).toBe(typed));
 
 test.each([
 	['"a: #1"  # a comment', "a: #1"],
 	["|\n    one #1\n    two: 2", "one #1\ntwo: 2\n"],
 	["one #1\n    two: 2\n\n    #3", "one #1 two: 2\n#3"],
 	["  # later", ""],
-])("the text %j is read as %j", (typed, text) => expect(read(typed)?.text).toBe(text));
+])("the text %j is read as %j", (typed, text) => expect(parseAnswer(typed)?.text).toBe(text));
 
 test.each([
 	["2   # an option", "2"],
@@ -33,7 +34,7 @@ test.each([
 	["\n  - 2\n  - 1", "2, 1"],
 	["*one", "1"],
 	["~", ""],
-])("the value %j is read as %j", (typed, value) => expect(read(typed)?.value).toBe(value));
+])("the value %j is read as %j", (typed, value) => expect(parseAnswer(typed)?.value).toBe(value));
 
 test.each([
 	"quiz:\r\twhy:yes\r",
@@ -50,4 +51,4 @@ test.each([
 	["nested lists", `\n    ${"- ".repeat(1_000)}x`, "the limit is 32 levels"],
 	["too many lines", "\n".repeat(10_000), "lines"],
 	["two answers to a question", "1\n  why: 2", "unique at line 4"],
-])("a sheet with %s is refused", (_what, typed, message) => expect(() => read(typed)).toThrow(message));
+])("a sheet with %s is rejected", (_what, typed, message) => expect(() => parseAnswer(typed)).toThrow(message));

@@ -33,7 +33,7 @@ const foldLines = (lines: readonly string[]): string =>
 		.map((line) => line.trim())
 		.join("\n")
 		.trim()
-		.replaceAll(/\n(\n*)/g, (_, empty: string) => empty || " ");
+		.replaceAll(/\n(\n*)/g, (_, blankLines: string) => blankLines || " ");
 
 /** @returns undefined for a nested value */
 function flatText(value: unknown): string | undefined {
@@ -44,11 +44,11 @@ function flatText(value: unknown): string | undefined {
 /** @throws QuorateError `usage` if a limit is exceeded */
 function parseYaml(source: string, fileName: string): { readonly value?: unknown; readonly problem?: string } {
 	const parser = new Parser();
-	let tokens = 0;
+	let tokenCount = 0;
 	for (const token of new Lexer().lex(source)) {
 		Array.from(parser.next(token));
 		if (parser.stack.length > nestingMax) throw new QuorateError("usage", `${fileName} is nested too deeply: the limit is ${nestingMax} levels`);
-		if (++tokens > tokensMax) throw new QuorateError("usage", `${fileName} is too large: the limit is ${formatThousands(tokensMax)} words and symbols`);
+		if (++tokenCount > tokensMax) throw new QuorateError("usage", `${fileName} is too large: the limit is ${formatThousands(tokensMax)} words and symbols`);
 	}
 	// Answers stay text: YAML would read `1.000` as 1.
 	const document = parseDocument(source, { schema: "failsafe", customTags: ["null"], logLevel: "error" });
@@ -64,19 +64,19 @@ function parseYaml(source: string, fileName: string): { readonly value?: unknown
 
 /** @param lines the rest of the question's line, and the lines below it */
 function readAnswer(lines: readonly string[], fileName: string): SheetAnswer {
-	const plain = foldLines(lines.map(withoutComment));
-	if (plain === "~" || plain === "null") return { value: "", text: plain === "~" ? "" : foldLines(lines) };
+	const uncommented = foldLines(lines.map(withoutComment));
+	if (uncommented === "~" || uncommented === "null") return { value: "", text: uncommented === "~" ? "" : foldLines(lines) };
 	// A comment on its own is no answer, but "#3 has crashed" is.
-	const text = plain === "" && /^#(\s|$)/.test(foldLines(lines)) ? "" : foldLines(lines);
-	const { value: entry } = /^(["'|>[]|- |!!)/.test(plain) ? parseYaml(`answer: ${lines.join("\n")}`, fileName) : {};
+	const text = uncommented === "" && /^#(\s|$)/.test(foldLines(lines)) ? "" : foldLines(lines);
+	const { value: entry } = /^(["'|>[]|- |!!)/.test(uncommented) ? parseYaml(`answer: ${lines.join("\n")}`, fileName) : {};
 	const value = isMap(entry) ? flatText(entry.answer) : undefined;
-	if (value === undefined) return { value: plain, text };
-	const isQuoted = /^(["'|>]|!!)/.test(plain) && !/^(["']).*\1\s+#[^\s"'][^"']*$/.test(text);
+	if (value === undefined) return { value: uncommented, text };
+	const isQuoted = /^(["'|>]|!!)/.test(uncommented) && !/^(["']).*\1\s+#[^\s"'][^"']*$/.test(text);
 	return { value, text: isQuoted ? value : text };
 }
 
 /** The index after the last line of the answer that begins at `start`. */
-function answerEnd(lines: readonly string[], start: number): number {
+function findAnswerEnd(lines: readonly string[], start: number): number {
 	const indent = indentOf(lines[start] as string);
 	let end = start + 1;
 	for (let index = end; index < lines.length; index++) {
@@ -90,12 +90,12 @@ function answerEnd(lines: readonly string[], start: number): number {
 /** Keeps line numbers, anchors, aliases, and lessons that are written in braces. */
 function withQuotedAnswers(lines: readonly string[], fileName: string): string {
 	const quoted = [...lines];
-	const first = lines.find((line) => !isBlankOrComment(line) && !/^(---|%)/.test(line)) ?? "";
+	const firstEntryLine = lines.find((line) => !isBlankOrComment(line) && !/^(---|%)/.test(line)) ?? "";
 	let isInLesson = false;
 	for (let index = 0; index < lines.length; index++) {
 		const line = quoted[index] as string;
 		if (isBlankOrComment(line)) continue;
-		if (indentOf(line) <= indentOf(first)) {
+		if (indentOf(line) <= indentOf(firstEntryLine)) {
 			isInLesson = /^[^{]*:\s*(&\S+\s*)?$/.test(withoutComment(line));
 			if (isInLesson) quoted[index] = normaliseLine(line);
 			continue;
@@ -103,11 +103,11 @@ function withQuotedAnswers(lines: readonly string[], fileName: string): string {
 		if (line.trimStart().startsWith("{")) isInLesson = false;
 		const [, name, anchor = "", rest = ""] = /^([^:]+):\s*(&\w+(?:\s+|$))?(.*)$/.exec(line) ?? [];
 		if (!isInLesson || name === undefined) continue;
-		const end = answerEnd(lines, index);
+		const end = findAnswerEnd(lines, index);
 		const isAlias = /^\*\w+\s*$/.test(rest) && end === index + 1;
 		const answer = isAlias ? rest : JSON.stringify(readAnswer([rest, ...lines.slice(index + 1, end)], fileName));
 		quoted.fill("", index, end);
-		quoted[index] = `${" ".repeat(indentOf(first) + 2)}${normaliseLine(name).trim()}: ${anchor} ${answer}`;
+		quoted[index] = `${" ".repeat(indentOf(firstEntryLine) + 2)}${normaliseLine(name).trim()}: ${anchor} ${answer}`;
 	}
 	return quoted.join("\n");
 }
@@ -124,14 +124,14 @@ export function parseAnswerSheet(source: string, fileName: string): SheetAnswers
 	if (lines.length > linesMax) reject(`the limit is ${formatThousands(linesMax)} lines`);
 	const { value: lessons, problem } = parseYaml(withQuotedAnswers(lines, fileName), fileName);
 	if (!isMap(lessons)) return reject(problem ?? "expected the names of lessons, each with its answers below it");
-	const answerOf = (question: string, given: unknown): SheetAnswer => {
-		const text = flatText(given);
-		return text === undefined ? (quotedAnswer.safeParse(given).data ?? reject(`put the answer to ${question} in quotation marks`)) : { value: text, text };
+	const toSheetAnswer = (question: string, rawAnswer: unknown): SheetAnswer => {
+		const text = flatText(rawAnswer);
+		return text === undefined ? (quotedAnswer.safeParse(rawAnswer).data ?? reject(`put the answer to ${question} in quotation marks`)) : { value: text, text };
 	};
 	return new Map(
 		Object.entries(lessons).map(([lesson, answers]) => {
 			if (!isMap(answers)) return reject(`expected indented answers below ${lesson}, such as "spare: 2"`);
-			return [lesson, new Map(Object.entries(answers).map(([question, given]) => [question, answerOf(question, given)]))];
+			return [lesson, new Map(Object.entries(answers).map(([question, rawAnswer]) => [question, toSheetAnswer(question, rawAnswer)]))];
 		}),
 	);
 }

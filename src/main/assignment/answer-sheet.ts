@@ -34,9 +34,9 @@ export class AnswerSheet {
 	}
 
 	/** @returns undefined if the question is unanswered */
-	get(lesson: string, question: string, reading: keyof SheetAnswer = "value"): string | undefined {
+	get(lesson: string, question: string, form: keyof SheetAnswer = "value"): string | undefined {
 		this.#lookedUp.add(`${lesson}/${question}`);
-		const answer = this.#answers.get(lesson)?.get(question)?.[reading].trim();
+		const answer = this.#answers.get(lesson)?.get(question)?.[form].trim();
 		return answer === "" ? undefined : answer;
 	}
 

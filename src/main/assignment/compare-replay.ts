@@ -1,4 +1,4 @@
-/** Repeats a recorded run on this thread, and compares its events with the recording. */
+/** Replays a recorded run on this thread, and compares its events with the recording. */
 import { InlineExecutor } from "../../core/inline-executor.ts";
 import { Kernel, type RecordedCommand } from "../../core/kernel.ts";
 import { blockEvents } from "../../core/log-sink.ts";
@@ -44,31 +44,31 @@ export function firstDifference({ plan, seed, commands, recorded }: RunToRepeat)
 	const { eventCount, digests, lastUs, events: stored } = recorded;
 	const kernel = new Kernel({ plan, seed, executor: new InlineExecutor(registry), commands, sha256 });
 	const { log } = kernel;
-	let differsFrom: number | null = null;
-	const compare = (block: number, digest: string): void => {
-		if (differsFrom === null && digests[block] !== digest) differsFrom = block * blockEvents;
+	let firstMismatchIndex: number | null = null;
+	const compareDigest = (block: number, digest: string): void => {
+		if (firstMismatchIndex === null && digests[block] !== digest) firstMismatchIndex = block * blockEvents;
 	};
 	let next = stored.next();
-	const fullBlocks = Math.floor(eventCount / blockEvents);
+	const fullBlockCount = Math.floor(eventCount / blockEvents);
 	log.addSink({
 		onBlock({ block, digest, complete }) {
-			if (complete && block < fullBlocks) compare(block, hex(digest));
+			if (complete && block < fullBlockCount) compareDigest(block, hex(digest));
 		},
 	});
 	log.observe({
 		onEvent(words, start, index) {
 			if (next.done !== true && next.value.index === index) {
-				if (!isSameEvent(next.value, words, start)) differsFrom ??= index;
+				if (!isSameEvent(next.value, words, start)) firstMismatchIndex ??= index;
 				next = stored.next();
 			}
 			// The final partial block is compared at the last recorded event.
-			if (index === eventCount - 1 && eventCount % blockEvents > 0) compare(fullBlocks, log.digest());
+			if (index === eventCount - 1 && eventCount % blockEvents > 0) compareDigest(fullBlockCount, log.digest());
 		},
 	});
 	try {
 		kernel.advance({ untilUs: lastUs + 1 });
-		if (log.eventCount < eventCount) differsFrom ??= Math.floor(log.eventCount / blockEvents) * blockEvents;
-		return differsFrom;
+		if (log.eventCount < eventCount) firstMismatchIndex ??= Math.floor(log.eventCount / blockEvents) * blockEvents;
+		return firstMismatchIndex;
 	} finally {
 		kernel.close();
 	}

@@ -55,8 +55,8 @@ const partsBySeverity: readonly DamagedPart[] = ["end", "pages", "events", "comm
 
 /** Flags the most severe damage in the session, if any. */
 export function damageOf({ damage }: Session): readonly Flag[] {
-	const first = partsBySeverity.find((part) => damage?.parts.has(part));
-	return first === undefined ? [] : [damageFlags[first]];
+	const worstPart = partsBySeverity.find((part) => damage?.parts.has(part));
+	return worstPart === undefined ? [] : [damageFlags[worstPart]];
 }
 
 /** Reports a bad file as flags instead of throwing, so that it cannot abort marking the class. */

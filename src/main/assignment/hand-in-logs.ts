@@ -44,17 +44,17 @@ export function logOf({ recordings, handIn }: HandInSource, assigned: AssignedCa
 		};
 	}
 	const stored = handIn.answers.filter((answer) => answer.lesson === lesson.id);
-	const recovered = new Map<StoredAnswer, Recovered | null>();
+	const recovered = new Map<StoredAnswer, Recovery | null>();
 	for (const [run, answers] of Map.groupBy(stored, (answer) => answer.run)) {
 		if (run === null || run >= recordings.count) continue;
 		withAllCommands(recordings, run, (session) => {
-			for (const group of Map.groupBy(answers, ({ branch, atUs, text }) => `${branch} ${atUs} ${selectedEvent.exec(text)?.[1]}`).values()) {
-				const recovery = recover(session, group[0] as StoredAnswer);
+			for (const group of Map.groupBy(answers, ({ branch, atUs, text }) => `${branch} ${atUs} ${selectedEventPattern.exec(text)?.[1]}`).values()) {
+				const recovery = recoverAnswerRun(session, group[0] as StoredAnswer);
 				for (const answer of group) recovered.set(answer, recovery);
 			}
 		});
 	}
-	return migrate(assigned, stored, recovered);
+	return migrateFormat1Answers(assigned, stored, recovered);
 }
 
 /** The intact prefix of a damaged run can lack commands, so such a run is read without checking its events. */
@@ -71,24 +71,24 @@ function withAllCommands(recordings: Recordings, run: number, read: (session: Se
 	}
 }
 
-const selectedEvent = /^event (\d{1,15})$/;
+const selectedEventPattern = /^event (\d{1,15})$/;
 
-interface Recovered {
+interface Recovery {
 	readonly reference: RunReference;
 	readonly run: RecoveredRun;
 	readonly endUs: number;
 }
 
-function recover(session: Session, answer: StoredAnswer): Recovered | null {
+function recoverAnswerRun(session: Session, answer: StoredAnswer): Recovery | null {
 	const { branch } = answer;
-	if (!session.branches.some((known) => known.branch === branch)) return null;
+	if (!session.branches.some((candidate) => candidate.branch === branch)) return null;
 	const run = recoverRun(session, { branch, atUs: Math.max(answer.atUs, selectedEventUs(session, answer)) });
 	return run === null ? null : { reference: { run: session.run, branch }, run, endUs: session.head(branch).untilUs };
 }
 
 /** Format 1 accepted any event of the recording, also one after the time of the answer. */
 function selectedEventUs(session: Session, { branch, text }: StoredAnswer): number {
-	const index = selectedEvent.exec(text)?.[1];
+	const index = selectedEventPattern.exec(text)?.[1];
 	if (index === undefined) return 0;
 	try {
 		const [event] = session.events({ branch, fromIndex: Number(index), toIndex: Number(index) });
@@ -99,19 +99,29 @@ function selectedEventUs(session: Session, { branch, text }: StoredAnswer): numb
 	}
 }
 
-function migrate({ lesson, seed }: AssignedCase, stored: readonly StoredAnswer[], recovered: ReadonlyMap<StoredAnswer, Recovered | null>): HandInLog {
+function migrateFormat1Answers(
+	{ lesson, seed }: AssignedCase,
+	stored: readonly StoredAnswer[],
+	recovered: ReadonlyMap<StoredAnswer, Recovery | null>,
+): HandInLog {
 	const answers = new Map<string, ActionOf<"restore">["answers"][string]>();
 	const runs = new Map<string, RunReference>();
 	const timesUs: number[] = [];
-	// After a `try` without a value, answers refer to some earlier run, which is not the one that they ask about.
+	// After a `try` block without a value, the stored answers refer to an earlier run, not to the run that their questions are about.
 	let hasRun = false;
 	const migrateBlock = (block: LessonBlock): LessonBlock => {
 		const answer = "id" in block ? stored.find(({ question }) => question === block.id) : undefined;
-		const tried = block.kind === "try" ? readFormat1Number(answer?.text ?? "") : null;
-		if (block.kind === "run" || block.kind === "try") hasRun = block.kind === "run" || tried !== null;
+		const triedValue = block.kind === "try" ? readFormat1Number(answer?.text ?? "") : null;
+		if (block.kind === "run" || block.kind === "try") hasRun = block.kind === "run" || triedValue !== null;
 		if (answer === undefined) return block;
 		const recovery = hasRun ? (recovered.get(answer) ?? null) : null;
-		answers.set(answer.question, { chosen: answer.chosen, text: String(tried ?? answer.text), isGiven: true, wasShown: false, run: recovery?.run ?? null });
+		answers.set(answer.question, {
+			chosen: answer.chosen,
+			text: String(triedValue ?? answer.text),
+			isGiven: true,
+			wasShown: false,
+			run: recovery?.run ?? null,
+		});
 		if (recovery === null) return block;
 		runs.set(answer.question, recovery.reference);
 		timesUs.push(recovery.run.atUs, recovery.endUs);

@@ -1,4 +1,4 @@
-/** Verifies the recordings in a hand-in: they belong to its answers, and repeat exactly. */
+/** Verifies the recordings in a hand-in: each must belong to the answers that cite it, and must replay exactly. */
 
 import { DigestChain, toHex } from "../../core/digest.ts";
 import { registry } from "../../os/registry.ts";
@@ -22,7 +22,7 @@ import { damageOf } from "./hand-in-file.ts";
 import type { RunReference } from "./hand-in-logs.ts";
 import type { Recordings } from "./recordings.ts";
 
-/** A recording, and the point of an answer that it should contain. */
+/** A recording, and the run point (setup, seed, commands and time) at which an answer claims to have been given in it. */
 export interface ClaimedRun extends RunReference {
 	readonly point: RunPoint;
 }
@@ -41,7 +41,7 @@ const sequenceOffsets = { applied: offsetOf("commandApplied", "commandSequence")
 
 /** Compares the stored command list with the command events. @returns the first command that only one of them has */
 function findUnmatchedCommand(session: Session, branch: number): string | null {
-	const listed = new Map([...session.commands(branch)].map((command) => [command.sequence, command]));
+	const listedCommands = new Map([...session.commands(branch)].map((command) => [command.sequence, command]));
 	const describe = (line: string, atUs: number): string => `${line} at ${formatDurationText(atUs)}`;
 	for (const event of session.events({ branch })) {
 		const kind = kindOf(event);
@@ -49,30 +49,34 @@ function findUnmatchedCommand(session: Session, branch: number): string | null {
 		const { words, start } = event;
 		const sequence = words[start + (kind === idOf.commandApplied ? sequenceOffsets.applied : sequenceOffsets.refused)] as number;
 		const [line, atUs] = [String(decode(bodyOf(words, start))), atUsOf(event)];
-		const command = listed.get(sequence);
+		const command = listedCommands.get(sequence);
 		if (command === undefined || command.atUs !== atUs || !line.startsWith(command.line)) return describe(line, atUs);
-		listed.delete(sequence);
+		listedCommands.delete(sequence);
 	}
-	const [unmatched] = listed.values();
+	const [unmatched] = listedCommands.values();
 	return unmatched === undefined ? null : describe(unmatched.line, unmatched.atUs);
 }
 
-function mismatchFlag(session: Session, branch: number, differsFrom: number): Flag {
+function mismatchFlag(session: Session, branch: number, firstMismatchIndex: number): Flag {
 	const command = findUnmatchedCommand(session, branch);
 	if (command !== null) return { kind: "commands", reason: `The commands in the file do not give these events. The first that does not fit: ${command}.` };
-	const [event] = session.events({ branch, fromIndex: differsFrom });
-	const since = event === undefined ? "at the end" : `from ${formatDurationText(atUsOf(event))} on`;
-	return { kind: "events", reason: `Events in the file were changed: ${since}, the run gives other ones.` };
+	const [event] = session.events({ branch, fromIndex: firstMismatchIndex });
+	const timeText = event === undefined ? "at the end" : `from ${formatDurationText(atUsOf(event))} on`;
+	return { kind: "events", reason: `Events in the file were changed: ${timeText}, the run gives other ones.` };
 }
 
-function contains(session: Session, { branch, point }: Pick<ClaimedRun, "branch" | "point">, plan: Plan): boolean {
-	const applied = (commands: RunPoint["commands"]): string =>
+/** True if the recording has the point's seed, and the same user commands before the point's time. */
+function containsPoint(session: Session, { branch, point }: Pick<ClaimedRun, "branch" | "point">, plan: Plan): boolean {
+	const formatAppliedCommands = (commands: RunPoint["commands"]): string =>
 		commands
 			.filter(({ atUs }) => atUs < point.atUs)
 			.toSorted((a, b) => a.atUs - b.atUs)
 			.map(({ atUs, line }) => `${atUs} ${formatCommand(parseCommand(line, plan), plan)}`)
 			.join("\n");
-	return session.header.seed === point.seed && applied(point.commands) === applied(givenCommands(session, branch).filter(({ origin }) => origin === "user"));
+	return (
+		session.header.seed === point.seed &&
+		formatAppliedCommands(point.commands) === formatAppliedCommands(givenCommands(session, branch).filter(({ origin }) => origin === "user"))
+	);
 }
 
 export interface RunVerification {
@@ -84,12 +88,12 @@ export interface RunVerification {
 export interface VerifyContext {
 	readonly recordings: Recordings;
 	readonly simulator: LessonSimulator;
-	/** See `SimulationRequest`. */
+	/** Expressions to evaluate during the run. See `SimulationRequest`. */
 	readonly watch: readonly string[];
 }
 
 /** Computed from the stored events. @returns null if some are missing, or if they do not give the stored digests */
-function digestOfEvents(session: Session, branch: number): string | null {
+function recomputeDigest(session: Session, branch: number): string | null {
 	const chain = new DigestChain(session.header.digestHeader, sha256);
 	const computed: string[] = [];
 	for (const { words, start } of session.events({ branch }))
@@ -101,60 +105,60 @@ function digestOfEvents(session: Session, branch: number): string | null {
 /** The fast path: marking simulates the run anyway, and students with the same run share its cached digest. */
 function matchesSimulation(session: Session, { branch, point }: ClaimedRun, { simulator, watch }: VerifyContext): boolean {
 	const { untilUs } = session.head(branch);
-	const given = givenCommands(session, branch);
-	if (untilUs > Math.max(point.atUs, session.plan.untilUs) || given.some(({ origin }) => origin !== "user")) return false;
-	// The cache knows commands as they were typed, the file in their canonical form.
-	const typed = { ...point, atUs: untilUs };
-	const end = contains(session, { branch, point: typed }, session.plan)
-		? typed
-		: { ...typed, seed: session.header.seed, commands: given.map(({ atUs, line }) => ({ atUs, line })) };
-	return digestOfEvents(session, branch) === simulator.digestAt(end, watch);
+	const recordedCommands = givenCommands(session, branch);
+	if (untilUs > Math.max(point.atUs, session.plan.untilUs) || recordedCommands.some(({ origin }) => origin !== "user")) return false;
+	// The cache is keyed by commands as they were typed, whereas the file stores their canonical form.
+	const pointAsTyped = { ...point, atUs: untilUs };
+	const endPoint = containsPoint(session, { branch, point: pointAsTyped }, session.plan)
+		? pointAsTyped
+		: { ...pointAsTyped, seed: session.header.seed, commands: recordedCommands.map(({ atUs, line }) => ({ atUs, line })) };
+	return recomputeDigest(session, branch) === simulator.digestAt(endPoint, watch);
 }
 
-/** @returns null if the recording repeats exactly and contains all claims */
+/** @returns null if the recording replays exactly and contains the points of all claims */
 function findDiscrepancy(session: Session, claims: readonly ClaimedRun[], context: VerifyContext): Flag | null {
-	const last = claims.at(-1) as ClaimedRun;
-	const { run, branch, point } = last;
+	const lastClaim = claims.at(-1) as ClaimedRun;
+	const { run, branch, point } = lastClaim;
 	const { labId, labVersion, seed } = session.header;
 	// The digest begins with the lab's id and version, which change no event.
 	const plan = { ...context.simulator.planOf(point.setup), labId, labVersion };
-	if (!matchesSimulation(session, last, context)) {
-		const differsFrom = firstDifference({ plan, seed, commands: givenCommands(session, branch), recorded: readRecording(session, branch) });
-		if (differsFrom !== null) return mismatchFlag(session, branch, differsFrom);
+	if (!matchesSimulation(session, lastClaim, context)) {
+		const firstMismatchIndex = firstDifference({ plan, seed, commands: givenCommands(session, branch), recorded: readRecording(session, branch) });
+		if (firstMismatchIndex !== null) return mismatchFlag(session, branch, firstMismatchIndex);
 	}
 	// Many questions are about the same point of a run.
 	const distinct = new Map(claims.map((claim) => [JSON.stringify([claim.point.seed, claim.point.atUs, claim.point.commands]), claim]));
-	return [...distinct.values()].every((claim) => contains(session, claim, plan))
+	return [...distinct.values()].every((claim) => containsPoint(session, claim, plan))
 		? null
 		: { kind: "commands", reason: `Run ${run + 1} is not the run that the answers describe.` };
 }
 
-function versionMismatch({ run, header }: Session, changed: readonly string[]): RunVerification {
-	const reason = `Run ${run + 1} (${header.labId}) cannot be repeated, because this differs in your Quorate: ${changed.join(", ")}. Mark the questions about it yourself.`;
+function versionMismatch({ run, header }: Session, changedParts: readonly string[]): RunVerification {
+	const reason = `Run ${run + 1} (${header.labId}) cannot be repeated, because this differs in your Quorate: ${changedParts.join(", ")}. Mark the questions about it yourself.`;
 	return { flags: [{ kind: "version", reason }], isUsable: false };
 }
 
 function verifySession(session: Session, claims: readonly ClaimedRun[], context: VerifyContext): RunVerification {
 	const { run, point } = claims.at(-1) as ClaimedRun;
 	const plan = context.simulator.planOf(point.setup);
-	const changed = changedPartNames(session, registry);
+	const changedParts = changedPartNames(session, registry);
 	// Only the labs of the assignment are run, whatever the file contains.
 	if (runIdentity(plan) !== runIdentity(session.plan)) {
 		const isAssignedLab = point.setup.labText === undefined ? plan.labId === session.plan.labId : point.setup.labText === session.labText;
-		if (isAssignedLab) return versionMismatch(session, [...changed, "the setup of the lab"]);
+		if (isAssignedLab) return versionMismatch(session, [...changedParts, "the setup of the lab"]);
 		return { flags: [{ kind: "assignment", reason: `Run ${run + 1} (${session.header.labId}) is none of this assignment.` }], isUsable: false };
 	}
-	if (session.damage !== null) return { flags: damageOf(session), isUsable: changed.length === 0 };
+	if (session.damage !== null) return { flags: damageOf(session), isUsable: changedParts.length === 0 };
 	try {
 		const flag = findDiscrepancy(session, claims, context);
 		if (flag === null) return { flags: [], isUsable: true };
-		if (changed.length === 0) return { flags: [flag], isUsable: true };
+		if (changedParts.length === 0) return { flags: [flag], isUsable: true };
 	} catch (error) {
 		// A newer version may have commands that this one does not know.
 		if (!(error instanceof QuorateError) || error.code !== "command-invalid") throw error;
-		return versionMismatch(session, [...changed, "the commands"]);
+		return versionMismatch(session, [...changedParts, "the commands"]);
 	}
-	return versionMismatch(session, changed);
+	return versionMismatch(session, changedParts);
 }
 
 /** @param claims at least one, all about the same recording, in the order of the lesson */

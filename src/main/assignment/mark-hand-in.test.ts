@@ -20,9 +20,9 @@ afterAll(() => folder.remove());
 
 const mark = (path: string) => markHandIn({ path, file: "a", hash: "", platformId: null, name: "ada_17" }, key, simulator);
 const ada = { name: "Ada Lovelace", number: "" };
-let count = 0;
+let fileCount = 0;
 const handIn = (options: Partial<Parameters<typeof createHandIn>[0]> = {}): string =>
-	createHandIn({ folder: folder.path, key, student: ada, fileName: `${++count}.quorate`, ...options });
+	createHandIn({ folder: folder.path, key, student: ada, fileName: `${++fileCount}.quorate`, ...options });
 
 describe("a hand-in", () => {
 	test("is marked against a replay of its run", () => {
@@ -42,9 +42,9 @@ describe("a hand-in", () => {
 	test("must give the number from the student's own run", () => {
 		const [first] = mark(handIn({ answers: { answers: "0" } })).questions;
 		expect(first?.state).toBe("wrong");
-		const right = /^(\d+) messages$/.exec(first?.expected ?? "")?.[1] ?? "";
-		expect(Number(right)).toBeGreaterThan(0);
-		expect(mark(handIn({ answers: { answers: right } })).questions[0]).toMatchObject({ state: "right", points: 2 });
+		const expectedCount = /^(\d+) messages$/.exec(first?.expected ?? "")?.[1] ?? "";
+		expect(Number(expectedCount)).toBeGreaterThan(0);
+		expect(mark(handIn({ answers: { answers: expectedCount } })).questions[0]).toMatchObject({ state: "right", points: 2 });
 	});
 
 	test("gets no points for a task whose goal was not reached", () => {
@@ -111,18 +111,18 @@ describe("a hand-in is flagged without aborting marking", () => {
 	});
 
 	test("when its session format is newer, and gets no total", () => {
-		const format = handIn();
-		edit(format, "PRAGMA user_version = 3");
-		expect(flagKinds(format)).toEqual(["version"]);
-		expect(totalOf(mark(format)).points).toBeNull();
+		const path = handIn();
+		edit(path, "PRAGMA user_version = 3");
+		expect(flagKinds(path)).toEqual(["version"]);
+		expect(totalOf(mark(path)).points).toBeNull();
 	});
 });
 
 test("the students' assignment file contains no answers", () => {
-	const students = JSON.stringify(key.assignment, (name, value: unknown) => (name === "labs" ? undefined : value));
+	const studentFileJson = JSON.stringify(key.assignment, (name, value: unknown) => (name === "labs" ? undefined : value));
 	const secrets = ["takes time", '"isRight":true', "cut client-1 server-1", "count messageDelivered"];
 	expect(secrets.filter((secret) => !JSON.stringify(key.parts).includes(secret))).toEqual([]);
-	expect(secrets.filter((secret) => students.includes(secret))).toEqual([]);
+	expect(secrets.filter((secret) => studentFileJson.includes(secret))).toEqual([]);
 	const [part] = key.assignment.parts;
 	expect(part?.cases[0]?.seeds.length).toBe(8);
 });

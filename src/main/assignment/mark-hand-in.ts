@@ -47,7 +47,7 @@ export function markHandIn({ path, file, hash, platformId, name }: HandInFile, k
 			const wrongAssignment: Flag = { kind: "assignment", reason: `This is a hand-in for another assignment: ${handIn.title}.` };
 			return { ...unmarked, assignment: handIn.assignment, flags: [...flags, wrongAssignment] };
 		}
-		const marked = marksOf({ recordings, handIn }, key, simulator);
+		const marked = markLessons({ recordings, handIn }, key, simulator);
 		return {
 			...unmarked,
 			assignment: handIn.assignment,
@@ -70,7 +70,7 @@ interface Marks {
 	readonly flags: readonly Flag[];
 }
 
-function marksOf(source: HandInSource, key: AssignmentKey, simulator: LessonSimulator): Marks {
+function markLessons(source: HandInSource, key: AssignmentKey, simulator: LessonSimulator): Marks {
 	const lessons = casesOf(key.assignment, source.handIn.student).map((assigned, part) => {
 		const solved = key.parts[part]?.cases[assigned.index];
 		if (solved === undefined) throw new QuorateError("usage", "The key does not fit its assignment", { advice: "Use the key as Quorate has saved it." });
@@ -83,7 +83,7 @@ function marksOf(source: HandInSource, key: AssignmentKey, simulator: LessonSimu
 
 interface LessonToMark {
 	readonly assigned: AssignedCase;
-	/** The key's edition of the lesson. */
+	/** The lesson as stored in the answer key, with its solutions. */
 	readonly solved: Lesson;
 	readonly logged: HandInLog;
 	readonly points: AssignmentKey["points"];
@@ -104,10 +104,10 @@ function markLesson({ recordings, handIn }: HandInSource, { assigned, solved, lo
 		const judged = simulator.run(markOf(question, answer, points[questionName(solved.id, question.id)] ?? defaultPoints), watch);
 		const mark = { lesson: solved.id, ...judged, run: recorded?.run ?? null, branch: recorded?.branch ?? 0, atUs: derived.point?.atUs ?? 0 };
 		if (handIn.version !== 1) return [mark];
-		const typed = handIn.answers.find((stored) => stored.lesson === solved.id && stored.question === question.id)?.text;
-		return [simulator.run(withFormat1Rules(mark, { question, typed, point: answer.point }), watch)];
+		const typedText = handIn.answers.find((stored) => stored.lesson === solved.id && stored.question === question.id)?.text;
+		return [simulator.run(withFormat1Rules(mark, { question, typed: typedText, point: answer.point }), watch)];
 	});
-	const ownSeeds = seedsOf(assigned, handIn);
+	const ownSeeds = allowedSeeds(assigned, handIn);
 	const otherSeed = answers.find(({ point }) => point !== null && !ownSeeds.has(point.seed))?.point?.seed;
 	if (otherSeed === undefined) return { questions, flags };
 	const reason = `The run of “${solved.title}” is that of another student: its seed is ${otherSeed}, and this student has ${assigned.seed}.`;
@@ -138,14 +138,17 @@ function verifyRecordings(
 	};
 }
 
-/** `markOf` leaves such an answer to the teacher if it depends on the run. A named node or link needs only the lab. */
+/**
+ * Strips the run from an answer, so that marking leaves it to the teacher if it depends on the run. A selected node or link needs
+ * only the lab.
+ */
 function withoutRun(question: MarkedBlock, answer: StudentAnswer): StudentAnswer {
 	const needsOnlyLab = question.kind === "select" && /^\s*(node|link)\s/.test(question.condition);
 	return { ...answer, before: null, point: needsOnlyLab ? answer.point : null, verdict: null };
 }
 
 /** The seeds that this student's runs can have. The window that wrote format 1 ran `try` blocks with the default seed. */
-function seedsOf({ lesson, seed }: AssignedCase, { version }: HandIn): ReadonlySet<number> {
-	const starts = lesson.steps.flatMap(({ blocks }) => blocks.filter((block) => "seed" in block));
-	return new Set([seed, ...starts.map((block) => block.seed ?? (version === 1 && block.kind === "try" ? defaultLessonSeed : seed))]);
+function allowedSeeds({ lesson, seed }: AssignedCase, { version }: HandIn): ReadonlySet<number> {
+	const runBlocks = lesson.steps.flatMap(({ blocks }) => blocks.filter((block) => "seed" in block));
+	return new Set([seed, ...runBlocks.map((block) => block.seed ?? (version === 1 && block.kind === "try" ? defaultLessonSeed : seed))]);
 }

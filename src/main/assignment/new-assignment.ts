@@ -35,7 +35,7 @@ export interface SeedTester {
 	testSeed(lesson: LessonText, seed: number): Promise<readonly Finding[]>;
 	/** Number of seeds to test concurrently. */
 	readonly threads: number;
-	onProgress(found: number, wanted: number): void;
+	onProgress(foundCount: number, requiredCount: number): void;
 }
 
 /** Candidate seeds to try per required seed. */
@@ -50,19 +50,19 @@ function expandNumbers({ text }: AssignedLesson): readonly LessonText[] {
 
 function parseAndSelect(text: LessonText, questions: readonly string[]): Lesson {
 	const { lesson } = parseWithLabs(text);
-	const known = questionsOf(lesson).map(({ id }) => id);
-	const unknown = questions.find((id) => !known.includes(id));
-	if (unknown !== undefined) throw new QuorateError("usage", `${lesson.id} has no question "${unknown}"${suggestionHint(unknown, known)}`);
-	const chosen = questions.length === 0 ? lesson : withQuestions(lesson, new Set(questions));
-	if (questionsOf(chosen).length === 0) throw new QuorateError("usage", `The lesson "${lesson.title}" has no question that gives points`);
-	return { ...chosen, earlier: null };
+	const questionIds = questionsOf(lesson).map(({ id }) => id);
+	const unknown = questions.find((id) => !questionIds.includes(id));
+	if (unknown !== undefined) throw new QuorateError("usage", `${lesson.id} has no question "${unknown}"${suggestionHint(unknown, questionIds)}`);
+	const selected = questions.length === 0 ? lesson : withQuestions(lesson, new Set(questions));
+	if (questionsOf(selected).length === 0) throw new QuorateError("usage", `The lesson "${lesson.title}" has no question that gives points`);
+	return { ...selected, earlier: null };
 }
 
 /** Embeds the built-in labs too, so that an update of Quorate cannot change them under a running assignment. */
 function withLabs(lesson: Lesson): Lesson {
 	const embeddedLabs = new Map(Object.entries(lesson.labs ?? {}));
-	const used = new Set(lesson.steps.flatMap(({ blocks }) => blocks.flatMap((block) => ("lab" in block ? [block.lab] : []))));
-	return { ...lesson, labs: Object.fromEntries([...used].map((lab) => [lab, embeddedLabs.get(lab) ?? readLab(lab).text])) };
+	const usedLabs = new Set(lesson.steps.flatMap(({ blocks }) => blocks.flatMap((block) => ("lab" in block ? [block.lab] : []))));
+	return { ...lesson, labs: Object.fromEntries([...usedLabs].map((lab) => [lab, embeddedLabs.get(lab) ?? readLab(lab).text])) };
 }
 
 export interface LessonQuestions {
@@ -76,53 +76,57 @@ export function questionsToAssign(lessons: readonly AssignedLesson[]): readonly 
 	return lessons.map((assigned) => {
 		const [text = assigned.text] = expandNumbers(assigned);
 		const lesson = parseAndSelect(text, assigned.questions);
-		return { lesson: lesson.id, title: lesson.title, questions: questionsOf(lesson).map(({ id, text: asked }) => ({ question: id, text: asked })) };
+		return {
+			lesson: lesson.id,
+			title: lesson.title,
+			questions: questionsOf(lesson).map(({ id, text: questionText }) => ({ question: id, text: questionText })),
+		};
 	});
 }
 
 /** Finds seeds for which the lesson's claims hold. @throws QuorateError `lab-invalid` if too few do, citing the first failure */
-async function findValidSeeds(text: LessonText, wanted: number, { testSeed, threads, onProgress }: SeedTester): Promise<readonly number[]> {
+async function findValidSeeds(text: LessonText, requiredCount: number, { testSeed, threads, onProgress }: SeedTester): Promise<readonly number[]> {
 	const validSeeds: number[] = [];
-	let [next, problem] = [firstSeed, ""];
-	const last = firstSeed + wanted * triesPerSeed;
+	let [nextSeed, firstFailure] = [firstSeed, ""];
+	const seedLimit = firstSeed + requiredCount * triesPerSeed;
 	const testNextSeeds = async (): Promise<void> => {
-		while (validSeeds.length < wanted && next < last) {
-			const seed = next++;
+		while (validSeeds.length < requiredCount && nextSeed < seedLimit) {
+			const seed = nextSeed++;
 			const [finding] = await testSeed(text, seed);
 			if (finding === undefined) validSeeds.push(seed);
-			else if (problem === "") problem = `${text.fileName}:${finding.line}: ${finding.message} (seed ${seed})`;
-			onProgress(Math.min(validSeeds.length, wanted), wanted);
+			else if (firstFailure === "") firstFailure = `${text.fileName}:${finding.line}: ${finding.message} (seed ${seed})`;
+			onProgress(Math.min(validSeeds.length, requiredCount), requiredCount);
 		}
 	};
-	await Promise.all(Array.from({ length: Math.min(threads, wanted) }, testNextSeeds));
-	if (validSeeds.length < wanted)
+	await Promise.all(Array.from({ length: Math.min(threads, requiredCount) }, testNextSeeds));
+	if (validSeeds.length < requiredCount)
 		throw new QuorateError(
 			"lab-invalid",
-			`Only ${validSeeds.length} of ${last - firstSeed} seeds fit what the lesson says. The first that does not:\n${problem}`,
+			`Only ${validSeeds.length} of ${seedLimit - firstSeed} seeds fit what the lesson says. The first that does not:\n${firstFailure}`,
 			{
 				advice: "Correct the lesson, or ask for fewer seeds.",
 			},
 		);
-	return validSeeds.sort((a, b) => a - b).slice(0, wanted);
+	return validSeeds.sort((a, b) => a - b).slice(0, requiredCount);
 }
 
 /** @throws QuorateError `usage`, `lab-invalid` */
-export async function makeAssignment({ title, lessons, seeds, points }: NewAssignment, host: SeedTester): Promise<AssignmentKey> {
+export async function makeAssignment({ title, lessons, seeds, points }: NewAssignment, tester: SeedTester): Promise<AssignmentKey> {
 	if (lessons.length === 0 || lessons.length > assignmentLimits.parts)
 		throw new QuorateError("usage", `An assignment has 1 to ${assignmentLimits.parts} lessons, not ${lessons.length}`);
 	const id = randomBytes(8).toString("hex");
 	const cases = lessons.map((assigned) => expandNumbers(assigned).map((text) => ({ text, lesson: parseAndSelect(text, assigned.questions) })));
-	const chosen = cases.map(([first]) => (first as { readonly lesson: Lesson }).lesson);
-	const duplicate = chosen.find((lesson, index) => chosen.findIndex((other) => other.id === lesson.id) !== index);
+	const selected = cases.map(([first]) => (first as { readonly lesson: Lesson }).lesson);
+	const duplicate = selected.find((lesson, index) => selected.findIndex((other) => other.id === lesson.id) !== index);
 	if (duplicate !== undefined) throw new QuorateError("usage", `The lesson "${duplicate.id}" is there twice; name all its questions at once`);
-	const names = chosen.flatMap((lesson) => questionsOf(lesson).map((question) => questionName(lesson.id, question.id)));
+	const names = selected.flatMap((lesson) => questionsOf(lesson).map((question) => questionName(lesson.id, question.id)));
 	const unknown = Object.keys(points).find((name) => !names.includes(name));
 	if (unknown !== undefined) throw new QuorateError("usage", `There is no question "${unknown}"${suggestionHint(unknown, names)}`);
 	const parts: Assignment["parts"][number][] = [];
 	for (const lessonCases of cases) {
 		const tested: Assignment["parts"][number]["cases"][number][] = [];
 		for (const { text, lesson } of lessonCases)
-			tested.push({ lesson: withLabs(withoutAnswers(lesson, id)), seeds: [...(await findValidSeeds(text, Math.ceil(seeds / lessonCases.length), host))] });
+			tested.push({ lesson: withLabs(withoutAnswers(lesson, id)), seeds: [...(await findValidSeeds(text, Math.ceil(seeds / lessonCases.length), tester))] });
 		parts.push({ cases: tested });
 	}
 	const assignment: Assignment = { format: "quorate-assignment", version: assignmentVersion, id, title, quorate: programVersion(), parts };

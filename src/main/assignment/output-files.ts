@@ -15,7 +15,10 @@ export function makeOutputFolder(path: string): void {
 	}
 }
 
-/** A key stays `.json`, so that it can still be opened. A hand-in loses its ending, so that it is not uploaded by mistake. */
+/**
+ * A key's backup keeps `.json`, so that it can still be opened. A hand-in's backup gets another extension, so that it is not
+ * uploaded by mistake.
+ */
 const backupPath = (path: string, number: number): string => path.replace(/(\.json)?$/, `.backup-${number}$1`);
 
 /** Copies those of the files that exist, all with the same number. @returns the paths of the copies */

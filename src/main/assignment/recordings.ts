@@ -1,25 +1,25 @@
 /** The runs in one hand-in file. Opening a run checks all its events, so each is opened once. */
 import { openSession, type Session } from "../session-store/reader.ts";
 
-/** Further runs are opened for each use, so that a file cannot exhaust the file descriptors. */
-const openMax = 16;
+/** Limit on cached sessions. Other runs are reopened on each use, so that a file cannot exhaust the file descriptors. */
+const openSessionsMax = 16;
 
 export class Recordings {
 	readonly path: string;
 	readonly count: number;
 	readonly #sessions = new Map<number, Session>();
 
-	/** @param first is closed by `close`, too */
+	/** @param first the file's already open session; `close` closes it too */
 	constructor(path: string, first: Session) {
 		this.path = path;
 		this.count = first.runCount;
 		this.#sessions.set(first.run, first);
 	}
 
-	/** Of a damaged run, `read` gets the intact prefix. @throws QuorateError */
+	/** Calls `read` with the run's session, or with its intact prefix if it is damaged. @throws QuorateError */
 	use<Result>(run: number, read: (session: Session) => Result): Result {
 		const session = this.#sessions.get(run) ?? openSession(this.path, { run, damaged: "prefix" });
-		if (this.#sessions.size < openMax) this.#sessions.set(run, session);
+		if (this.#sessions.size < openSessionsMax) this.#sessions.set(run, session);
 		try {
 			return read(session);
 		} finally {

@@ -1,6 +1,6 @@
 /**
- * Runs tasks in parallel on worker threads, with time and memory limits. A thread that exceeds a limit is terminated and replaced.
- * The tasks are defined elsewhere.
+ * Runs the tasks of `workerTasks` in parallel on worker threads, with time and memory limits. A thread that exceeds a limit is
+ * terminated and replaced.
  */
 import { availableParallelism } from "node:os";
 import { fileURLToPath } from "node:url";

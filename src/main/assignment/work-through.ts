@@ -31,7 +31,7 @@ export interface WorkOptions {
 
 export interface CompletedWork {
 	readonly lessons: readonly LoggedLesson[];
-	/** Questions without an answer, and tasks whose answer does not reach the goal, as the sheet names them. */
+	/** Names of the unanswered questions (`missing`), and of the tasks whose answer does not reach the goal (`unsolved`). */
 	readonly missing: readonly string[];
 	readonly unsolved: readonly string[];
 }
@@ -39,37 +39,37 @@ export interface CompletedWork {
 /** @throws QuorateError `usage` for an answer that cannot be read, `command-invalid` */
 export function workThrough(options: WorkOptions): CompletedWork {
 	const gaps: Gaps = { missing: [], unsolved: [] };
-	const lessons = options.cases.map((assigned) => options.simulator.run(workLesson(assigned, options, gaps), expressionsInLesson(assigned.lesson)));
+	const lessons = options.cases.map((assigned) => options.simulator.run(applySheetToLesson(assigned, options, gaps), expressionsInLesson(assigned.lesson)));
 	return { lessons, ...gaps };
 }
 
 type Gaps = { readonly missing: string[]; readonly unsolved: string[] };
 
-function* workLesson({ lesson, seed }: AssignedCase, { sheet, simulator, print }: WorkOptions, { missing, unsolved }: Gaps): Simulated<LoggedLesson> {
+function* applySheetToLesson({ lesson, seed }: AssignedCase, { sheet, simulator, print }: WorkOptions, { missing, unsolved }: Gaps): Simulated<LoggedLesson> {
 	const log: LessonAction[] = [];
-	function* derive(index: number): Simulated<StepProgress> {
+	function* deriveStep(index: number): Simulated<StepProgress> {
 		return stepAt(yield* deriveProgress({ lesson, seed, isAssigned: true }, foldLog(log)), index);
 	}
 	print(`# ${lesson.title}`);
 	for (const [index, { heading, blocks }] of lesson.steps.entries()) {
 		log.push({ kind: "next", to: index });
-		print(`\n## ${index + 1}. ${yield* filledText(heading, (yield* derive(index)).before)}\n`);
+		print(`\n## ${index + 1}. ${yield* filledText(heading, (yield* deriveStep(index)).before)}\n`);
 		for (const [position, block] of blocks.entries()) {
-			const progress = (yield* derive(index)).blocks[position] as BlockProgress;
+			const progress = (yield* deriveStep(index)).blocks[position] as BlockProgress;
 			for (const text of printedTexts(block)) print(yield* filledText(text, progress.before));
 			// A sheet may answer predictions, but they give no points.
 			if (block.kind === "predict") sheet.get(lesson.id, block.id);
 			const entry = block.kind === "wait" ? `step ${index + 1}` : isMarked(block) ? block.id : null;
 			const name = questionName(lesson.id, entry ?? "");
-			const written = entry === null ? undefined : sheet.get(lesson.id, entry, block.kind === "write" ? "text" : "value");
-			if (written !== undefined) {
-				log.push(...actionsFor(progress, { written, name, planOf: simulator.planOf }));
-				print(`> ${written}${parsedNumberNote(block, written)}\n`);
+			const answerText = entry === null ? undefined : sheet.get(lesson.id, entry, block.kind === "write" ? "text" : "value");
+			if (answerText !== undefined) {
+				log.push(...actionsFor(progress, { written: answerText, name, planOf: simulator.planOf }));
+				print(`> ${answerText}${parsedNumberNote(block, answerText)}\n`);
 			} else if (entry !== null) {
 				print(`[no answer: ${lesson.id}, ${entry}]\n`);
 				missing.push(name);
 			}
-			const { status, verdict } = (yield* derive(index)).blocks[position] as BlockProgress;
+			const { status, verdict } = (yield* deriveStep(index)).blocks[position] as BlockProgress;
 			if (verdict !== null && "problem" in verdict) throw new QuorateError("usage", `${name}: ${verdict.problem}`);
 			if (verdict !== null && !isRight(verdict)) unsolved.push(name);
 			if (status === "open") log.push({ kind: "skip", block: progress.key });
@@ -89,9 +89,9 @@ function printedTexts(block: LessonBlock): readonly string[] {
 	return "text" in block ? [`${block.text}${unit}\n`, ...optionsOf(block).map((option, index) => `${index + 1}. ${option}`)] : [];
 }
 
-function parsedNumberNote(block: LessonBlock, written: string): string {
-	const parsed = "unit" in block ? readTypedNumber(written, block.unit) : null;
-	return parsed === null || "problem" in parsed || String(parsed.value) === written ? "" : ` (read as ${numberText(parsed)})`;
+function parsedNumberNote(block: LessonBlock, answerText: string): string {
+	const parsed = "unit" in block ? readTypedNumber(answerText, block.unit) : null;
+	return parsed === null || "problem" in parsed || String(parsed.value) === answerText ? "" : ` (read as ${numberText(parsed)})`;
 }
 
 interface SheetEntry {
@@ -101,14 +101,14 @@ interface SheetEntry {
 	readonly planOf: PlanOf;
 }
 
-function actionsFor({ key, block, before, clock }: BlockProgress, { written, name, planOf }: SheetEntry): ActionLog {
+function actionsFor({ key, block, before, clock }: BlockProgress, { written: answerText, name, planOf }: SheetEntry): ActionLog {
 	const reject = (message: string): never => {
 		throw new QuorateError("usage", `${name}: ${message}`);
 	};
 	const charsMax = clock === null ? lessonLimits.textChars : logLimits.lineChars;
-	if (written.length > charsMax) reject(`expected at most ${charsMax} characters; found ${written.length}`);
+	if (answerText.length > charsMax) reject(`expected at most ${charsMax} characters; found ${answerText.length}`);
 	if (clock !== null && before !== null) {
-		const lines = normaliseLine(written)
+		const lines = normaliseLine(answerText)
 			.split(/[;\n]/)
 			.map((line) => line.trim())
 			.filter((line) => line !== "");
@@ -121,14 +121,14 @@ function actionsFor({ key, block, before, clock }: BlockProgress, { written, nam
 		}
 		return scriptMoves(key, lines, clock);
 	}
-	const parsed = "unit" in block ? readTypedNumber(written, block.unit) : null;
-	if (parsed !== null && "problem" in parsed) reject(`cannot read "${written}". ${parsed.problem}`);
-	if (block.kind === "select" && before !== null && readSelected(written, planOf(before.setup)) === null)
-		reject(`expected a part of the run, such as node web-3, link web-3 balancer or event 812; found "${written}"`);
-	const count = optionsOf(block).length;
-	if (count === 0) return [{ kind: "answer", block: key, chosen: [], text: written }];
-	const chosen = [...new Set(written.split(/[\s,;]+/).map((number) => Number(number) - 1))];
-	if (chosen.some((index) => !Number.isInteger(index) || index < 0 || index >= count))
-		reject(`expected numbers from 1 to ${count}, such as 2; found "${written}"`);
+	const parsed = "unit" in block ? readTypedNumber(answerText, block.unit) : null;
+	if (parsed !== null && "problem" in parsed) reject(`cannot read "${answerText}". ${parsed.problem}`);
+	if (block.kind === "select" && before !== null && readSelected(answerText, planOf(before.setup)) === null)
+		reject(`expected a part of the run, such as node web-3, link web-3 balancer or event 812; found "${answerText}"`);
+	const optionCount = optionsOf(block).length;
+	if (optionCount === 0) return [{ kind: "answer", block: key, chosen: [], text: answerText }];
+	const chosen = [...new Set(answerText.split(/[\s,;]+/).map((number) => Number(number) - 1))];
+	if (chosen.some((index) => !Number.isInteger(index) || index < 0 || index >= optionCount))
+		reject(`expected numbers from 1 to ${optionCount}, such as 2; found "${answerText}"`);
 	return [{ kind: "answer", block: key, chosen, text: "" }];
 }

@@ -15,7 +15,7 @@ import type { ProjectionSnapshot } from "../../shared/projection/snapshot.ts";
 import { InFlightMessages, type MessageEnd, type SentMessage } from "./in-flight-messages.ts";
 import { decodeEvent, type ExportSource, type IndexedEvent } from "./source.ts";
 
-const flightsMax = 400;
+const messagesInFlightMax = 400;
 
 export interface ClusterSnapshot {
 	readonly view: ProjectionSnapshot;
@@ -32,14 +32,14 @@ class PendingSnapshot {
 	/** Unresolved copy numbers of each message that was in flight at the snapshot time. */
 	readonly #unresolved: Map<SentMessage, Set<number>>;
 
-	constructor(view: ProjectionSnapshot, standing: NodeRoles, inFlight: Iterable<SentMessage>) {
+	constructor(view: ProjectionSnapshot, nodeRoles: NodeRoles, inFlight: Iterable<SentMessage>) {
 		this.view = view;
-		this.nodeRoles = standing;
+		this.nodeRoles = nodeRoles;
 		this.#unresolved = new Map([...inFlight].map((message) => [message, new Set(message.copies)]));
 	}
 
 	get isComplete(): boolean {
-		return this.#unresolved.size === 0 || this.flights.length >= flightsMax;
+		return this.#unresolved.size === 0 || this.flights.length >= messagesInFlightMax;
 	}
 
 	/** Ignores duplicates that were created after the snapshot time. */
@@ -47,13 +47,13 @@ class PendingSnapshot {
 		const copies = this.#unresolved.get(message);
 		if (copies?.delete(copy) !== true) return;
 		if (copies.size === 0) this.#unresolved.delete(message);
-		if (this.flights.length < flightsMax) this.flights.push(flightOf(message, copy, event));
+		if (this.flights.length < messagesInFlightMax) this.flights.push(toTopologyMessage(message, copy, event));
 	}
 
-	/** Called at the end of the log: the remaining messages get the fate `unknown`. */
+	/** Called at the end of the log: the outcome of the remaining messages is `unknown`. */
 	close(): void {
 		for (const [message, copies] of this.#unresolved)
-			for (const copy of copies) if (this.flights.length < flightsMax) this.flights.push(flightOf(message, copy, undefined));
+			for (const copy of copies) if (this.flights.length < messagesInFlightMax) this.flights.push(toTopologyMessage(message, copy, undefined));
 	}
 }
 
@@ -66,27 +66,29 @@ export function* snapshotsAt(
 	{ branch = 0, timesUs }: { readonly branch?: number; readonly timesUs: readonly number[] },
 ): Generator<"", readonly ClusterSnapshot[]> {
 	const { plan, header } = source;
-	const view = new Projection(plan);
+	const projection = new Projection(plan);
 	const tracker = new InFlightMessages();
 	const facts = new LatestFacts();
-	const names = new Set(serviceStanding.namesIn(plan));
+	const roleFactNames = new Set(serviceStanding.namesIn(plan));
 	const pending: PendingSnapshot[] = [];
 	const takeSnapshot = (): void => {
-		view.advanceTo(timesUs[pending.length] as number);
-		const snapshot = view.snapshot();
-		pending.push(new PendingSnapshot(snapshot, serviceStanding.resolve(plan, facts.entries(names, queryEntriesMax), snapshot.nodes), tracker.remaining));
+		projection.advanceTo(timesUs[pending.length] as number);
+		const snapshot = projection.snapshot();
+		pending.push(
+			new PendingSnapshot(snapshot, serviceStanding.resolve(plan, facts.entries(roleFactNames, queryEntriesMax), snapshot.nodes), tracker.remaining),
+		);
 	};
-	let count = 0;
+	let eventCount = 0;
 	for (const { words, start, index } of source.events({ branch })) {
-		if (++count % 1_024 === 0) yield "";
+		if (++eventCount % 1_024 === 0) yield "";
 		const atUs = readUs(words, start + recordAtWord);
 		while (pending.length < timesUs.length && atUs > (timesUs[pending.length] as number)) takeSnapshot();
-		const areAllTaken = pending.length === timesUs.length;
-		if (areAllTaken && pending.every(({ isComplete }) => isComplete)) break;
+		const hasAllSnapshots = pending.length === timesUs.length;
+		if (hasAllSnapshots && pending.every(({ isComplete }) => isComplete)) break;
 		const kind = eventKindById[words[start] as number];
-		if (!areAllTaken) view.apply(words, start, index);
-		if (kind === "factStated" && !areAllTaken) facts.onEvent(words, start, index);
-		if (kind === undefined || !isTracked(kind, areAllTaken)) continue;
+		if (!hasAllSnapshots) projection.apply(words, start, index);
+		if (kind === "factStated" && !hasAllSnapshots) facts.onEvent(words, start, index);
+		if (kind === undefined || !isTracked(kind, hasAllSnapshots)) continue;
 		const event = decodeEvent({ words, start, index });
 		const ended = tracker.apply(event);
 		if (ended === undefined) continue;
@@ -106,11 +108,11 @@ export function* snapshotAt(source: ExportSource, { branch = 0, atUs }: { readon
 }
 
 /** After the last snapshot time, only the outcomes of in-flight messages matter. */
-function isTracked(kind: string, areAllTaken: boolean): boolean {
-	return kind === "messageDelivered" || kind === "messageDropped" || kind === "messageDuplicated" || (!areAllTaken && kind === "messageSent");
+function isTracked(kind: string, hasAllSnapshots: boolean): boolean {
+	return kind === "messageDelivered" || kind === "messageDropped" || kind === "messageDuplicated" || (!hasAllSnapshots && kind === "messageSent");
 }
 
-function flightOf({ from, to, name, sentUs, sent }: SentMessage, copy: number, end: IndexedEvent | undefined): TopologyMessage {
+function toTopologyMessage({ from, to, name, sentUs, sent }: SentMessage, copy: number, end: IndexedEvent | undefined): TopologyMessage {
 	const isReply = Number(sent.fields.inReplyTo) > 0;
 	const fate = end === undefined ? "unknown" : end.kind === "messageDropped" ? "lost" : "delivered";
 	return { from, to, name, copy, isReply, link: -1, backward: false, enteredUs: sentUs, arrivesUs: end?.atUs ?? -1, fate };

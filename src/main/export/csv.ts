@@ -55,8 +55,8 @@ const csvDialect: Dialect = {
 const excelCharsMax = 32_767;
 
 function excelText(value: string): string {
-	const shown = value.replaceAll("\0", "□");
-	return quoted(shown.length <= excelCharsMax ? shown : `${shown.slice(0, excelCharsMax - 1).toWellFormed()}…`);
+	const printable = value.replaceAll("\0", "□");
+	return quoted(printable.length <= excelCharsMax ? printable : `${printable.slice(0, excelCharsMax - 1).toWellFormed()}…`);
 }
 
 const excelDialect: Dialect = {
@@ -79,7 +79,7 @@ function bodyCell(body: Uint8Array, { text, number, json }: Dialect): string {
 	return typeof value === "number" && Number.isFinite(value) ? number(value) : json(valueJson(value));
 }
 
-function* table(source: ExportSource, filter: ExportFilter, dialect: Dialect): Generator<string> {
+function* tableRows(source: ExportSource, filter: ExportFilter, dialect: Dialect): Generator<string> {
 	const { columns, separator, time, number, text, json } = dialect;
 	const names = new NameResolver(source.plan);
 	const cell = (value: string | number | null | undefined): string =>
@@ -100,10 +100,10 @@ function* table(source: ExportSource, filter: ExportFilter, dialect: Dialect): G
 }
 
 export function csvText(source: ExportSource, filter: ExportFilter): Generator<string> {
-	return table(source, filter, csvDialect);
+	return tableRows(source, filter, csvDialect);
 }
 
 export function* excelBytes(source: ExportSource, filter: ExportFilter): Generator<Uint8Array> {
 	yield Buffer.from("\ufeff", "utf16le");
-	for (const piece of table(source, filter, excelDialect)) yield Buffer.from(piece, "utf16le");
+	for (const row of tableRows(source, filter, excelDialect)) yield Buffer.from(row, "utf16le");
 }

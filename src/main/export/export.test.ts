@@ -19,7 +19,7 @@ function syntheticSource(eventCount: number): MemorySource {
 	return source;
 }
 
-async function exported(source: ExportSource, format: ExportFormat, filter: ExportFilter = {}): Promise<string> {
+async function exportText(source: ExportSource, format: ExportFormat, filter: ExportFilter = {}): Promise<string> {
 	const chunks: Uint8Array[] = [];
 	await exportSession(source, format, { write: (bytes) => void chunks.push(bytes) }, { filter });
 	return Buffer.concat(chunks).toString("utf8");
@@ -36,7 +36,7 @@ interface JsonLine {
 }
 
 async function jsonLines(source: ExportSource, filter: ExportFilter = {}): Promise<JsonLine[]> {
-	const [, ...lines] = (await exported(source, "jsonl", filter)).trimEnd().split("\n");
+	const [, ...lines] = (await exportText(source, "jsonl", filter)).trimEnd().split("\n");
 	return lines.map((line) => JSON.parse(line) as JsonLine);
 }
 
@@ -56,7 +56,7 @@ function sourceWithEveryKind(): MemorySource {
 describe("every export", () => {
 	it.each(exportFormats)("%s writes output for every event kind", async (format) => {
 		const source = sourceWithEveryKind();
-		const text = await exported(source, format);
+		const text = await exportText(source, format);
 		switch (format) {
 			case "jsonl":
 				expect(
@@ -167,8 +167,8 @@ describe("csv", () => {
 			fc.asyncProperty(fc.array(fc.string({ unit: "binary" }), { minLength: 1, maxLength: 5 }), async (lines) => {
 				const source = new MemorySource();
 				for (const line of lines) logEvent(source.log, "logLine", { atUs: 0, node: 0 }, { level: 1 }, line);
-				const [heading, ...rows] = parseCsv(await exported(source, "csv"));
-				expect(heading).toEqual([...csvColumns]);
+				const [header, ...rows] = parseCsv(await exportText(source, "csv"));
+				expect(header).toEqual([...csvColumns]);
 				expect(rows.map((row) => unescapeCell(row.at(-2)))).toEqual(lines);
 			}),
 			{ seed: 11, numRuns: 200 },
@@ -178,7 +178,7 @@ describe("csv", () => {
 	it.each(["=1+1", "+1", "-1", "@SUM(A1)", "\tx", "＝1", "'=1"])("escapes the leading formula character of %j", async (line) => {
 		const source = new MemorySource();
 		logEvent(source.log, "logLine", { atUs: 0, node: 0 }, { level: 1 }, line);
-		expect(parseCsv(await exported(source, "csv"))[1]?.at(-2)).toBe(`'${line}`);
+		expect(parseCsv(await exportText(source, "csv"))[1]?.at(-2)).toBe(`'${line}`);
 	});
 
 	it.each([
@@ -191,7 +191,7 @@ describe("csv", () => {
 	])("escapes formulas inside %j for readers that split on semicolons", async (line, cell) => {
 		const source = new MemorySource();
 		logEvent(source.log, "logLine", { atUs: 0, node: 0 }, { level: 1 }, line);
-		const written = parseCsv(await exported(source, "csv"))[1]?.at(-2);
+		const written = parseCsv(await exportText(source, "csv"))[1]?.at(-2);
 		expect([written, unescapeCell(written)]).toEqual([cell, line]);
 	});
 
@@ -202,7 +202,7 @@ describe("csv", () => {
 				const source = new MemorySource();
 				logEvent(source.log, "logLine", { atUs: 0, node: 0 }, { level: 1 }, line);
 				logEvent(source.log, "messageSent", { atUs: 0, node: 0 }, messageSent, { text: line, [line]: 1 });
-				const csv = await exported(source, "csv");
+				const csv = await exportText(source, "csv");
 				for (const separator of [",", ";", "\t"]) expect(splitLikeSpreadsheet(csv, separator).filter((cell) => /^[=+\-@＝]/.test(cell))).toEqual([]);
 				const [, first, second] = parseCsv(csv);
 				expect(unescapeCell(first?.at(-2))).toBe(line);
@@ -215,8 +215,8 @@ describe("csv", () => {
 	it("leaves negative numbers unescaped", async () => {
 		const source = new MemorySource();
 		logEvent(source.log, "clockDriftChanged", { atUs: 0, node: 0 }, { driftPpm: -200 });
-		const [heading, row] = parseCsv(await exported(source, "csv"));
-		expect(row?.[heading?.indexOf("driftPpm") ?? -1]).toBe("-200");
+		const [header, row] = parseCsv(await exportText(source, "csv"));
+		expect(row?.[header?.indexOf("driftPpm") ?? -1]).toBe("-200");
 	});
 });
 
@@ -236,12 +236,12 @@ describe("csv-excel", () => {
 
 	it("has the same rows as csv, tab-separated after a byte order mark", async () => {
 		const source = syntheticSource(300);
-		const [heading, ...rows] = await exportedRows(source);
-		const [, ...others] = parseCsv(await exported(source, "csv"));
-		expect(heading).toEqual([...excelColumns]);
+		const [header, ...rows] = await exportedRows(source);
+		const [, ...csvRows] = parseCsv(await exportText(source, "csv"));
+		expect(header).toEqual([...excelColumns]);
 		// Excludes the time column, which has a unit, and the metadata column.
-		expect(rows.map((row) => [...row.slice(0, 2), ...row.slice(3, -1)])).toEqual(others.map((row) => [...row.slice(0, 2), ...row.slice(3, -1)]));
-		expect(rows.map((row) => row[2])).toEqual(others.map((row) => `${row[2]}s`));
+		expect(rows.map((row) => [...row.slice(0, 2), ...row.slice(3, -1)])).toEqual(csvRows.map((row) => [...row.slice(0, 2), ...row.slice(3, -1)]));
+		expect(rows.map((row) => row[2])).toEqual(csvRows.map((row) => `${row[2]}s`));
 	});
 
 	it.each([
@@ -268,7 +268,7 @@ describe("otlp", () => {
 			logEvent(source.log, "spanStarted", { atUs: i, node: i % 2 }, { spanSequence: i, name: 3, ...span });
 			logEvent(source.log, "spanFinished", { atUs: i, node: i % 2 }, { spanSequence: i, name: 3, status: 0, startedUs: i }, { text: "ü".repeat(40_000) });
 		}
-		const lines = (await exported(source, "otlp")).trimEnd().split("\n");
+		const lines = (await exportText(source, "otlp")).trimEnd().split("\n");
 		expect(lines.length).toBeGreaterThan(2);
 		expect(Math.max(...lines.map((line) => Buffer.byteLength(line)))).toBeLessThan(1_048_576);
 		const documents = lines.map((line) => JSON.parse(line) as { resourceSpans: { scopeSpans: { spans: object[] }[] }[] });
@@ -276,7 +276,7 @@ describe("otlp", () => {
 	});
 
 	it("writes a small export as a single JSON document", async () => {
-		const text = await exported(syntheticSource(500), "otlp");
+		const text = await exportText(syntheticSource(500), "otlp");
 		expect(text.indexOf("\n")).toBe(text.length - 1);
 		expect(JSON.parse(text)).toHaveProperty("resourceSpans");
 	});
@@ -293,8 +293,8 @@ describe("shiviz", () => {
 				fc.nat(300_000),
 				async (kinds, nodes, fromUs, duration) => {
 					const filter = { kinds: new Set(kinds), ...(nodes === null ? {} : { nodes: new Set(nodes) }), fromUs, toUs: fromUs + duration };
-					const events = checkShivizLog(await exported(source, "shiviz", filter));
-					expect(events.length).toBe((await exported(source, "jsonl", filter)).split("\n").length - 2);
+					const events = checkShivizLog(await exportText(source, "shiviz", filter));
+					expect(events.length).toBe((await exportText(source, "jsonl", filter)).split("\n").length - 2);
 				},
 			),
 			{ seed: 12, numRuns: 60 },
@@ -309,7 +309,7 @@ describe("shiviz", () => {
 		logEvent(source.log, "logLine", { atUs: 3, node: 0 }, { level: 1 }, "not yet known");
 		logEvent(source.log, "messageDelivered", { atUs: 4, node: 1 }, { from: 0, sequence: 1, copy: 0, name: 1, inReplyTo: 0, sentUs: 2 });
 		logEvent(source.log, "logLine", { atUs: 5, node: 1 }, { level: 1 }, "after");
-		const events = checkShivizLog(await exported(source, "shiviz", { kinds: new Set<EventKind>(["logLine"]) }));
+		const events = checkShivizLog(await exportText(source, "shiviz", { kinds: new Set<EventKind>(["logLine"]) }));
 		expect(events.map(({ host, clock }) => [host, Object.fromEntries(clock)])).toEqual([
 			["web-1", { "web-1": 1 }],
 			["web-2", { "web-2": 1 }],
@@ -322,7 +322,7 @@ describe("shiviz", () => {
 		const source = new MemorySource();
 		const lines = ['a\nweb-9 {"web-9":7}\nb', "c\u2028d", "e\u2029f\r\u0085g", "{} {"];
 		for (const line of lines) logEvent(source.log, "logLine", { atUs: 1, node: 0 }, { level: 1 }, line);
-		const events = checkShivizLog(await exported(source, "shiviz"));
+		const events = checkShivizLog(await exportText(source, "shiviz"));
 		expect(events.map(({ host }) => host)).toEqual(lines.map(() => "web-1"));
 	});
 
@@ -331,7 +331,7 @@ describe("shiviz", () => {
 		logEvent(source.log, "messageSent", { atUs: 2, node: 0 }, messageSent, null);
 		logEvent(source.log, "messageDropped", { atUs: 3, node: 0 }, { sequence: 1, copy: 0, to: 1, name: 1, link: 2, reason: 0 });
 		logEvent(source.log, "logLine", { atUs: 5, node: 0 }, { level: 1 }, "no idea");
-		const events = checkShivizLog(await exported(source, "shiviz"));
+		const events = checkShivizLog(await exportText(source, "shiviz"));
 		expect(events.map(({ host, clock }) => [host, Object.fromEntries(clock)])).toEqual([
 			["web-1", { "web-1": 1 }],
 			["network", { "web-1": 1, network: 1 }],
@@ -344,7 +344,7 @@ describe("shiviz", () => {
 		const names = ["a b", "a_b", "network"];
 		const source = new MemorySource({ ...plan, nodes: plan.nodes.map((node, i) => ({ ...node, name: names[i] as string })) });
 		playSyntheticRun(source.log, { eventCount: 200 });
-		const hosts = new Set(checkShivizLog(await exported(source, "shiviz")).map(({ host }) => host));
+		const hosts = new Set(checkShivizLog(await exportText(source, "shiviz")).map(({ host }) => host));
 		expect([...hosts].sort()).toEqual(["a_b", "a_b_", "network", "network_"]);
 	});
 
@@ -357,7 +357,7 @@ describe("shiviz", () => {
 			names: plan.names.map((name) => `${name}\nx`),
 		});
 		playSyntheticRun(source.log, { eventCount: 200 });
-		const hosts = new Set(checkShivizLog(await exported(source, "shiviz")).map(({ host }) => host));
+		const hosts = new Set(checkShivizLog(await exportText(source, "shiviz")).map(({ host }) => host));
 		expect([...hosts].sort()).toEqual(["__proto___", "constructor_", "network", "toString_"]);
 	});
 
@@ -380,7 +380,7 @@ describe("trace", () => {
 		const source = syntheticSource(1_500);
 		await fc.assert(
 			fc.asyncProperty(fc.subarray([...eventKinds]), fc.nat(200_000), fc.nat(300_000), async (kinds, fromUs, duration) => {
-				checkTrace(await exported(source, "trace", { kinds: new Set(kinds), fromUs, toUs: fromUs + duration }));
+				checkTrace(await exportText(source, "trace", { kinds: new Set(kinds), fromUs, toUs: fromUs + duration }));
 			}),
 			{ seed: 13, numRuns: 60 },
 		);
@@ -388,7 +388,7 @@ describe("trace", () => {
 
 	it("gives spans and CPU work their durations, and each message one arrow", async () => {
 		const source = syntheticSource(1_500);
-		const trace = checkTrace(await exported(source, "trace"));
+		const trace = checkTrace(await exportText(source, "trace"));
 		const count = (kind: EventKind) => source.stored.filter(({ words }) => words[0] === eventSchema[kind].id).length;
 		expect(trace.filter(({ flow_in }) => flow_in === true).length).toBe(count("messageDelivered") + count("messageDropped"));
 		expect(trace.filter(({ flow_out }) => flow_out === true).length).toBe(count("messageSent"));
@@ -405,7 +405,7 @@ describe("trace", () => {
 		logEvent(source.log, "spanStarted", { atUs: 10, node: 0 }, { spanSequence: 1, name: 3, traceNode: 0, traceSequence: 1, parentNode: -1, parentSequence: 0 });
 		logEvent(source.log, "nodeCrashed", { atUs: 25, node: 0 }, { incarnation: 1, reason: 0 }, "");
 		logEvent(source.log, "nodeBooted", { atUs: 90, node: 0 }, { incarnation: 2 });
-		const span = checkTrace(await exported(source, "trace")).find(({ name }) => name === "ping.work");
+		const span = checkTrace(await exportText(source, "trace")).find(({ name }) => name === "ping.work");
 		expect(span).toMatchObject({ ts: 10, dur: 15, args: { unfinished: true } });
 	});
 });
@@ -418,9 +418,9 @@ describe("a session with reduced detail", () => {
 			get: (target, name: keyof MemorySource) =>
 				name === "events" ? () => source.stored.filter(({ words }) => stored[words[0] as number] === 1) : target[name],
 		});
-		checkShivizLog(await exported(reduced, "shiviz"));
-		checkTrace(await exported(reduced, "trace"));
-		parseCsv(await exported(reduced, "csv"));
+		checkShivizLog(await exportText(reduced, "shiviz"));
+		checkTrace(await exportText(reduced, "trace"));
+		parseCsv(await exportText(reduced, "csv"));
 		await jsonLines(reduced);
 	});
 });

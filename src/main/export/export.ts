@@ -25,9 +25,9 @@ export interface ExportSink {
 	onYield?(): void | Promise<void>;
 }
 
-type Stream = (source: ExportSource, filter: ExportFilter, drawing: DrawingOptions) => Iterable<Piece> | AsyncIterable<Piece>;
+type FormatWriter = (source: ExportSource, filter: ExportFilter, drawing: DrawingOptions) => Iterable<Piece> | AsyncIterable<Piece>;
 
-const streams: { readonly [F in ExportFormat]: Stream } = {
+const formatWriters: { readonly [F in ExportFormat]: FormatWriter } = {
 	jsonl: jsonlText,
 	csv: csvText,
 	"csv-excel": excelBytes,
@@ -46,10 +46,10 @@ const chunkBytesMax = 65_536;
 class ChunkBuffer {
 	#text = "";
 	#parts: Uint8Array[] = [];
-	#bytes = 0;
+	#byteCount = 0;
 
 	get isFull(): boolean {
-		return this.#text.length + this.#bytes >= chunkBytesMax;
+		return this.#text.length + this.#byteCount >= chunkBytesMax;
 	}
 
 	add(piece: Piece): void {
@@ -59,14 +59,14 @@ class ChunkBuffer {
 		}
 		this.#encodeText();
 		this.#parts.push(piece);
-		this.#bytes += piece.length;
+		this.#byteCount += piece.length;
 	}
 
 	take(): Uint8Array {
 		this.#encodeText();
 		const parts = this.#parts;
 		this.#parts = [];
-		this.#bytes = 0;
+		this.#byteCount = 0;
 		return parts.length === 1 ? (parts[0] as Uint8Array) : Buffer.concat(parts);
 	}
 
@@ -75,7 +75,7 @@ class ChunkBuffer {
 		const bytes = Buffer.from(this.#text, "utf8");
 		this.#text = "";
 		this.#parts.push(bytes);
-		this.#bytes += bytes.length;
+		this.#byteCount += bytes.length;
 	}
 }
 
@@ -93,7 +93,7 @@ export async function exportSession(rawSource: ExportSource, format: ExportForma
 		const chunk = chunks.take();
 		if (chunk.length > 0) await sink.write(chunk);
 	};
-	const pieces = streams[format](source, filter, drawing);
+	const pieces = formatWriters[format](source, filter, drawing);
 	// `for await` costs a microtask per piece, and most formats are synchronous.
 	if (Symbol.iterator in pieces) {
 		for (const piece of pieces) {

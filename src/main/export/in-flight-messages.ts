@@ -10,6 +10,7 @@ export interface SentMessage {
 	readonly sequence: number;
 	readonly name: number;
 	readonly sentUs: number;
+	/** The `messageSent` event. */
 	readonly sent: IndexedEvent;
 	/** Copy numbers still in flight. 0 is the original, higher numbers are duplicates made by links. */
 	readonly copies: readonly number[];
@@ -24,7 +25,7 @@ export interface MessageEnd {
 	readonly copy: number;
 }
 
-const trackedMax = 262_144;
+const trackedMessagesMax = 262_144;
 /** Links can duplicate a duplicate, but never this often. */
 const copiesMax = 1_024;
 
@@ -67,7 +68,7 @@ export class InFlightMessages {
 		const sequence = Number(event.fields.sequence);
 		const message = { from: event.node, to: Number(event.fields.to), sequence, name: Number(event.fields.name), sentUs: event.atUs, sent: event, copies: [0] };
 		this.#messages.set(`${event.node}:${sequence}`, message);
-		if (this.#messages.size <= trackedMax) return;
+		if (this.#messages.size <= trackedMessagesMax) return;
 		for (const oldest of this.#messages.keys()) {
 			this.#messages.delete(oldest);
 			return;

@@ -10,9 +10,9 @@ export class Lanes {
 		return this.#freeFromUs.length;
 	}
 
-	/** Reserves the lowest lane that is free at `startUs`, until `leave` is called. */
+	/** Reserves the lowest lane that is free at `startUs`, until `release` is called. */
 	enter(startUs: number): number {
-		const lane = this.#lowestFree(startUs);
+		const lane = this.#lowestFreeLane(startUs);
 		this.#freeFromUs[lane] = Number.POSITIVE_INFINITY;
 		return lane;
 	}
@@ -23,17 +23,17 @@ export class Lanes {
 
 	/** Assigns a finished interval to the lane that became free most recently. */
 	assign(startUs: number, endUs: number): number {
-		let best = -1;
-		this.#freeFromUs.forEach((free, lane) => {
-			if (free <= startUs && (best < 0 || free > (this.#freeFromUs[best] as number))) best = lane;
+		let bestLane = -1;
+		this.#freeFromUs.forEach((freeFromUs, lane) => {
+			if (freeFromUs <= startUs && (bestLane < 0 || freeFromUs > (this.#freeFromUs[bestLane] as number))) bestLane = lane;
 		});
-		const lane = best < 0 ? this.count : best;
+		const lane = bestLane < 0 ? this.count : bestLane;
 		this.#freeFromUs[lane] = endUs;
 		return lane;
 	}
 
-	#lowestFree(startUs: number): number {
-		const lane = this.#freeFromUs.findIndex((free) => free <= startUs);
+	#lowestFreeLane(startUs: number): number {
+		const lane = this.#freeFromUs.findIndex((freeFromUs) => freeFromUs <= startUs);
 		return lane < 0 ? this.count : lane;
 	}
 }

@@ -16,7 +16,7 @@ const columns: { readonly [kind: string]: Column } = { messageSent: "sent", mess
 export class MessageTable {
 	readonly #names: NameResolver;
 	readonly #rows = new Map<number, { [column in Column]: number }>();
-	readonly #reasons = new Map<string, number>();
+	readonly #lossCountsByReason = new Map<string, number>();
 
 	constructor(names: NameResolver) {
 		this.#names = names;
@@ -25,11 +25,11 @@ export class MessageTable {
 	add({ kind, fields }: IndexedEvent): void {
 		const column = columns[kind];
 		if (column === undefined) return;
-		const name = Number(fields.name);
-		const row = this.#rows.get(name) ?? { sent: 0, delivered: 0, lost: 0 };
+		const nameId = Number(fields.name);
+		const row = this.#rows.get(nameId) ?? { sent: 0, delivered: 0, lost: 0 };
 		row[column]++;
-		this.#rows.set(name, row);
-		if (column === "lost") this.#reasons.set(String(fields.reason), (this.#reasons.get(String(fields.reason)) ?? 0) + 1);
+		this.#rows.set(nameId, row);
+		if (column === "lost") this.#lossCountsByReason.set(String(fields.reason), (this.#lossCountsByReason.get(String(fields.reason)) ?? 0) + 1);
 	}
 
 	/** Sorted by sent count, descending. */
@@ -39,6 +39,6 @@ export class MessageTable {
 	}
 
 	get reasons(): readonly { readonly reason: string; readonly count: number }[] {
-		return [...this.#reasons].map(([reason, count]) => ({ reason, count })).sort((a, b) => b.count - a.count);
+		return [...this.#lossCountsByReason].map(([reason, count]) => ({ reason, count })).sort((a, b) => b.count - a.count);
 	}
 }

@@ -12,7 +12,7 @@ function sessionName(path: string): string {
 	return name.endsWith(extension) ? name.slice(0, -extension.length) : name;
 }
 
-function partOf({ header, damage }: ExportSource, filter: ExportFilter): ExportScope {
+function toExportScope({ header, damage }: ExportSource, filter: ExportFilter): ExportScope {
 	const { fromUs, toUs, nodes, kinds, search, searchLine } = filter;
 	return {
 		...(fromUs === undefined ? {} : { fromUs }),
@@ -29,7 +29,7 @@ function partOf({ header, damage }: ExportSource, filter: ExportFilter): ExportS
 
 /** Describes what the export omits from the session. */
 export function describeOmissions(source: ExportSource, filter: ExportFilter): readonly string[] {
-	return describeFilters(source.plan, source.head(filter.branch ?? 0).untilUs, partOf(source, filter));
+	return describeFilters(source.plan, source.head(filter.branch ?? 0).untilUs, toExportScope(source, filter));
 }
 
 /** @param atUs the time shown, for a snapshot drawing */
@@ -49,5 +49,5 @@ export function metadataOf(source: ExportSource, filter: ExportFilter, format: E
 		digest: toHex(head.digest),
 		engineVersion: header.engineVersion,
 	};
-	return buildExportMetadata(plan, run, { ...partOf(source, filter), ...(atUs === undefined ? {} : { atUs }) });
+	return buildExportMetadata(plan, run, { ...toExportScope(source, filter), ...(atUs === undefined ? {} : { atUs }) });
 }

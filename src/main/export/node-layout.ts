@@ -10,10 +10,10 @@ import type { Plan } from "../../shared/plan.ts";
 
 /** @param fixedPositions in drawing coordinates */
 export async function layOutNodes(plan: Plan, fixedPositions: ReadonlyMap<number, Point> = new Map()): Promise<ReadonlyMap<number, Point>> {
-	const known = initialPositions(plan);
-	for (const [vertex, point] of fixedPositions) known.set(vertex, point);
+	const knownPositions = initialPositions(plan);
+	for (const [vertex, point] of fixedPositions) knownPositions.set(vertex, point);
 	const vertexCount = plan.nodes.length + plan.switches.length;
-	return known.size >= vertexCount ? known : layOut(plan, known);
+	return knownPositions.size >= vertexCount ? knownPositions : layOut(plan, knownPositions);
 }
 
 /** Runs `action` with a seeded `Math.random`, so that the layout is deterministic. */
@@ -31,27 +31,27 @@ function withSeededRandom<Result>(action: () => Result): Result {
 	}
 }
 
-const gap = nodeRadius * 2.6;
+const nodeDistanceMin = nodeRadius * 2.6;
 const directions: readonly Point[] = [0, 1, -1].flatMap((x) => [1, -1, 0].map((y) => ({ x, y }))).filter(({ x, y }) => x !== 0 || y !== 0);
 const ringsMax = 40;
 
 /** Returns the nearest free position. With fixed positions from the lab, the layout may put one node on top of another. */
 function nearestFreePosition(preferred: Point, occupied: readonly Point[]): Point {
-	const isFree = ({ x, y }: Point): boolean => occupied.every((other) => Math.max(Math.abs(other.x - x), Math.abs(other.y - y)) >= gap);
+	const isFree = ({ x, y }: Point): boolean => occupied.every((other) => Math.max(Math.abs(other.x - x), Math.abs(other.y - y)) >= nodeDistanceMin);
 	if (isFree(preferred)) return preferred;
 	for (let ring = 1; ring <= ringsMax; ring++) {
 		for (const direction of directions) {
-			const point = { x: preferred.x + direction.x * ring * (gap / 2), y: preferred.y + direction.y * ring * (gap / 2) };
+			const point = { x: preferred.x + direction.x * ring * (nodeDistanceMin / 2), y: preferred.y + direction.y * ring * (nodeDistanceMin / 2) };
 			if (isFree(point)) return point;
 		}
 	}
 	return preferred;
 }
 
-async function layOut(plan: Plan, known: ReadonlyMap<number, Point>): Promise<ReadonlyMap<number, Point>> {
+async function layOut(plan: Plan, knownPositions: ReadonlyMap<number, Point>): Promise<ReadonlyMap<number, Point>> {
 	const [{ default: cytoscape }, { default: fcose }] = await Promise.all([import("cytoscape"), import("cytoscape-fcose")]);
 	cytoscape.use(fcose);
-	const vertices = plan.nodes.length + plan.switches.length;
+	const vertexCount = plan.nodes.length + plan.switches.length;
 	const regionOf = (vertex: number): number => (vertex < plan.nodes.length ? plan.nodes[vertex] : plan.switches[vertex - plan.nodes.length])?.region ?? -1;
 	const graph = cytoscape({
 		headless: true,
@@ -59,19 +59,19 @@ async function layOut(plan: Plan, known: ReadonlyMap<number, Point>): Promise<Re
 		style: [{ selector: "node", style: { width: nodeRadius * 2, height: nodeRadius * 2 } }],
 		elements: [
 			...plan.regions.map((_, region) => ({ data: { id: `r${region}` } })),
-			...Array.from({ length: vertices }, (_, vertex) => {
+			...Array.from({ length: vertexCount }, (_, vertex) => {
 				const region = regionOf(vertex);
 				return {
 					data: { id: `n${vertex}`, ...(region < 0 ? {} : { parent: `r${region}` }) },
 					// Distinct start positions avoid zero-length links. Copied because the layout mutates them.
-					position: { ...(known.get(vertex) ?? { x: (vertex % 16) * 100, y: Math.floor(vertex / 16) * 100 }) },
+					position: { ...(knownPositions.get(vertex) ?? { x: (vertex % 16) * 100, y: Math.floor(vertex / 16) * 100 }) },
 				};
 			}),
 			...plan.links.map(({ a, b }, link) => ({ data: { id: `l${link}`, source: `n${a}`, target: `n${b}` } })),
 		],
 	});
 	try {
-		const fixed = [...known].map(([vertex, position]) => ({ nodeId: `n${vertex}`, position: { ...position } }));
+		const fixedConstraints = [...knownPositions].map(([vertex, position]) => ({ nodeId: `n${vertex}`, position: { ...position } }));
 		const options = {
 			name: "fcose",
 			animate: false,
@@ -79,13 +79,13 @@ async function layOut(plan: Plan, known: ReadonlyMap<number, Point>): Promise<Re
 			nodeSeparation: 140,
 			idealEdgeLength: 170,
 			nodeRepulsion: 14_000,
-			...(fixed.length > 0 ? { fixedNodeConstraint: fixed, randomize: false } : { randomize: true }),
+			...(fixedConstraints.length > 0 ? { fixedNodeConstraint: fixedConstraints, randomize: false } : { randomize: true }),
 		};
 		withSeededRandom(() => graph.layout(options as unknown as Parameters<typeof graph.layout>[0]).run());
-		const positions = new Map(known);
-		for (let vertex = 0; vertex < vertices; vertex++) {
+		const positions = new Map(knownPositions);
+		for (let vertex = 0; vertex < vertexCount; vertex++) {
 			const { x, y } = graph.getElementById(`n${vertex}`).position();
-			if (!known.has(vertex)) positions.set(vertex, nearestFreePosition({ x, y }, [...positions.values()]));
+			if (!knownPositions.has(vertex)) positions.set(vertex, nearestFreePosition({ x, y }, [...positions.values()]));
 		}
 		return positions;
 	} finally {

@@ -21,11 +21,11 @@ import { messageSpanId, messageTraceId, spanId, traceId } from "./span-ids.ts";
 type Json = { readonly [property: string]: unknown };
 
 /** OTLP enum values. */
-const kinds = { internal: 1, server: 2, producer: 4 } as const;
-const codes = { unset: 0, ok: 1, error: 2 } as const;
+const spanKinds = { internal: 1, server: 2, producer: 4 } as const;
+const statusCodes = { unset: 0, ok: 1, error: 2 } as const;
 
 /** A node's batch is written when it reaches this many spans or about `batchCharsMax` characters. */
-const batchSpans = 64;
+const batchSpansMax = 64;
 const batchCharsMax = 262_144;
 /** Exceeded only if a single span is longer. */
 const lineBytesMax = 1_000_000;
@@ -48,21 +48,21 @@ interface OpenSpan {
 	readonly kind: number;
 }
 
-const nanos = (us: number): string => (us === 0 ? "0" : `${us}000`);
+const toNanosText = (us: number): string => (us === 0 ? "0" : `${us}000`);
 
-function anyValue(value: unknown, depth = 0): Json {
+function toAnyValue(value: unknown, depth = 0): Json {
 	if (typeof value === "string") return { stringValue: value };
 	if (typeof value === "boolean") return { boolValue: value };
 	if (typeof value === "number")
 		return Number.isSafeInteger(value) ? { intValue: String(value) } : { doubleValue: Number.isFinite(value) ? value : String(value) };
 	if (value instanceof Uint8Array) return { bytesValue: Buffer.from(value).toString("base64") };
 	if (value === null || typeof value !== "object" || depth >= depthMax) return value === null || value === undefined ? {} : { stringValue: "..." };
-	if (Array.isArray(value)) return { arrayValue: { values: value.map((item) => anyValue(item, depth + 1)) } };
-	return { kvlistValue: { values: attributesOf(value, depth + 1) } };
+	if (Array.isArray(value)) return { arrayValue: { values: value.map((item) => toAnyValue(item, depth + 1)) } };
+	return { kvlistValue: { values: toAttributes(value, depth + 1) } };
 }
 
-function attributesOf(values: object, depth = 0): readonly Json[] {
-	return Object.entries(values).flatMap(([key, value]) => (value === null || value === undefined ? [] : [{ key, value: anyValue(value, depth) }]));
+function toAttributes(values: object, depth = 0): readonly Json[] {
+	return Object.entries(values).flatMap(([key, value]) => (value === null || value === undefined ? [] : [{ key, value: toAnyValue(value, depth) }]));
 }
 
 /** Attributes that the program set on its span, with their original keys. */
@@ -71,16 +71,16 @@ function programAttributes(body: Uint8Array): readonly Json[] {
 	try {
 		const value = decode(body);
 		if (value === null) return [];
-		return typeof value === "object" && !Array.isArray(value) && !(value instanceof Uint8Array) ? attributesOf(value) : attributesOf({ value });
+		return typeof value === "object" && !Array.isArray(value) && !(value instanceof Uint8Array) ? toAttributes(value) : toAttributes({ value });
 	} catch {
-		return attributesOf({ "quorate.undecodable": body.slice() });
+		return toAttributes({ "quorate.undecodable": body.slice() });
 	}
 }
 
 class OtlpWriter {
 	readonly #source: ExportSource;
 	readonly #names: NameResolver;
-	readonly #open = new Map<string, OpenSpan>();
+	readonly #openSpans = new Map<string, OpenSpan>();
 	readonly #messages = new InFlightMessages();
 	/** Trace and span ids of requests that await a reply. */
 	readonly #requests = new Map<string, Json>();
@@ -100,10 +100,10 @@ class OtlpWriter {
 		this.#lastUs = Math.max(this.#lastUs, event.atUs);
 		switch (event.kind) {
 			case "spanStarted":
-				this.#begin(event);
+				this.#startSpan(event);
 				return [];
 			case "spanFinished":
-				return this.#finish(event);
+				return this.#finishSpan(event);
 			case "nodeCrashed":
 				return this.#abortSpans(event.node, event.atUs, "node crashed");
 			case "messageSent":
@@ -119,64 +119,64 @@ class OtlpWriter {
 
 	/** Ends open spans and in-flight messages, and flushes all batches. */
 	*end(): Generator<string> {
-		for (const node of [...new Set([...this.#open.values()].map((span) => span.node))])
+		for (const node of [...new Set([...this.#openSpans.values()].map((span) => span.node))])
 			yield* this.#abortSpans(node, this.#lastUs, "not finished at the end of the run");
 		for (const message of this.#messages.remaining)
-			yield* this.#add(message.from, this.#messageSpan(message, 0, { endUs: this.#lastUs, status: { code: codes.unset }, fate: "underWay" }));
+			yield* this.#addSpan(message.from, this.#messageSpan(message, 0, { endUs: this.#lastUs, status: { code: statusCodes.unset }, fate: "underWay" }));
 		for (const [node, { spans }] of this.#batches) if (spans.length > 0) yield this.#serialiseBatch(node, spans);
 	}
 
-	#begin({ node, atUs, fields }: IndexedEvent): void {
+	#startSpan({ node, atUs, fields }: IndexedEvent): void {
 		const sequence = Number(fields.spanSequence);
 		const parentNode = Number(fields.parentNode);
 		const parent = parentNode < 0 ? {} : { parentSpanId: spanId(parentNode, Number(fields.parentSequence)) };
 		const ids = { traceId: traceId(Number(fields.traceNode), Number(fields.traceSequence)), spanId: spanId(node, sequence), ...parent };
-		const kind = parentNode >= 0 && parentNode !== node ? kinds.server : kinds.internal;
-		this.#open.set(`${node}:${sequence}`, { node, sequence, name: this.#names.field("name", fields.name ?? -1) as string, startedUs: atUs, ids, kind });
+		const kind = parentNode >= 0 && parentNode !== node ? spanKinds.server : spanKinds.internal;
+		this.#openSpans.set(`${node}:${sequence}`, { node, sequence, name: this.#names.field("name", fields.name ?? -1) as string, startedUs: atUs, ids, kind });
 	}
 
-	#finish({ node, atUs, fields, body }: IndexedEvent): readonly string[] {
+	#finishSpan({ node, atUs, fields, body }: IndexedEvent): readonly string[] {
 		const sequence = Number(fields.spanSequence);
 		const key = `${node}:${sequence}`;
-		const started = this.#open.get(key);
-		this.#open.delete(key);
+		const started = this.#openSpans.get(key);
+		this.#openSpans.delete(key);
 		// A span that started before the exported range gets a trace of its own.
 		const ids = started?.ids ?? { traceId: traceId(node, sequence), spanId: spanId(node, sequence) };
-		const status = fields.status === "error" ? { code: codes.error } : { code: codes.ok };
-		return this.#add(node, {
+		const status = fields.status === "error" ? { code: statusCodes.error } : { code: statusCodes.ok };
+		return this.#addSpan(node, {
 			...ids,
 			name: started?.name ?? this.#names.field("name", fields.name ?? -1),
-			kind: started?.kind ?? kinds.internal,
-			startTimeUnixNano: nanos(Math.min(atUs, started?.startedUs ?? Number(fields.startedUs))),
-			endTimeUnixNano: nanos(atUs),
+			kind: started?.kind ?? spanKinds.internal,
+			startTimeUnixNano: toNanosText(Math.min(atUs, started?.startedUs ?? Number(fields.startedUs))),
+			endTimeUnixNano: toNanosText(atUs),
 			attributes: programAttributes(body),
 			status,
 		});
 	}
 
 	#abortSpans(node: number, atUs: number, reason: string): readonly string[] {
-		const full: string[] = [];
-		for (const [key, { node: owner, name, kind, startedUs, ids }] of this.#open) {
+		const fullBatches: string[] = [];
+		for (const [key, { node: owner, name, kind, startedUs, ids }] of this.#openSpans) {
 			if (owner !== node) continue;
-			this.#open.delete(key);
+			this.#openSpans.delete(key);
 			const span = {
 				...ids,
 				name,
 				kind,
-				startTimeUnixNano: nanos(startedUs),
-				endTimeUnixNano: nanos(Math.max(startedUs, atUs)),
-				attributes: attributesOf({ "quorate.unfinished": true }),
-				status: { code: codes.error, message: reason },
+				startTimeUnixNano: toNanosText(startedUs),
+				endTimeUnixNano: toNanosText(Math.max(startedUs, atUs)),
+				attributes: toAttributes({ "quorate.unfinished": true }),
+				status: { code: statusCodes.error, message: reason },
 			};
-			full.push(...this.#add(node, span));
+			fullBatches.push(...this.#addSpan(node, span));
 		}
-		return full;
+		return fullBatches;
 	}
 
 	#trackRequest(event: IndexedEvent): void {
 		if (event.fields.expects !== "reply") return;
 		const message = { from: event.node, sequence: Number(event.fields.sequence), copy: 0 };
-		this.#requests.set(`${message.from}:${message.sequence}`, this.#idsOf(event, 0));
+		this.#requests.set(`${message.from}:${message.sequence}`, this.#messageIds(event, 0));
 		if (this.#requests.size <= requestsMax) return;
 		for (const oldest of this.#requests.keys()) {
 			this.#requests.delete(oldest);
@@ -185,20 +185,20 @@ class OtlpWriter {
 	}
 
 	/** A message belongs to the trace that was active when it was sent, or else to a trace of its own. */
-	#idsOf({ node, fields }: IndexedEvent, copy: number): Json {
-		const name = { from: node, sequence: Number(fields.sequence), copy };
-		const own = { spanId: messageSpanId(name) };
+	#messageIds({ node, fields }: IndexedEvent, copy: number): Json {
+		const key = { from: node, sequence: Number(fields.sequence), copy };
+		const ownSpanId = { spanId: messageSpanId(key) };
 		const traceNode = Number(fields.traceNode);
-		if (traceNode < 0) return { traceId: messageTraceId(name), ...own };
+		if (traceNode < 0) return { traceId: messageTraceId(key), ...ownSpanId };
 		const spanNode = Number(fields.spanNode);
 		const parent = spanNode < 0 ? {} : { parentSpanId: spanId(spanNode, Number(fields.spanSequence)) };
-		return { traceId: traceId(traceNode, Number(fields.traceSequence)), ...own, ...parent };
+		return { traceId: traceId(traceNode, Number(fields.traceSequence)), ...ownSpanId, ...parent };
 	}
 
 	#endMessage({ message, copy }: MessageEnd, end: IndexedEvent): readonly string[] {
 		const isLost = end.kind === "messageDropped";
-		const status = isLost ? { code: codes.error, message: `lost: ${String(end.fields.reason)}` } : { code: codes.ok };
-		return this.#add(message.from, this.#messageSpan(message, copy, { endUs: end.atUs, status, fate: isLost ? "lost" : "delivered" }));
+		const status = isLost ? { code: statusCodes.error, message: `lost: ${String(end.fields.reason)}` } : { code: statusCodes.ok };
+		return this.#addSpan(message.from, this.#messageSpan(message, copy, { endUs: end.atUs, status, fate: isLost ? "lost" : "delivered" }));
 	}
 
 	#messageSpan(message: SentMessage, copy: number, end: { readonly endUs: number; readonly status: Json; readonly fate: string }): Json {
@@ -208,12 +208,12 @@ class OtlpWriter {
 		if (request !== undefined) this.#requests.delete(`${to}:${inReplyTo}`);
 		const { traceId: requestTrace, spanId: requestSpan } = request ?? {};
 		return {
-			...this.#idsOf(sent, copy),
+			...this.#messageIds(sent, copy),
 			name: `message ${this.#names.field("name", message.name) ?? ""}`,
-			kind: kinds.producer,
-			startTimeUnixNano: nanos(sentUs),
-			endTimeUnixNano: nanos(Math.max(sentUs, end.endUs)),
-			attributes: attributesOf({
+			kind: spanKinds.producer,
+			startTimeUnixNano: toNanosText(sentUs),
+			endTimeUnixNano: toNanosText(Math.max(sentUs, end.endUs)),
+			attributes: toAttributes({
 				"quorate.message.from": this.#names.node(from),
 				"quorate.message.to": this.#names.node(to),
 				"quorate.message.sequence": sequence,
@@ -222,36 +222,36 @@ class OtlpWriter {
 			}),
 			...(request === undefined
 				? {}
-				: { links: [{ traceId: requestTrace, spanId: requestSpan, attributes: attributesOf({ "quorate.link": "in reply to" }) }] }),
+				: { links: [{ traceId: requestTrace, spanId: requestSpan, attributes: toAttributes({ "quorate.link": "in reply to" }) }] }),
 			status: end.status,
 		};
 	}
 
 	/** @returns the batches to write: the previous one if the span does not fit, and the current one if it is full */
-	#add(node: number, span: Json): readonly string[] {
+	#addSpan(node: number, span: Json): readonly string[] {
 		const text = JSON.stringify(span);
-		const full: string[] = [];
+		const fullBatches: string[] = [];
 		let batch = this.#batches.get(node);
 		if (batch === undefined || batch.charCount + text.length > batchCharsMax) {
-			if (batch !== undefined && batch.spans.length > 0) full.push(this.#serialiseBatch(node, batch.spans));
+			if (batch !== undefined && batch.spans.length > 0) fullBatches.push(this.#serialiseBatch(node, batch.spans));
 			batch = { spans: [], charCount: 0 };
 			this.#batches.set(node, batch);
 		}
 		batch.spans.push(text);
 		batch.charCount += text.length;
-		if (batch.spans.length < batchSpans) return full;
+		if (batch.spans.length < batchSpansMax) return fullBatches;
 		// Reset instead of deleted, to keep the node order of the final flush.
 		this.#batches.set(node, { spans: [], charCount: 0 });
-		return [...full, this.#serialiseBatch(node, batch.spans)];
+		return [...fullBatches, this.#serialiseBatch(node, batch.spans)];
 	}
 
 	#serialiseBatch(node: number, spans: readonly string[]): string {
 		const { labId, engineVersion } = this.#source.header;
 		const { seed, session, branch, variant, holds, fromUs, toUs, formatVersion } = this.#metadata;
 		const { nodes, regions } = this.#source.plan;
-		const plan = nodes[node];
+		const nodePlan = nodes[node];
 		const resource = {
-			attributes: attributesOf({
+			attributes: toAttributes({
 				"service.name": this.#names.node(node) ?? "network",
 				"service.namespace": labId,
 				"quorate.seed": seed,
@@ -262,8 +262,8 @@ class OtlpWriter {
 				"quorate.fromUs": fromUs,
 				"quorate.toUs": toUs,
 				"quorate.formatVersion": formatVersion,
-				"quorate.role": plan?.role ?? null,
-				"quorate.region": regions[plan?.region ?? -1] ?? null,
+				"quorate.role": nodePlan?.role ?? null,
+				"quorate.region": regions[nodePlan?.region ?? -1] ?? null,
 			}),
 		};
 		const scope = { name: "quorate", version: String(engineVersion) };

@@ -5,19 +5,19 @@
  */
 
 const linkTypeRaw = 101; // packets begin with their IP header
-const optionTextMax = 4_000;
+const optionTextBytesMax = 4_000;
 
 export interface Option {
 	readonly code: number;
 	readonly bytes: Uint8Array;
 }
 
-const padded = (length: number): number => (length + 3) & ~3;
+const paddedLength = (length: number): number => (length + 3) & ~3;
 
-/** Replaces NUL characters, which would end the text early, and truncates it to `optionTextMax` bytes. */
+/** Replaces NUL characters, which would end the text early, and truncates the text to `optionTextBytesMax` bytes. */
 export function textOption(code: number, text: string): Option {
 	const bytes = Buffer.from(text.replaceAll("\0", " "), "utf8");
-	let end = Math.min(bytes.length, optionTextMax);
+	let end = Math.min(bytes.length, optionTextBytesMax);
 	// Do not cut inside a UTF-8 sequence.
 	while (end < bytes.length && ((bytes[end] as number) & 0xc0) === 0x80) end--;
 	return { code, bytes: bytes.subarray(0, end) };
@@ -34,7 +34,7 @@ function optionBytes(options: readonly Option[]): Buffer {
 		const head = Buffer.alloc(4);
 		head.writeUInt16LE(code, 0);
 		head.writeUInt16LE(bytes.length, 2);
-		return [head, bytes, Buffer.alloc(padded(bytes.length) - bytes.length)];
+		return [head, bytes, Buffer.alloc(paddedLength(bytes.length) - bytes.length)];
 	});
 	return options.length === 0 ? Buffer.alloc(0) : Buffer.concat([...parts, Buffer.alloc(4)]);
 }
@@ -71,7 +71,7 @@ export function nameResolution(names: readonly { readonly address: Uint8Array; r
 		const head = Buffer.alloc(4);
 		head.writeUInt16LE(1, 0);
 		head.writeUInt16LE(value.length, 2);
-		return [head, value, Buffer.alloc(padded(value.length) - value.length)];
+		return [head, value, Buffer.alloc(paddedLength(value.length) - value.length)];
 	});
 	return block(4, [...records, Buffer.alloc(4)]);
 }
@@ -90,7 +90,7 @@ export function enhancedPacket({ interface: id, atUs, bytes, options }: Packet):
 	body.writeUInt32LE(atUs % 4_294_967_296, 8);
 	body.writeUInt32LE(bytes.length, 12);
 	body.writeUInt32LE(bytes.length, 16);
-	return block(6, [body, bytes, Buffer.alloc(padded(bytes.length) - bytes.length), optionBytes(options)]);
+	return block(6, [body, bytes, Buffer.alloc(paddedLength(bytes.length) - bytes.length), optionBytes(options)]);
 }
 
 export interface Datagram {

@@ -24,10 +24,10 @@ import {
 import { decodeEvent, type ExportFilter, type ExportSource, type IndexedEvent, matchesFilter, queryOf } from "./source.ts";
 import { bodyValue, valueJson } from "./value-json.ts";
 
-const codes = { comment: 1, applicationName: 4, interfaceName: 2, interfaceDescription: 3, address: 4, resolution: 9, flags: 2 } as const;
+const optionCodes = { comment: 1, applicationName: 4, interfaceName: 2, interfaceDescription: 3, address: 4, resolution: 9, flags: 2 } as const;
 const titleCharsMax = 500;
 /** Keeps the metadata comment below the length limit of a text option. */
-const recordCharsMax = 3_900;
+const metadataCharsMax = 3_900;
 const inbound = 1;
 const outbound = 2;
 /** No Wireshark dissector claims this port. */
@@ -40,18 +40,22 @@ function addressOf(node: number): Uint8Array {
 }
 
 function interfaces(plan: Plan): readonly Buffer[] {
-	const resolution: Option = { code: codes.resolution, bytes: Uint8Array.of(6) };
+	const resolution: Option = { code: optionCodes.resolution, bytes: Uint8Array.of(6) };
 	const nodeInterfaces = plan.nodes.map(({ name, role }, node) =>
 		interfaceDescription([
-			textOption(codes.interfaceName, name),
-			textOption(codes.interfaceDescription, role),
-			{ code: codes.address, bytes: Buffer.concat([addressOf(node), Uint8Array.of(255, 255, 0, 0)]) },
+			textOption(optionCodes.interfaceName, name),
+			textOption(optionCodes.interfaceDescription, role),
+			{ code: optionCodes.address, bytes: Buffer.concat([addressOf(node), Uint8Array.of(255, 255, 0, 0)]) },
 			resolution,
 		]),
 	);
 	return [
 		...nodeInterfaces,
-		interfaceDescription([textOption(codes.interfaceName, "network"), textOption(codes.interfaceDescription, "lost and held messages"), resolution]),
+		interfaceDescription([
+			textOption(optionCodes.interfaceName, "network"),
+			textOption(optionCodes.interfaceDescription, "lost and held messages"),
+			resolution,
+		]),
 	];
 }
 
@@ -71,8 +75,12 @@ class PacketWriter {
 	*head(): Generator<Buffer> {
 		const { plan } = this.#source;
 		const description = `${oneLine(plan.title, titleCharsMax)}\n${metadataLine(this.#metadata)}\nTimes are simulation times. The run starts at 1970-01-01 00:00.`;
-		const record = metadataAscii(this.#metadata, recordCharsMax);
-		yield sectionHeader([textOption(codes.comment, description), textOption(codes.comment, record), textOption(codes.applicationName, "Quorate")]);
+		const metadataText = metadataAscii(this.#metadata, metadataCharsMax);
+		yield sectionHeader([
+			textOption(optionCodes.comment, description),
+			textOption(optionCodes.comment, metadataText),
+			textOption(optionCodes.applicationName, "Quorate"),
+		]);
 		yield* interfaces(plan);
 		if (plan.nodes.length > 0) yield nameResolution(plan.nodes.map(({ name }, node) => ({ address: addressOf(node), name })));
 	}
@@ -91,16 +99,16 @@ class PacketWriter {
 			case "messageDelivered":
 				return this.#packet(event, tracked, { interface: node, direction: inbound, from: sender, to: node });
 			case "messageDropped":
-				return this.#packet(event, tracked, { interface: this.#network, direction: 0, from: node, to: Number(fields.to) });
+				return this.#packet(event, tracked, { interface: this.#networkInterface, direction: 0, from: node, to: Number(fields.to) });
 			case "messageDuplicated":
 			case "messageHeld":
-				return this.#packet(event, tracked, { interface: this.#network, direction: 0, from: node, to: tracked?.to ?? -1 });
+				return this.#packet(event, tracked, { interface: this.#networkInterface, direction: 0, from: node, to: tracked?.to ?? -1 });
 			default:
 				return undefined;
 		}
 	}
 
-	get #network(): number {
+	get #networkInterface(): number {
 		return this.#source.plan.nodes.length;
 	}
 
@@ -109,7 +117,7 @@ class PacketWriter {
 		message: SentMessage | undefined,
 		route: { readonly interface: number; readonly direction: number; readonly from: number; readonly to: number },
 	): Buffer {
-		const isKnown = route.interface >= 0 && route.interface <= this.#network;
+		const isKnownInterface = route.interface >= 0 && route.interface <= this.#networkInterface;
 		const bytes = datagram({
 			source: addressOf(route.from),
 			destination: addressOf(route.to),
@@ -118,10 +126,10 @@ class PacketWriter {
 			payload: this.#payload(event, message, route.from),
 		});
 		const options = [
-			textOption(codes.comment, this.#comment(event, message, route)),
-			...(route.direction === 0 ? [] : [wordOption(codes.flags, route.direction)]),
+			textOption(optionCodes.comment, this.#comment(event, message, route)),
+			...(route.direction === 0 ? [] : [wordOption(optionCodes.flags, route.direction)]),
 		];
-		return enhancedPacket({ interface: isKnown ? route.interface : this.#network, atUs: event.atUs, bytes, options });
+		return enhancedPacket({ interface: isKnownInterface ? route.interface : this.#networkInterface, atUs: event.atUs, bytes, options });
 	}
 
 	#comment(event: IndexedEvent, message: SentMessage | undefined, route: { readonly from: number; readonly to: number }): string {
@@ -160,9 +168,9 @@ export function* pcapngBytes(source: ExportSource, filter: ExportFilter): Genera
 	const writer = new PacketWriter(source, metadataOf(source, filter, "pcapng"));
 	yield* writer.head();
 	const { fromUs: _, ...queryFromStart } = queryOf(filter); // messages sent before the range may arrive inside it
-	let scanned = 0;
+	let scannedCount = 0;
 	for (const stored of source.events(queryFromStart)) {
-		if (++scanned % 1_024 === 0) yield "";
+		if (++scannedCount % 1_024 === 0) yield "";
 		const packet = writer.apply(decodeEvent(stored), matchesFilter(stored, filter, source.plan));
 		if (packet !== undefined) yield packet;
 	}

@@ -46,8 +46,8 @@ export function progressSource({ session, branch, eventCount, format, onProgress
 		guide: () => session.guide(),
 		damage: session.damage,
 		branches: session.branches,
-		head: (number) => session.head(number),
-		commands: (number) => session.commands(number),
+		head: (branchNumber) => session.head(branchNumber),
+		commands: (branchNumber) => session.commands(branchNumber),
 		notes: () => session.notes(),
 		*events(query = {}) {
 			if (eventCount === 0) return;

@@ -15,6 +15,6 @@ test.each(["Name: Ada", "Name：Ada", "Student - Ada"])("%j names the author", (
 	expect(classify(text)).toMatchObject({ by: "Ada", answers: [], remarks: [] });
 });
 
-test.each(["Q2-3 were hard", "Question 2 was hard", "A 100 ms delay"])("%j is a remark", (text) => {
+test.each(["Q2-3 were hard", "Question 2 was hard", "A 100 ms delay"])("%j is an ordinary note", (text) => {
 	expect(classify(text)).toMatchObject({ by: "", answers: [], remarks: [{ text }] });
 });

@@ -1,6 +1,6 @@
 /**
  * Extracts the author's name and the answers to the lab guide's questions from a student's notes. Both are notes with a prefix
- * (`Name: Ada`, `Question 2: because ...`), so they are stored in the session and covered by its seal. All other notes are remarks.
+ * (`Name: Ada`, `Question 2: because ...`), so they are stored in the session and covered by its seal.
  */
 import { guideOfIdenticalLab } from "../run/lab-catalog.ts";
 import type { ExportSource } from "./source.ts";
@@ -22,6 +22,7 @@ export interface ClassifiedNotes<Note> {
 	readonly by: string;
 	/** Sorted by question, then by creation order. */
 	readonly answers: readonly Answer<Note>[];
+	/** Notes that are neither a name nor an answer. */
 	readonly remarks: readonly Note[];
 }
 

@@ -21,7 +21,7 @@ import { readTimelineData, type TimelineData } from "./timeline-data.ts";
 
 const timelineEventsMax = 1_500;
 const lanesMax = 40;
-const focusEvents = 140;
+const focusEventCount = 140;
 
 export interface ReportData {
 	readonly source: ExportSource;
@@ -66,12 +66,12 @@ export interface Evidence {
 	readonly text?: unknown;
 }
 
-export function evidenceOf(verdict: RecordedCheckResult): readonly Evidence[] {
-	const { evidence } = verdict;
+export function evidenceOf(checkResult: RecordedCheckResult): readonly Evidence[] {
+	const { evidence } = checkResult;
 	return Array.isArray(evidence) ? evidence.filter((item) => typeof item === "object" && item !== null) : [];
 }
 
-function* notesOf(source: ExportSource, branch: number): Generator<"", readonly PinnedNote[]> {
+function* readPinnedNotes(source: ExportSource, branch: number): Generator<"", readonly PinnedNote[]> {
 	const pinned: PinnedNote[] = [];
 	for (const note of source.notes()) {
 		if (note.branch !== branch || pinned.length >= rowsMax) continue;
@@ -89,14 +89,14 @@ function* notesOf(source: ExportSource, branch: number): Generator<"", readonly 
 }
 
 /** Returns the recorded results. For an unfinished run, evaluates the checks over the log so far. */
-function* verdictsOf(source: ExportSource, branch: SessionBranch): Generator<"", readonly RecordedCheckResult[]> {
+function* readCheckResults(source: ExportSource, branch: SessionBranch): Generator<"", readonly RecordedCheckResult[]> {
 	const { head } = branch;
 	if (head.finished || head.verdicts.length > 0) return head.verdicts;
 	const checks = createChecks(source.plan);
 	if (checks === null) return [];
-	let scanned = 0;
+	let scannedCount = 0;
 	for (const { words, start, index } of source.events({ branch: branch.branch })) {
-		if (++scanned % 1_024 === 0) yield "";
+		if (++scannedCount % 1_024 === 0) yield "";
 		if (checks.kindIds.has(words[start + recordKindWord] as number)) checks.onEvent(words, start, index);
 	}
 	return checks.verdicts(head.untilUs) as unknown as readonly RecordedCheckResult[];
@@ -114,10 +114,10 @@ function createChecks(plan: Plan): CheckSet | null {
 
 /** The earliest evidence of each failed check, in time order. */
 export function violationsOf(verdicts: readonly RecordedCheckResult[]): readonly Violation[] {
-	const violations = verdicts.flatMap((verdict): readonly Violation[] => {
-		if (storedResultOf(verdict, true) !== "failed") return [];
-		const evidence = evidenceOf(verdict).flatMap(({ atUs, text }) =>
-			typeof atUs === "number" && Number.isSafeInteger(atUs) && atUs >= 0 ? [{ check: verdict.id, atUs, text: String(text ?? "") }] : [],
+	const violations = verdicts.flatMap((checkResult): readonly Violation[] => {
+		if (storedResultOf(checkResult, true) !== "failed") return [];
+		const evidence = evidenceOf(checkResult).flatMap(({ atUs, text }) =>
+			typeof atUs === "number" && Number.isSafeInteger(atUs) && atUs >= 0 ? [{ check: checkResult.id, atUs, text: String(text ?? "") }] : [],
 		);
 		return evidence.sort((a, b) => a.atUs - b.atUs).slice(0, 1);
 	});
@@ -138,16 +138,16 @@ interface FocusInput {
 	readonly verdicts: readonly RecordedCheckResult[];
 }
 
-function* focusOf(source: ExportSource, { filter, overview, lanes, verdicts }: FocusInput): Generator<"", TimelineData | null> {
+function* readFocusTimeline(source: ExportSource, { filter, overview, lanes, verdicts }: FocusInput): Generator<"", TimelineData | null> {
 	if (overview.density === null) return null;
 	const aroundUs = focusTimeUs(verdicts, overview) ?? overview.fromUs;
-	// Cover `focusEvents` events after the focus time, and a third of that duration before it.
+	// Cover `focusEventCount` events after the focus time, and a third of that duration before it.
 	let fromUs = Math.max(overview.fromUs, aroundUs - 1_000);
 	let toUs = Math.min(overview.toUs, aroundUs + 1_000);
-	let count = 0;
+	let eventCount = 0;
 	for (const { atUs } of eventsFrom(source, { ...filter, fromUs: aroundUs, nodes: new Set(lanes) })) {
 		toUs = Math.max(toUs, atUs);
-		if (++count >= focusEvents) break;
+		if (++eventCount >= focusEventCount) break;
 	}
 	fromUs = Math.max(overview.fromUs, aroundUs - Math.ceil((toUs - aroundUs) / 3) - 1);
 	return yield* readTimelineData(source, { filter: { ...filter, fromUs, toUs }, nodes: lanes, eventsMax: timelineEventsMax, buckets: 300 });
@@ -158,19 +158,19 @@ function* eventsFrom(source: ExportSource, filter: ExportFilter): Generator<{ re
 }
 
 /** Starts at time 0 regardless of the filter, because earlier faults explain the reported range. */
-function* historyOf(source: ExportSource, filter: ExportFilter): Generator<"", RunHistory> {
+function* readHistory(source: ExportSource, filter: ExportFilter): Generator<"", RunHistory> {
 	const history = new RunHistory(source.plan);
 	const { fromUs: _, ...queryFromStart } = queryOf(filter);
-	let scanned = 0;
+	let scannedCount = 0;
 	for (const stored of source.events(queryFromStart)) {
-		if (++scanned % 1_024 === 0) yield "";
+		if (++scannedCount % 1_024 === 0) yield "";
 		if (readUs(stored.words, stored.start + recordAtWord) <= (filter.toUs ?? Number.POSITIVE_INFINITY)) history.apply(stored);
 	}
 	return history;
 }
 
 /** Above `lanesMax` nodes, selects the crashed and the busiest ones, in node order. */
-function lanesOf(nodes: readonly number[], { view }: ClusterSnapshot): readonly number[] {
+function selectLaneNodes(nodes: readonly number[], { view }: ClusterSnapshot): readonly number[] {
 	if (nodes.length <= lanesMax) return nodes;
 	const weight = (node: number): number => {
 		const { crashes = 0, messagesIn = 0, messagesOut = 0 } = view.nodes[node] ?? {};
@@ -184,15 +184,15 @@ function lanesOf(nodes: readonly number[], { view }: ClusterSnapshot): readonly 
 export function* readReportData(source: ExportSource, filter: ExportFilter, options: DrawingOptions): Generator<"", ReportData> {
 	const branch = source.branches.find((candidate) => candidate.branch === (filter.branch ?? 0)) as SessionBranch;
 	const atUs = rangeEndUs(source, filter);
-	const verdicts = yield* verdictsOf(source, branch);
+	const verdicts = yield* readCheckResults(source, branch);
 	const messages = new MessageTable(new NameResolver(source.plan));
 	for (const event of filteredEvents(source, filter)) {
 		if (event === null) yield "";
 		else messages.add(event);
 	}
-	const notes = yield* notesOf(source, branch.branch);
+	const notes = yield* readPinnedNotes(source, branch.branch);
 	const questions = questionsOf(source);
-	const history = yield* historyOf(source, filter);
+	const history = yield* readHistory(source, filter);
 	const { keyTimes, undrawnCount } = selectKeyTimes({
 		history,
 		violations: violationsOf(verdicts),
@@ -201,8 +201,8 @@ export function* readReportData(source: ExportSource, filter: ExportFilter, opti
 		endUs: atUs,
 		options,
 	});
-	const snapshots = yield* snapshotsAt(source, { branch: branch.branch, timesUs: keyTimes.map((instant) => instant.atUs) });
-	const lanes = lanesOf(shownNodes(source, filter), snapshots.at(-1) as ClusterSnapshot);
+	const snapshots = yield* snapshotsAt(source, { branch: branch.branch, timesUs: keyTimes.map((keyTime) => keyTime.atUs) });
+	const lanes = selectLaneNodes(shownNodes(source, filter), snapshots.at(-1) as ClusterSnapshot);
 	const overview = yield* readTimelineData(source, { filter, nodes: lanes, eventsMax: timelineEventsMax, buckets: 300 });
 	return {
 		source,
@@ -216,7 +216,7 @@ export function* readReportData(source: ExportSource, filter: ExportFilter, opti
 		finalSnapshot: snapshots.at(-1) as ClusterSnapshot,
 		keySnapshots: keyTimes.map((keyTime, i) => ({ ...keyTime, snapshot: snapshots[i] as ClusterSnapshot })),
 		undrawnFaultCount: undrawnCount,
-		focus: yield* focusOf(source, { filter, overview, lanes, verdicts }),
+		focus: yield* readFocusTimeline(source, { filter, overview, lanes, verdicts }),
 		history,
 		notes,
 		classifiedNotes: classifyNotes(notes, questions.length, options.by),

@@ -15,13 +15,13 @@ import { seriesOf } from "./series.ts";
 import type { TimelineData } from "./timeline-data.ts";
 
 const chartPoints = 120;
-/** Larger clusters need the whole width. */
-const sideBySideNodes = 40;
+/** Drawings of larger clusters need the full page width. */
+const sideBySideNodesMax = 40;
 /** With more lanes, a timeline is taller than half a page. */
 const tallTimelineLanes = 14;
 
-function timelineFigure(findings: ReportData, timeline: TimelineData, id: string): string {
-	const { source, lanes, notes } = findings;
+function timelineFigure(data: ReportData, timeline: TimelineData, id: string): string {
+	const { source, lanes, notes } = data;
 	const pins = notes.flatMap(({ event }, i) =>
 		event === null || event.atUs < timeline.fromUs || event.atUs > timeline.toUs ? [] : [{ atUs: event.atUs, node: event.node, label: String(i + 1) }],
 	);
@@ -42,13 +42,13 @@ function timelineFigure(findings: ReportData, timeline: TimelineData, id: string
 	});
 }
 
-export async function drawings(findings: ReportData, options: DrawingOptions): Promise<string> {
-	const { overview, focus } = findings;
-	return [await snapshotFigures(findings, options), timelines(findings, overview, focus)].join("\n");
+export async function drawings(data: ReportData, options: DrawingOptions): Promise<string> {
+	const { overview, focus } = data;
+	return [await snapshotFigures(data, options), timelinesSection(data, overview, focus)].join("\n");
 }
 
 /** Topology drawings before, at and after the faults. */
-async function snapshotFigures({ source, keySnapshots, undrawnFaultCount: undrawnCount }: ReportData, options: DrawingOptions): Promise<string> {
+async function snapshotFigures({ source, keySnapshots, undrawnFaultCount }: ReportData, options: DrawingOptions): Promise<string> {
 	const positions = await layOutNodes(source.plan, options.positions);
 	const figures = keySnapshots.map(({ atUs, title, description, snapshot }, i) => {
 		const heading = headingOf(source, drawingLabels.at(formatTime(atUs)));
@@ -58,48 +58,49 @@ async function snapshotFigures({ source, keySnapshots, undrawnFaultCount: undraw
 			`<strong>${i + 1}. ${text(title)}</strong>, <span class="mono">${formatTime(atUs)}</span>${description === "" ? "" : `: ${text(description)}`}`,
 		);
 	});
-	const more = undrawnCount === 0 ? "" : elementOf("p", `${formatCount(undrawnCount, "more fault")} without a drawing: see “What happened”.`, "shows");
+	const omissionNote =
+		undrawnFaultCount === 0 ? "" : elementOf("p", `${formatCount(undrawnFaultCount, "more fault")} without a drawing: see “What happened”.`, "shows");
 	return section(
 		"The cluster over time",
-		`<div class="moments${figures.length === 1 || source.plan.nodes.length > sideBySideNodes ? " one" : ""}">${figures.join("\n")}</div>`,
-		more,
+		`<div class="moments${figures.length === 1 || source.plan.nodes.length > sideBySideNodesMax ? " one" : ""}">${figures.join("\n")}</div>`,
+		omissionNote,
 	);
 }
 
-function timelines(findings: ReportData, whole: TimelineData, focus: TimelineData | null): string {
+function timelinesSection(data: ReportData, overview: TimelineData, focus: TimelineData | null): string {
 	// Lanes have a fixed height, so a tall timeline may get its own printed page.
-	const { lanes, source, filter } = findings;
-	const shape = lanes.length > tallTimelineLanes ? "tall" : "";
+	const { lanes, source, filter } = data;
+	const className = lanes.length > tallTimelineLanes ? "tall" : "";
 	const { length: nodeCount } = shownNodes(source, filter);
 	const laneNote = lanes.length === nodeCount ? "" : ` ${lanes.length} of ${nodeCount} nodes are shown: those that crashed, and the busiest.`;
 	return section(
 		"Events and messages",
 		figure(
-			timelineFigure(findings, whole, "timeline"),
-			`${whole.density === null ? "All events and messages." : "Number of events on each node. Marks at the upper edge are lost messages."}${laneNote}`,
-			shape,
+			timelineFigure(data, overview, "timeline"),
+			`${overview.density === null ? "All events and messages." : "Number of events on each node. Marks at the upper edge are lost messages."}${laneNote}`,
+			className,
 		),
-		focus === null ? "" : figure(timelineFigure(findings, focus, "focus"), "Detail: around the first failed check or the first fault.", shape),
+		focus === null ? "" : figure(timelineFigure(data, focus, "focus"), "Detail: around the first failed check or the first fault.", className),
 	);
 }
 
-const floats = (bytes: Uint8Array): Float32Array => new Float32Array(bytes.slice().buffer, 0, bytes.length >>> 2);
-const percent = (value: number): string => `${Math.round(value * 1_000) / 10}%`;
-const plainNumber = (value: number): string => String(Math.round(value * 100) / 100);
+const toFloats = (bytes: Uint8Array): Float32Array => new Float32Array(bytes.slice().buffer, 0, bytes.length >>> 2);
+const formatPercent = (value: number): string => `${Math.round(value * 1_000) / 10}%`;
+const formatNumber = (value: number): string => String(Math.round(value * 100) / 100);
 
 export function charts({ source, filter, branch, overview }: ReportData): string {
 	const { fromUs, toUs } = overview;
 	const nodes = shownNodes(source, filter);
 	const series = seriesOf({ session: source, branch: branch.branch, eventCount: branch.head.eventCount }, { fromUs, toUs, points: chartPoints, nodes });
-	const loads = floats(series.utilisation);
+	const loads = toFloats(series.utilisation);
 	const lines = series.nodes
 		.map((node, lane) => ({ name: source.plan.nodes[node]?.name ?? `#${node}`, values: loads.subarray(lane * chartPoints, (lane + 1) * chartPoints) }))
 		.map((line) => ({ ...line, sum: line.values.reduce((sum, value) => sum + value, 0) }))
 		.filter(({ sum }) => sum > 0)
 		.sort((a, b) => b.sum - a.sum);
 	const perSecond = 1_000_000 / Math.max(1, series.stepUs);
-	const rate = (bytes: Uint8Array): Float32Array => floats(bytes).map((value) => value * perSecond);
-	const [p50, p99] = [floats(series.p50Us), floats(series.p99Us)];
+	const rate = (bytes: Uint8Array): Float32Array => toFloats(bytes).map((value) => value * perSecond);
+	const [p50, p99] = [toFloats(series.p50Us), toFloats(series.p99Us)];
 	const common = { fromUs, toUs, palette: pagePalette };
 	const figures = [
 		lines.length === 0
@@ -115,7 +116,7 @@ export function charts({ source, filter, branch, overview }: ReportData): string
 							.join(", ")}.`,
 						lines,
 						valueMin: 1,
-						valueText: percent,
+						valueText: formatPercent,
 						limit: { value: 0.8, name: "80%" },
 					}),
 					lines.length > chartLinesMax ? `Load: the ${chartLinesMax} busiest of ${lines.length} nodes.` : "Load of the nodes.",
@@ -148,7 +149,7 @@ export function charts({ source, filter, branch, overview }: ReportData): string
 					{ name: "lost", values: rate(series.lost) },
 				],
 				valueMin: 1,
-				valueText: plainNumber,
+				valueText: formatNumber,
 			}),
 			"Messages per second.",
 		),

@@ -52,12 +52,12 @@ const faultLabels: { readonly [kind: string]: readonly [one: string, many: strin
 export class RunHistory {
 	readonly #plan: Plan;
 	readonly #entries: OpenEntry[] = [];
-	readonly #counts = new Map<string, number>();
-	#open: OpenEntry | null = null;
+	readonly #countsByKind = new Map<string, number>();
+	#currentEntry: OpenEntry | null = null;
 	#omittedCount = 0;
 	readonly #faultTimes: { readonly atUs: number; readonly sentences: string[] }[] = [];
 	#omittedFaultTimeCount = 0;
-	#faultLastUs = -1;
+	#lastFaultUs = -1;
 
 	constructor(plan: Plan) {
 		this.#plan = plan;
@@ -84,9 +84,9 @@ export class RunHistory {
 
 	/** Fault counts as text: `1 crash`, `2 partitions`. */
 	get faults(): readonly string[] {
-		return Object.entries(faultLabels).flatMap(([kind, [one, many]]) => {
-			const count = this.#counts.get(kind) ?? 0;
-			return count === 0 ? [] : [`${count} ${count === 1 ? one : many}`];
+		return Object.entries(faultLabels).flatMap(([kind, [singular, plural]]) => {
+			const count = this.#countsByKind.get(kind) ?? 0;
+			return count === 0 ? [] : [`${count} ${count === 1 ? singular : plural}`];
 		});
 	}
 
@@ -110,11 +110,11 @@ export class RunHistory {
 
 	#addEffect(event: IndexedEvent): void {
 		const { kind, atUs } = event;
-		this.#counts.set(kind, (this.#counts.get(kind) ?? 0) + 1);
+		this.#countsByKind.set(kind, (this.#countsByKind.get(kind) ?? 0) + 1);
 		const sentence = `${eventText(event, this.#plan)}.`;
 		if (kind in faultLabels) this.#addFault(atUs, sentence);
-		if (this.#open === null || this.#open.atUs !== atUs) this.#addEntry({ atUs, command: "", origin: "", sentences: [sentence] });
-		else if (this.#open.sentences.length < sentencesMax) this.#open.sentences.push(sentence);
+		if (this.#currentEntry === null || this.#currentEntry.atUs !== atUs) this.#addEntry({ atUs, command: "", origin: "", sentences: [sentence] });
+		else if (this.#currentEntry.sentences.length < sentencesMax) this.#currentEntry.sentences.push(sentence);
 	}
 
 	#addFault(atUs: number, sentence: string): void {
@@ -122,12 +122,12 @@ export class RunHistory {
 		if (last?.atUs === atUs) {
 			if (last.sentences.length < sentencesMax) last.sentences.push(sentence);
 		} else if (this.#faultTimes.length < faultTimesMax) this.#faultTimes.push({ atUs, sentences: [sentence] });
-		else if (this.#faultLastUs !== atUs) this.#omittedFaultTimeCount++;
-		this.#faultLastUs = atUs;
+		else if (this.#lastFaultUs !== atUs) this.#omittedFaultTimeCount++;
+		this.#lastFaultUs = atUs;
 	}
 
 	#addEntry(entry: OpenEntry): void {
-		this.#open = entry;
+		this.#currentEntry = entry;
 		if (this.#entries.length < rowsMax) this.#entries.push(entry);
 		else this.#omittedCount++;
 	}

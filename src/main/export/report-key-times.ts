@@ -44,15 +44,15 @@ export function selectKeyTimes({ history, violations, nodeCount, filter, endUs, 
 } {
 	const { fromUs = 0 } = filter;
 	const isInRange = (atUs: number): boolean => atUs >= fromUs && atUs <= endUs;
-	const numbered = history.faultTimes.map((fault, i) => ({ ...fault, name: i === 0 ? "the first fault" : `fault ${i + 1}` }));
-	const faults = numbered.filter(({ atUs }) => isInRange(atUs));
-	const drawn = faults.slice(0, nodeCount > largeClusterNodes ? 2 : faultDrawingsMax);
-	const [first] = faults;
+	const numberedFaults = history.faultTimes.map((fault, i) => ({ ...fault, name: i === 0 ? "the first fault" : `fault ${i + 1}` }));
+	const faults = numberedFaults.filter(({ atUs }) => isInRange(atUs));
+	const drawnFaults = faults.slice(0, nodeCount > largeClusterNodes ? 2 : faultDrawingsMax);
+	const [firstFault] = faults;
 	const [violation] = violations;
 	const candidates: readonly (KeyTime | null)[] = [
-		...drawn.map((fault) => ({ atUs: fault.atUs, title: fault.name.replace(/^(the )?f/, "F"), description: describeFault(fault) })),
+		...drawnFaults.map((fault) => ({ atUs: fault.atUs, title: fault.name.replace(/^(the )?f/, "F"), description: describeFault(fault) })),
 		violation === undefined ? null : { atUs: violation.atUs, title: `Failed check: ${violation.check}`, description: truncate(violation.text) },
-		first === undefined ? null : { atUs: first.atUs - 1, title: `Before ${first.name}`, description: "" },
+		firstFault === undefined ? null : { atUs: firstFault.atUs - 1, title: `Before ${firstFault.name}`, description: "" },
 		options.atUs === undefined ? null : { atUs: options.atUs, title: "Selected time", description: "" },
 	];
 	const byTime = new Map<number, KeyTime>();
@@ -66,10 +66,10 @@ export function selectKeyTimes({ history, violations, nodeCount, filter, endUs, 
 				: { ...existing, description: [existing.description, `${candidate.title}.`, candidate.description].filter((part) => part !== "").join(" ") },
 		);
 	}
-	const atEnd = faults.find(({ atUs }) => atUs === endUs);
+	const faultAtEnd = faults.find(({ atUs }) => atUs === endUs);
 	const sorted = [...byTime.values()].sort((a, b) => a.atUs - b.atUs);
-	const undrawnCount = faults.length - drawn.length + history.omittedFaultTimeCount;
-	return { keyTimes: [...sorted, { atUs: endUs, title: "End", description: atEnd === undefined ? "" : describeFault(atEnd) }], undrawnCount };
+	const undrawnCount = faults.length - drawnFaults.length + history.omittedFaultTimeCount;
+	return { keyTimes: [...sorted, { atUs: endUs, title: "End", description: faultAtEnd === undefined ? "" : describeFault(faultAtEnd) }], undrawnCount };
 }
 
 const describeFault = ({ sentences }: FaultTime): string => truncate(sentences.join(" "));

@@ -25,24 +25,24 @@ import { elementOf, section, table, text, timeCell } from "./report-html.ts";
 import { reportStyle } from "./report-style.ts";
 import type { ExportFilter, ExportSource } from "./source.ts";
 
-function verdictLine(verdicts: readonly RecordedCheckResult[], isFinished: boolean): string {
+function checkSummaryLine(verdicts: readonly RecordedCheckResult[], isFinished: boolean): string {
 	if (!isFinished) return elementOf("p", "The run is not finished. This report shows it up to its latest saved event.", "verdict open");
 	if (verdicts.length === 0) return elementOf("p", "This lab has no checks.", "verdict open");
-	const count = (wanted: CheckResult): number => verdicts.filter((verdict) => storedResultOf(verdict, true) === wanted).length;
-	const [failed, undecided] = [count("failed"), count("undecided")];
-	if (failed > 0) return elementOf("p", `${resultMarks.failed} ${failed} of ${verdicts.length} checks failed`, "verdict bad");
-	if (undecided > 0) return elementOf("p", `${resultMarks.undecided} ${undecided} of ${verdicts.length} checks not decided`, "verdict undecided");
+	const countResults = (result: CheckResult): number => verdicts.filter((checkResult) => storedResultOf(checkResult, true) === result).length;
+	const [failedCount, undecidedCount] = [countResults("failed"), countResults("undecided")];
+	if (failedCount > 0) return elementOf("p", `${resultMarks.failed} ${failedCount} of ${verdicts.length} checks failed`, "verdict bad");
+	if (undecidedCount > 0) return elementOf("p", `${resultMarks.undecided} ${undecidedCount} of ${verdicts.length} checks not decided`, "verdict undecided");
 	return elementOf("p", `${resultMarks.passed} All ${verdicts.length} checks passed`, "verdict good");
 }
 
 const resultMarks = { passed: "✓", failed: "✗", undecided: "?" } as const;
 const resultClasses = { passed: "good", failed: "bad", undecided: "undecided" } as const;
 
-function factList({ source, branch, atUs, filter }: ReportData): string {
+function runDetailsList({ source, branch, atUs, filter }: ReportData): string {
 	const { plan, header } = source;
 	const { session } = metadataOf(source, filter, "html");
 	const parameters = Object.entries(plan.parameters).map(([name, value]) => `${name} = ${String(value)}`);
-	const facts: readonly (readonly [string, string])[] = [
+	const details: readonly (readonly [string, string])[] = [
 		["Lab", `${header.labId}, version ${header.labVersion}`],
 		["Variant", plan.variant === "" ? "none" : plan.variant],
 		["Parameters", parameters.length === 0 ? "none" : parameters.join(", ")],
@@ -59,18 +59,18 @@ function factList({ source, branch, atUs, filter }: ReportData): string {
 		["Versions", `engine ${header.engineVersion}, events ${header.eventSchemaVersion}, session format ${header.formatVersion}`],
 	];
 	const digest = `<dt>Digest</dt><dd><code>${toHex(branch.head.digest)}</code></dd>`;
-	return `<dl>${facts.map(([name, value]) => `<dt>${text(name)}</dt><dd>${text(value)}</dd>`).join("")}${digest}</dl>`;
+	return `<dl>${details.map(([name, value]) => `<dt>${text(name)}</dt><dd>${text(value)}</dd>`).join("")}${digest}</dl>`;
 }
 
 /** @param isFinished whether the run has ended; results are provisional until then */
-function checkCard(verdict: RecordedCheckResult, description: string, isFinished: boolean): string {
-	const { id, expression, observed, reason } = verdict;
-	const result = storedResultOf(verdict, isFinished);
-	const checkStatus = checkStatusOf({ result, final: verdict.final === true }, isFinished);
+function checkCard(checkResult: RecordedCheckResult, description: string, isFinished: boolean): string {
+	const { id, expression, observed, reason } = checkResult;
+	const result = storedResultOf(checkResult, isFinished);
+	const checkStatus = checkStatusOf({ result, final: checkResult.final === true }, isFinished);
 	const observation = checkStatus === "undecided" && reason ? `Not decided because: ${reason}` : observed === undefined ? "" : `Observed: ${observed}`;
-	const evidence = evidenceOf(verdict).map(({ index, atUs, text: content }) => {
-		const where = typeof atUs === "number" ? `<span class="mono">${formatTime(atUs)}</span> ` : "";
-		return `<li>${where}${text(String(content ?? ""))}${typeof index === "number" ? ` <span class="shows">(event ${index})</span>` : ""}</li>`;
+	const evidence = evidenceOf(checkResult).map(({ index, atUs, text: content }) => {
+		const timeHtml = typeof atUs === "number" ? `<span class="mono">${formatTime(atUs)}</span> ` : "";
+		return `<li>${timeHtml}${text(String(content ?? ""))}${typeof index === "number" ? ` <span class="shows">(event ${index})</span>` : ""}</li>`;
 	});
 	const head = `<h3><span class="mark">${resultMarks[result]} ${checkStatusLabels[checkStatus]}</span>${text(description || id)}</h3>`;
 	const list = evidence.length === 0 ? "" : `<ul>${evidence.join("")}</ul>`;
@@ -78,8 +78,8 @@ function checkCard(verdict: RecordedCheckResult, description: string, isFinished
 	return `<div class="check ${resultClasses[result]}">${head}${elementOf("p", text(observation))}${list}<p><code>${text(rule)}</code></p></div>`;
 }
 
-function checks({ source, branch, verdicts }: ReportData): string {
-	const cards = verdicts.map((verdict) => checkCard(verdict, checkDescription(verdict.id, source.plan.checks), branch.head.finished));
+function checksSection({ source, branch, verdicts }: ReportData): string {
+	const cards = verdicts.map((checkResult) => checkCard(checkResult, checkDescription(checkResult.id, source.plan.checks), branch.head.finished));
 	return section("Checks", ...(cards.length === 0 ? [elementOf("p", "No results.", "shows")] : cards));
 }
 
@@ -88,16 +88,16 @@ const originLabels: { readonly [origin: string]: string } = { lab: "scenario", u
 
 /** A summary of the run in a few sentences. */
 function leadParagraph({ source, history, verdicts, messages }: ReportData): string {
-	const lost = sumOf(messages, "lost");
-	const traffic = `${source.plan.nodes.length} nodes sent ${formatThousands(sumOf(messages, "sent"))} messages; ${lost === 0 ? "none" : formatThousands(lost)} ${lost === 1 ? "was" : "were"} lost.`;
+	const lostCount = sumColumn(messages, "lost");
+	const traffic = `${source.plan.nodes.length} nodes sent ${formatThousands(sumColumn(messages, "sent"))} messages; ${lostCount === 0 ? "none" : formatThousands(lostCount)} ${lostCount === 1 ? "was" : "were"} lost.`;
 	const { faults } = history;
 	const faultSummary = faults.length === 0 ? "There were no faults." : `Faults: ${joinWithAnd(faults)}.`;
 	const [violation] = violationsOf(verdicts);
-	const failed =
+	const failureSummary =
 		violation === undefined
 			? ""
 			: ` First failed check, at ${formatTime(violation.atUs)}: “${checkDescription(violation.check, source.plan.checks) || violation.check}”`;
-	return elementOf("p", text(`${traffic} ${faultSummary}${failed}`), "lead");
+	return elementOf("p", text(`${traffic} ${faultSummary}${failureSummary}`), "lead");
 }
 
 interface Row {
@@ -120,20 +120,22 @@ function historySection(data: ReportData): string {
 			return { atUs, cells: `<td class="story bad">${mark}</td><td>check</td>` };
 		});
 	const rows = [...historyRows, ...violationRows].sort((a, b) => a.atUs - b.atUs).map(({ atUs, cells }) => `<tr>${timeCell(atUs)}${cells}</tr>`);
-	const more = history.left === 0 ? "" : elementOf("p", `${history.left} more lines are in the session.`, "shows");
+	const omissionNote = history.left === 0 ? "" : elementOf("p", `${history.left} more lines are in the session.`, "shows");
 	const head = [{ name: "Time" }, { name: "What happened" }, { name: "Source" }];
-	return section("What happened", leadParagraph(data), table(head, rows, "There were no commands and no faults."), more);
+	return section("What happened", leadParagraph(data), table(head, rows, "There were no commands and no faults."), omissionNote);
 }
 
 /** Describes the event that a note is pinned to. */
-function pinOf({ event, eventIndex }: PinnedNote): string {
+function describePinnedEvent({ event, eventIndex }: PinnedNote): string {
 	if (event !== null) return elementOf("p", `<span class="mono">${formatTime(event.atUs)}</span> ${text(event.text)} (event ${eventIndex})`, "shows");
 	return eventIndex < 0 ? "" : elementOf("p", `about event ${eventIndex}`, "shows");
 }
 
-function notes({ notes: all, classifiedNotes: { remarks } }: ReportData): string {
+function notesSection({ notes: allNotes, classifiedNotes: { remarks } }: ReportData): string {
 	if (remarks.length === 0) return "";
-	const cards = remarks.map((note) => `<div class="note"><h3>Note ${all.indexOf(note) + 1}</h3><p class="lines">${text(note.text)}</p>${pinOf(note)}</div>`);
+	const cards = remarks.map(
+		(note) => `<div class="note"><h3>Note ${allNotes.indexOf(note) + 1}</h3><p class="lines">${text(note.text)}</p>${describePinnedEvent(note)}</div>`,
+	);
 	return section("Notes", ...cards);
 }
 
@@ -142,11 +144,11 @@ function questionHtml(question: string | undefined): string {
 	return question === undefined ? "" : elementOf("p", text(question).replace(/`([^`]+)`/g, "<code>$1</code>"), "asked");
 }
 
-function answers({ notes: all, questions, classifiedNotes }: ReportData): string {
+function answersSection({ notes: allNotes, questions, classifiedNotes }: ReportData): string {
 	if (classifiedNotes.answers.length === 0) return "";
 	const cards = classifiedNotes.answers.map(({ question, text: content, note }) => {
-		const head = `<h3>Question ${question}${note === null ? "" : ` <span class="shows">(note ${all.indexOf(note) + 1})</span>`}</h3>`;
-		const answer = note === null ? elementOf("p", "No answer.", "shows") : `<p class="lines">${text(content)}</p>${pinOf(note)}`;
+		const head = `<h3>Question ${question}${note === null ? "" : ` <span class="shows">(note ${allNotes.indexOf(note) + 1})</span>`}</h3>`;
+		const answer = note === null ? elementOf("p", "No answer.", "shows") : `<p class="lines">${text(content)}</p>${describePinnedEvent(note)}`;
 		return `<div class="note${note === null ? " missing" : ""}">${head}${questionHtml(questions[question - 1])}${answer}</div>`;
 	});
 	return section("Answers", ...cards);
@@ -157,15 +159,15 @@ function byLine({ classifiedNotes: { by } }: ReportData): string {
 	return by === "" ? elementOf("p", "Name", "blank") : `<p class="by">Handed in by <strong><bdi>${text(by)}</bdi></strong></p>`;
 }
 
-function statistics({ source, messages, finalSnapshot: { view } }: ReportData): string {
-	const number = (value: number): string => `<td class="number">${formatThousands(value)}</td>`;
+function statisticsSection({ source, messages, finalSnapshot: { view } }: ReportData): string {
+	const numberCell = (value: number): string => `<td class="number">${formatThousands(value)}</td>`;
 	const rows = messages.rows.map(
-		({ name, sent, delivered, lost }) => `<tr><td><code>${text(name)}</code></td>${number(sent)}${number(delivered)}${number(lost)}</tr>`,
+		({ name, sent, delivered, lost }) => `<tr><td><code>${text(name)}</code></td>${numberCell(sent)}${numberCell(delivered)}${numberCell(lost)}</tr>`,
 	);
-	const reasons = messages.reasons.map(({ reason, count }) => `<tr><td>${text(dropText(reason))}</td>${number(count)}</tr>`);
+	const reasons = messages.reasons.map(({ reason, count }) => `<tr><td>${text(dropText(reason))}</td>${numberCell(count)}</tr>`);
 	const nodes = view.nodes.map(
 		({ name, role, status, crashes, messagesIn, messagesOut }) =>
-			`<tr><td>${text(name)}</td><td>${text(role)}</td><td>${nodeStatusLabels[status]}</td>${number(crashes)}${number(messagesIn)}${number(messagesOut)}</tr>`,
+			`<tr><td>${text(name)}</td><td>${text(role)}</td><td>${nodeStatusLabels[status]}</td>${numberCell(crashes)}${numberCell(messagesIn)}${numberCell(messagesOut)}</tr>`,
 	);
 	const numberColumn = (name: string): { readonly name: string; readonly isNumber: true } => ({ name, isNumber: true });
 	return section(
@@ -184,16 +186,16 @@ function statistics({ source, messages, finalSnapshot: { view } }: ReportData): 
 	);
 }
 
-function howToVerify({ source, branch, rerunCommandLine }: ReportData): string {
+function verificationSection({ source, branch, rerunCommandLine }: ReportData): string {
 	const file = shellWords([source.path === undefined ? "SESSION.quorate" : basename(source.path)]);
-	const number = branch.branch;
+	const branchNumber = branch.branch;
 	return section(
 		"How to verify this report",
 		elementOf("p", "This report was made from a session file. With that file, Quorate can repeat the run and compare every event:"),
 		`<pre>${text(`quorate verify ${file}\nquorate info ${file}`)}</pre>`,
 		elementOf(
 			"p",
-			`The first command repeats the run. The second one shows the digest, which must be the same as in this report: ${toHex(branch.head.digest).slice(0, 12)}… for ${branchLabel(number)}. In the window, open the file and select “Verify”.`,
+			`The first command repeats the run. The second one shows the digest, which must be the same as in this report: ${toHex(branch.head.digest).slice(0, 12)}… for ${branchLabel(branchNumber)}. In the window, open the file and select “Verify”.`,
 		),
 		...(rerunCommandLine === null
 			? [elementOf("p", "This run cannot be repeated without the session file.", "shows")]
@@ -209,20 +211,20 @@ function damageLine({ source }: ReportData): string {
 	return elementOf("p", text(`⚠ The session file is damaged (${reasons}). This report uses only the undamaged part, without notes.`), "damage");
 }
 
-function sumOf({ rows }: MessageTable, column: "sent" | "delivered" | "lost"): number {
-	return rows.reduce((all, row) => all + row[column], 0);
+function sumColumn({ rows }: MessageTable, column: "sent" | "delivered" | "lost"): number {
+	return rows.reduce((sum, row) => sum + row[column], 0);
 }
 
-/** Six headline figures of the run. */
-function summary({ branch, messages, finalSnapshot: { view }, verdicts }: ReportData): string {
-	const passed = verdicts.filter(({ ok }) => ok).length;
+/** Six headline numbers of the run. */
+function summaryTiles({ branch, messages, finalSnapshot: { view }, verdicts }: ReportData): string {
+	const passedCount = verdicts.filter(({ ok }) => ok).length;
 	const numbers: readonly (readonly [name: string, value: string])[] = [
-		[branch.head.finished ? "checks passed" : "checks OK so far", verdicts.length === 0 ? "none" : `${passed} of ${verdicts.length}`],
+		[branch.head.finished ? "checks passed" : "checks OK so far", verdicts.length === 0 ? "none" : `${passedCount} of ${verdicts.length}`],
 		["simulation time", shortDuration(branch.head.untilUs)],
 		["events", formatThousands(branch.head.eventCount)],
-		["messages delivered", formatThousands(sumOf(messages, "delivered"))],
-		["messages lost", formatThousands(sumOf(messages, "lost"))],
-		["crashes", formatThousands(view.nodes.reduce((all, { crashes }) => all + crashes, 0))],
+		["messages delivered", formatThousands(sumColumn(messages, "delivered"))],
+		["messages lost", formatThousands(sumColumn(messages, "lost"))],
+		["crashes", formatThousands(view.nodes.reduce((sum, { crashes }) => sum + crashes, 0))],
 	];
 	return `<ul class="tiles">${numbers.map(([name, value]) => `<li><strong>${text(value)}</strong> ${text(name)}</li>`).join("")}</ul>`;
 }
@@ -254,20 +256,20 @@ export async function* reportPage(source: ExportSource, filter: ExportFilter, op
 <h1>${text(title)}</h1>
 <p class="facts">${text(details.join("  ·  "))}</p>
 ${byLine(data)}
-${damageLine(data)}${verdictLine(data.verdicts, data.branch.head.finished)}
-${summary(data)}
+${damageLine(data)}${checkSummaryLine(data.verdicts, data.branch.head.finished)}
+${summaryTiles(data)}
 </header>
 <main>
 `;
-	yield section("The run", factList(data));
-	yield answers(data);
-	yield checks(data);
-	yield notes(data);
+	yield section("The run", runDetailsList(data));
+	yield answersSection(data);
+	yield checksSection(data);
+	yield notesSection(data);
 	yield historySection(data);
 	yield await drawings(data, options);
 	yield charts(data);
-	yield statistics(data);
-	yield elementOf("div", howToVerify(data), "together");
+	yield statisticsSection(data);
+	yield elementOf("div", verificationSection(data), "together");
 	yield `
 </main>
 <footer><p>Made by Quorate from a saved run. Times are simulation times.</p></footer>

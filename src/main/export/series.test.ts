@@ -4,7 +4,7 @@ import { kindId } from "../../shared/event-record.ts";
 import { seriesOf } from "./series.ts";
 
 const second = 1_000_000;
-const floats = (bytes: Uint8Array): Float32Array => new Float32Array(bytes.slice().buffer);
+const toFloats = (bytes: Uint8Array): Float32Array => new Float32Array(bytes.slice().buffer);
 
 describe("load and latency over time", () => {
 	const log = new MemoryLog("front-door", { untilUs: 4 * second });
@@ -16,22 +16,22 @@ describe("load and latency over time", () => {
 		const delivered = log.events.filter(({ words, start }) => words[start] === kindId("messageDelivered"));
 		const expected = new Float32Array(points);
 		for (const { index } of delivered) {
-			const point = Math.floor(log.atUs(index) / 100_000);
-			expected[point] = (expected[point] as number) + 1;
+			const bucket = Math.floor(log.atUs(index) / 100_000);
+			expected[bucket] = (expected[bucket] as number) + 1;
 		}
-		expect(floats(full.delivered)).toEqual(expected);
+		expect(toFloats(full.delivered)).toEqual(expected);
 		expect(delivered.length).toBeGreaterThan(1_000);
 	});
 
-	test("a partial log reports how far it reaches, and its complete buckets match the full log", () => {
-		const half = log.events.findIndex(({ index }) => log.atUs(index) > 2_050_000);
-		const partial = seriesOf(log.open(half), range);
-		expect(partial.reachUs).toBe(log.atUs(half - 1));
+	test("a partial log reports its end time, and its complete buckets match the full log", () => {
+		const halfEventCount = log.events.findIndex(({ index }) => log.atUs(index) > 2_050_000);
+		const partial = seriesOf(log.open(halfEventCount), range);
+		expect(partial.reachUs).toBe(log.atUs(halfEventCount - 1));
 		const completeBuckets = Math.floor((partial.reachUs + 1) / partial.stepUs);
 		expect(completeBuckets).toBe(20);
-		expect(floats(partial.delivered).subarray(0, completeBuckets)).toEqual(floats(full.delivered).subarray(0, completeBuckets));
-		expect(floats(partial.p99Us).subarray(0, completeBuckets)).toEqual(floats(full.p99Us).subarray(0, completeBuckets));
+		expect(toFloats(partial.delivered).subarray(0, completeBuckets)).toEqual(toFloats(full.delivered).subarray(0, completeBuckets));
+		expect(toFloats(partial.p99Us).subarray(0, completeBuckets)).toEqual(toFloats(full.p99Us).subarray(0, completeBuckets));
 		// The last bucket is incomplete, so it must not be drawn.
-		expect(floats(partial.delivered)[completeBuckets]).toBeLessThan((floats(full.delivered)[completeBuckets] as number) * 0.9);
+		expect(toFloats(partial.delivered)[completeBuckets]).toBeLessThan((toFloats(full.delivered)[completeBuckets] as number) * 0.9);
 	});
 });

@@ -1,4 +1,7 @@
-/** Time series of load and latency for charts, folded from the events in a range. */
+/**
+ * Time series of load and latency for charts, aggregated from the events in a range. A point is one time bucket of `stepUs`; a lane
+ * is a node's row in the result.
+ */
 import type { CallReply } from "../../shared/contract/calls.ts";
 import { offsetOf, readUs } from "../../shared/event-record.ts";
 import { spanStatuses } from "../../shared/event-schema.ts";
@@ -19,21 +22,21 @@ export interface SeriesRange {
 	readonly nodes: readonly number[] | null;
 }
 
-const computeStarted = offsetOf("computeFinished", "startedUs");
-const spanStarted = offsetOf("spanFinished", "startedUs");
-const spanStatus = offsetOf("spanFinished", "status");
+const computeStartedOffset = offsetOf("computeFinished", "startedUs");
+const spanStartedOffset = offsetOf("spanFinished", "startedUs");
+const spanStatusOffset = offsetOf("spanFinished", "status");
 const okStatus = spanStatuses.indexOf("ok");
 /** Sample limit per point. On reaching it, every second sample is dropped. */
 const latenciesMax = 4_096;
 
 /** A bounded latency sample of one point. When full, it drops half its values and halves the sampling rate. */
-class Latencies {
+class LatencySample {
 	#values: number[] = [];
 	#stride = 1;
-	#seen = 0;
+	#seenCount = 0;
 
 	add(us: number): void {
-		if (this.#seen++ % this.#stride !== 0) return;
+		if (this.#seenCount++ % this.#stride !== 0) return;
 		this.#values.push(us);
 		if (this.#values.length < latenciesMax) return;
 		this.#values = this.#values.filter((_, i) => i % 2 === 0);
@@ -49,7 +52,7 @@ class Latencies {
 
 interface Sums {
 	readonly busyUs: Float64Array;
-	readonly latencies: (Latencies | undefined)[];
+	readonly latencies: (LatencySample | undefined)[];
 	readonly spansOk: Float32Array;
 	readonly spansFailed: Float32Array;
 	readonly delivered: Float32Array;
@@ -61,7 +64,12 @@ function addAt(sums: Float32Array | Float64Array, index: number, amount: number)
 }
 
 /** Distributes an interval of CPU work over the points that it covers. */
-function spread(busyUs: Float64Array, lane: number, work: { readonly startUs: number; readonly endUs: number }, { fromUs, stepUs, points }: Grid): void {
+function distributeBusyTime(
+	busyUs: Float64Array,
+	lane: number,
+	work: { readonly startUs: number; readonly endUs: number },
+	{ fromUs, stepUs, points }: Grid,
+): void {
 	const startUs = Math.max(fromUs, work.startUs);
 	for (let point = Math.max(0, Math.floor((startUs - fromUs) / stepUs)); point < points; point++) {
 		const pointStartUs = fromUs + point * stepUs;
@@ -90,18 +98,18 @@ export function seriesOf(log: SeriesLog, range: SeriesRange): CallReply<"log.ser
 export class SeriesFold {
 	readonly #plan: Plan;
 	readonly #lanes: readonly number[];
-	readonly #laneOf: ReadonlyMap<number, number>;
+	readonly #laneByNode: ReadonlyMap<number, number>;
 	readonly #grid: Grid;
 	readonly #sums: Sums;
 
 	constructor(plan: Plan, { fromUs, toUs, points, nodes }: SeriesRange) {
 		this.#plan = plan;
 		this.#lanes = (nodes ?? plan.nodes.map((_, node) => node)).filter((node) => node < plan.nodes.length);
-		this.#laneOf = new Map(this.#lanes.map((node, lane) => [node, lane]));
+		this.#laneByNode = new Map(this.#lanes.map((node, lane) => [node, lane]));
 		this.#grid = { fromUs, stepUs: Math.max(1, toUs - fromUs + 1) / points, points };
 		this.#sums = {
 			busyUs: new Float64Array(this.#lanes.length * points),
-			latencies: new Array<Latencies | undefined>(points).fill(undefined),
+			latencies: new Array<LatencySample | undefined>(points).fill(undefined),
 			spansOk: new Float32Array(points),
 			spansFailed: new Float32Array(points),
 			delivered: new Float32Array(points),
@@ -110,7 +118,7 @@ export class SeriesFold {
 	}
 
 	add(event: StoredEvent): void {
-		const lane = this.#laneOf.get(nodeOf(event));
+		const lane = this.#laneByNode.get(nodeOf(event));
 		if (lane === undefined) return;
 		const sums = this.#sums;
 		const { fromUs, stepUs, points } = this.#grid;
@@ -118,7 +126,7 @@ export class SeriesFold {
 		const point = Math.min(points - 1, Math.floor((atUs - fromUs) / stepUs));
 		switch (kindOf(event)) {
 			case idOf.computeFinished:
-				spread(sums.busyUs, lane, { startUs: readUs(event.words, event.start + computeStarted), endUs: atUs }, this.#grid);
+				distributeBusyTime(sums.busyUs, lane, { startUs: readUs(event.words, event.start + computeStartedOffset), endUs: atUs }, this.#grid);
 				return;
 			case idOf.messageDelivered:
 				addAt(sums.delivered, point, 1);
@@ -127,9 +135,9 @@ export class SeriesFold {
 				addAt(sums.lost, point, 1);
 				return;
 			case idOf.spanFinished: {
-				addAt(event.words[event.start + spanStatus] === okStatus ? sums.spansOk : sums.spansFailed, point, 1);
-				const latencies = sums.latencies[point] ?? new Latencies();
-				latencies.add(atUs - readUs(event.words, event.start + spanStarted));
+				addAt(event.words[event.start + spanStatusOffset] === okStatus ? sums.spansOk : sums.spansFailed, point, 1);
+				const latencies = sums.latencies[point] ?? new LatencySample();
+				latencies.add(atUs - readUs(event.words, event.start + spanStartedOffset));
 				sums.latencies[point] = latencies;
 				return;
 			}
@@ -149,9 +157,9 @@ export class SeriesFold {
 		const p50 = new Float32Array(points).fill(Number.NaN);
 		const p99 = new Float32Array(points).fill(Number.NaN);
 		for (const [point, latencies] of sums.latencies.entries()) {
-			const [median, high] = latencies?.percentiles([0.5, 0.99]) ?? [];
+			const [median, percentile99] = latencies?.percentiles([0.5, 0.99]) ?? [];
 			p50[point] = median ?? Number.NaN;
-			p99[point] = high ?? Number.NaN;
+			p99[point] = percentile99 ?? Number.NaN;
 		}
 		return {
 			...this.#grid,

@@ -44,18 +44,18 @@ function clockText(clock: Int32Array, names: readonly string[]): string {
 export function* shivizText(source: ExportSource, filter: ExportFilter): Generator<string> {
 	const names = hostNames(source.plan);
 	const clocks = new VectorClocks(source.plan.nodes.length);
-	let head = `${shivizParser}\n${shivizDelimiter}\n=== ${metadataLine(metadataOf(source, filter, "shiviz"))} ===\n`;
+	let pendingHeader = `${shivizParser}\n${shivizDelimiter}\n=== ${metadataLine(metadataOf(source, filter, "shiviz"))} ===\n`;
 	// Only visible events count, so all clocks are zero before the range, including those of messages sent earlier.
-	let scanned = 0;
+	let scannedCount = 0;
 	for (const stored of source.events(queryOf(filter))) {
-		if (++scanned % 1_024 === 0) yield "";
+		if (++scannedCount % 1_024 === 0) yield "";
 		const event = decodeEvent(stored);
 		const isVisible = matchesFilter(stored, filter, source.plan);
 		const clock = clocks.advance(event, isVisible);
 		if (!isVisible) continue;
 		const text = eventText(event, source.plan).replace(/[\r\n\u2028\u2029]/g, " "); // everything that a regex treats as a line break
-		yield `${head}${secondsText(event.atUs)}s ${event.kind} ${text}\n${names[clocks.hostOf(event)]} ${clockText(clock, names)}\n`;
-		head = "";
+		yield `${pendingHeader}${secondsText(event.atUs)}s ${event.kind} ${text}\n${names[clocks.hostOf(event)]} ${clockText(clock, names)}\n`;
+		pendingHeader = "";
 	}
-	if (head !== "") yield `${shivizParser}\n\n`;
+	if (pendingHeader !== "") yield `${shivizParser}\n\n`;
 }

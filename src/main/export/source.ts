@@ -64,9 +64,9 @@ const yieldIntervalEvents = 1_024;
  * cancel.
  */
 export function* filteredEvents(source: ExportSource, filter: ExportFilter): Generator<IndexedEvent | null> {
-	let scanned = 0;
+	let scannedCount = 0;
 	for (const stored of source.events(queryOf(filter))) {
-		if (++scanned % yieldIntervalEvents === 0) yield null;
+		if (++scannedCount % yieldIntervalEvents === 0) yield null;
 		if (matchesFilter(stored, filter, source.plan)) yield decodeEvent(stored);
 	}
 }

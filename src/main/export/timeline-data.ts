@@ -1,4 +1,4 @@
-/** Folds a log into the data of a timeline drawing. Above a limit, a density map replaces the single events. */
+/** Reads the data of a timeline drawing from a log. Above a limit, a density map replaces the individual events. */
 import { type Band, BandFold } from "../../shared/drawing/bands.ts";
 import type { DiagramArrow, DiagramDensity, DiagramEvent, DiagramFault } from "../../shared/drawing/timeline/timeline-types.ts";
 import { readUs, recordAtWord, recordNodeWord } from "../../shared/event-record.ts";
@@ -43,10 +43,10 @@ export function* readTimelineData(source: ExportSource, { filter, nodes, eventsM
 	const shownNodes = new Set(nodes);
 	const visibleSends = new Set<string>();
 	let isOverLimit = false;
-	let scanned = 0;
+	let scannedCount = 0;
 	const { fromUs: _, toUs: __, ...queryFromStart } = queryOf(filter); // includes faults and sends before the range
 	for (const stored of source.events(queryFromStart)) {
-		if (++scanned % 1_024 === 0) yield "";
+		if (++scannedCount % 1_024 === 0) yield "";
 		const atUs = readUs(stored.words, stored.start + recordAtWord);
 		if (atUs > toUs && (isOverLimit || inFlight.size === 0)) break;
 		const kind = eventKindById[stored.words[stored.start] as number];
@@ -63,21 +63,21 @@ export function* readTimelineData(source: ExportSource, { filter, nodes, eventsM
 		const event = decodeEvent(stored);
 		if (isVisible && kind !== "messageDropped") events.push({ index: event.index, atUs, node, kind, lamport: event.lamport });
 		if (isMessage) {
-			if (kind === "messageSent" && isVisible) visibleSends.add(keyOf(node, event.fields.sequence));
+			if (kind === "messageSent" && isVisible) visibleSends.add(messageKey(node, event.fields.sequence));
 			if (atUs <= toUs || kind !== "messageSent") applyMessageEvent(event, { inFlight, visibleSends, isVisible, arrows });
 		}
 		if (events.length > eventsMax) isOverLimit = true;
 	}
 	if (!isOverLimit)
 		for (const message of inFlight.remaining)
-			if (visibleSends.has(keyOf(message.from, message.sequence))) for (const copy of message.copies) arrows.push(arrowOf(message, copy, undefined));
+			if (visibleSends.has(messageKey(message.from, message.sequence))) for (const copy of message.copies) arrows.push(toArrow(message, copy, undefined));
 	const { bands } = bandFold.within(fromUs, toUs, bandsMax);
 	const range = { fromUs, toUs, headUs: Math.max(headUs, 1) };
 	if (isOverLimit) return { ...range, events: [], arrows: [], density: densityMap.density, faults, bands };
 	return { ...range, events, arrows: arrows.sort((a, b) => a.sentIndex - b.sentIndex), density: null, faults, bands };
 }
 
-const keyOf = (node: number, sequence: unknown): string => `${node}:${Number(sequence)}`;
+const messageKey = (node: number, sequence: unknown): string => `${node}:${Number(sequence)}`;
 
 interface ArrowContext {
 	readonly inFlight: InFlightMessages;
@@ -91,10 +91,10 @@ interface ArrowContext {
 function applyMessageEvent(event: IndexedEvent, { inFlight, visibleSends, isVisible, arrows }: ArrowContext): void {
 	const ended = inFlight.apply(event);
 	if (ended === undefined) return;
-	if (isVisible || visibleSends.has(keyOf(ended.message.from, ended.message.sequence))) arrows.push(arrowOf(ended.message, ended.copy, event));
+	if (isVisible || visibleSends.has(messageKey(ended.message.from, ended.message.sequence))) arrows.push(toArrow(ended.message, ended.copy, event));
 }
 
-function arrowOf(
+function toArrow(
 	{ from, to, name, sentUs, sent }: { readonly from: number; readonly to: number; readonly name: number; readonly sentUs: number; readonly sent: IndexedEvent },
 	copy: number,
 	end: IndexedEvent | undefined,

@@ -18,8 +18,8 @@ import { type ExportFilter, type ExportSource, filteredEvents, type IndexedEvent
 const metadataFields = { ph: "M", cat: "__metadata", ts: 0 } as const;
 /** Thread ids in a process: one for events, then the CPU lanes, then the span lanes. */
 const eventsThread = 1;
-const computeThreads = 100;
-const spanThreads = 10_000;
+const firstComputeThread = 100;
+const firstSpanThread = 10_000;
 /** Arrows bind only to slices with a nonzero duration. */
 const messageDurationUs = 1;
 
@@ -45,7 +45,7 @@ class TraceWriter {
 	readonly #threads = new Set<number>();
 	readonly #processes = new Set<number>();
 	/** Ids of arrows that have a start but no end yet. */
-	readonly #arrows = new Set<string>();
+	readonly #openArrows = new Set<string>();
 	#lines: string[] = [];
 	#lastUs = 0;
 
@@ -71,45 +71,45 @@ class TraceWriter {
 
 	#write(event: IndexedEvent): void {
 		const { kind, node, atUs } = event;
-		const number = (field: string): number => Number(event.fields[field] ?? 0);
+		const numberField = (field: string): number => Number(event.fields[field] ?? 0);
 		switch (kind) {
 			case "messageSent":
-				this.#message("out", event, arrowId(node, number("sequence"), 0), this.#process(node));
+				this.#writeMessage("out", event, arrowId(node, numberField("sequence"), 0), this.#ensureProcess(node));
 				return;
 			case "messageDuplicated":
-				this.#message("out", event, arrowId(node, number("sequence"), number("copy")), this.#process(-1));
+				this.#writeMessage("out", event, arrowId(node, numberField("sequence"), numberField("copy")), this.#ensureProcess(-1));
 				return;
 			case "messageDelivered":
-				this.#message("in", event, arrowId(number("from"), number("sequence"), number("copy")), this.#process(node));
+				this.#writeMessage("in", event, arrowId(numberField("from"), numberField("sequence"), numberField("copy")), this.#ensureProcess(node));
 				return;
 			case "messageDropped":
-				this.#message("in", event, arrowId(node, number("sequence"), number("copy")), this.#process(-1));
+				this.#writeMessage("in", event, arrowId(node, numberField("sequence"), numberField("copy")), this.#ensureProcess(-1));
 				return;
 			case "computeFinished": {
-				const lane = this.#track(node).compute.assign(number("startedUs"), atUs);
-				const waitedUs = number("startedUs") - number("askedUs");
-				this.#slice(node, computeThreads + lane, `cpu ${lane + 1}`, "compute", number("startedUs"), atUs, { waitedUs });
+				const lane = this.#track(node).compute.assign(numberField("startedUs"), atUs);
+				const waitedUs = numberField("startedUs") - numberField("askedUs");
+				this.#writeSlice(node, firstComputeThread + lane, `cpu ${lane + 1}`, "compute", numberField("startedUs"), atUs, { waitedUs });
 				return;
 			}
 			case "spanStarted": {
 				const track = this.#track(node);
-				track.open.set(number("spanSequence"), { lane: track.spans.enter(atUs), name: this.#text("name", event), startedUs: atUs });
+				track.open.set(numberField("spanSequence"), { lane: track.spans.enter(atUs), name: this.#fieldText("name", event), startedUs: atUs });
 				return;
 			}
 			case "spanFinished":
-				this.#finishSpan(event, number("spanSequence"), number("startedUs"));
+				this.#finishSpan(event, numberField("spanSequence"), numberField("startedUs"));
 				return;
 			case "measured": {
-				const name = this.#text("name", event);
-				this.#push({ ph: "C", name, cat: "measured", pid: this.#process(node), tid: eventsThread, ts: atUs, args: { [name]: number("value") } });
+				const name = this.#fieldText("name", event);
+				this.#push({ ph: "C", name, cat: "measured", pid: this.#ensureProcess(node), tid: eventsThread, ts: atUs, args: { [name]: numberField("value") } });
 				return;
 			}
 			case "nodeCrashed":
 				this.#abortSpans(node, atUs);
-				this.#instant(event);
+				this.#writeInstant(event);
 				return;
 			default:
-				this.#instant(event);
+				this.#writeInstant(event);
 		}
 	}
 
@@ -122,7 +122,7 @@ class TraceWriter {
 		open.delete(sequence);
 		spans.leave(lane, atUs);
 		const args = { status: fields.status, text: eventText(event, this.#plan) };
-		this.#slice(node, spanThreads + lane, `spans ${lane + 1}`, this.#text("name", event), span?.startedUs ?? startedUs, atUs, args);
+		this.#writeSlice(node, firstSpanThread + lane, `spans ${lane + 1}`, this.#fieldText("name", event), span?.startedUs ?? startedUs, atUs, args);
 	}
 
 	/** Closes a node's open spans after a crash or at the end of the log. */
@@ -130,43 +130,43 @@ class TraceWriter {
 		const { open, spans } = this.#track(node);
 		for (const { lane, name, startedUs } of open.values()) {
 			spans.leave(lane, atUs);
-			this.#slice(node, spanThreads + lane, `spans ${lane + 1}`, name, startedUs, atUs, { unfinished: true });
+			this.#writeSlice(node, firstSpanThread + lane, `spans ${lane + 1}`, name, startedUs, atUs, { unfinished: true });
 		}
 		open.clear();
 	}
 
-	#message(direction: "out" | "in", event: IndexedEvent, id: string, pid: number): void {
+	#writeMessage(direction: "out" | "in", event: IndexedEvent, id: string, pid: number): void {
 		const { atUs, kind } = event;
 		const args = { ...this.#names.fields(event), text: eventText(event, this.#plan) };
-		const name = kind === "messageDropped" ? `lost: ${String(event.fields.reason)}` : this.#text("name", event) || kind;
-		this.#thread(pid, eventsThread, "events");
-		this.#push({ ph: "X", name, cat: kind, pid, tid: eventsThread, ts: atUs, dur: messageDurationUs, ...this.#arrow(direction, id), args });
+		const name = kind === "messageDropped" ? `lost: ${String(event.fields.reason)}` : this.#fieldText("name", event) || kind;
+		this.#ensureThread(pid, eventsThread, "events");
+		this.#push({ ph: "X", name, cat: kind, pid, tid: eventsThread, ts: atUs, dur: messageDurationUs, ...this.#flowProperties(direction, id), args });
 	}
 
 	/** No arrow is drawn if the send precedes the exported range, or for a repeated send in a forged file. */
-	#arrow(direction: "out" | "in", id: string): Properties {
-		if (direction === "in") return this.#arrows.delete(id) ? { bind_id: id, flow_in: true } : {};
-		if (this.#arrows.has(id)) return {};
-		this.#arrows.add(id);
+	#flowProperties(direction: "out" | "in", id: string): Properties {
+		if (direction === "in") return this.#openArrows.delete(id) ? { bind_id: id, flow_in: true } : {};
+		if (this.#openArrows.has(id)) return {};
+		this.#openArrows.add(id);
 		return { bind_id: id, flow_out: true };
 	}
 
-	#instant(event: IndexedEvent): void {
-		const pid = this.#process(event.node);
-		this.#thread(pid, eventsThread, "events");
+	#writeInstant(event: IndexedEvent): void {
+		const pid = this.#ensureProcess(event.node);
+		this.#ensureThread(pid, eventsThread, "events");
 		const scope = event.node < 0 ? "g" : "t";
 		const args = { ...this.#names.fields(event), text: eventText(event, this.#plan) };
 		this.#push({ ph: "i", s: scope, name: event.kind, cat: event.kind, pid, tid: eventsThread, ts: event.atUs, args });
 	}
 
-	#slice(node: number, tid: number, thread: string, name: string, startUs: number, endUs: number, args: Properties): void {
-		const pid = this.#process(node);
-		this.#thread(pid, tid, thread);
-		this.#push({ ph: "X", name, cat: tid < spanThreads ? "compute" : "span", pid, tid, ts: startUs, dur: Math.max(0, endUs - startUs), args });
+	#writeSlice(node: number, tid: number, thread: string, name: string, startUs: number, endUs: number, args: Properties): void {
+		const pid = this.#ensureProcess(node);
+		this.#ensureThread(pid, tid, thread);
+		this.#push({ ph: "X", name, cat: tid < firstSpanThread ? "compute" : "span", pid, tid, ts: startUs, dur: Math.max(0, endUs - startUs), args });
 	}
 
 	/** The network has pid 1 and a node its index + 2. Viewers reserve pid 0 for the system. */
-	#process(node: number): number {
+	#ensureProcess(node: number): number {
 		const pid = node >= 0 ? node + 2 : 1;
 		if (this.#processes.has(pid)) return pid;
 		this.#processes.add(pid);
@@ -175,7 +175,7 @@ class TraceWriter {
 		return pid;
 	}
 
-	#thread(pid: number, tid: number, name: string): void {
+	#ensureThread(pid: number, tid: number, name: string): void {
 		const key = pid * 1_000_000 + tid;
 		if (this.#threads.has(key)) return;
 		this.#threads.add(key);
@@ -191,7 +191,7 @@ class TraceWriter {
 		return track;
 	}
 
-	#text(field: string, event: IndexedEvent): string {
+	#fieldText(field: string, event: IndexedEvent): string {
 		return String(this.#names.fields(event)[field] ?? "");
 	}
 
@@ -211,7 +211,7 @@ export function* traceText(source: ExportSource, filter: ExportFilter): Generato
 	const writer = new TraceWriter(source.plan);
 	yield `{"displayTimeUnit":"ms","otherData":${JSON.stringify(metadataOf(source, filter, "trace"))},"traceEvents":[`;
 	let separator = "\n";
-	const list = (lines: readonly string[]): string => {
+	const joinLines = (lines: readonly string[]): string => {
 		let text = "";
 		for (const line of lines) {
 			text += separator + line;
@@ -219,7 +219,7 @@ export function* traceText(source: ExportSource, filter: ExportFilter): Generato
 		}
 		return text;
 	};
-	for (const event of filteredEvents(source, filter)) yield event === null ? "" : list(writer.apply(event));
-	yield list(writer.end());
+	for (const event of filteredEvents(source, filter)) yield event === null ? "" : joinLines(writer.apply(event));
+	yield joinLines(writer.end());
 	yield "\n]}\n";
 }

@@ -6,25 +6,25 @@ import { decode } from "../../shared/codec.ts";
 
 const depthMax = 64;
 
-function objectText(value: object, depth: number): string {
+function serialiseObject(value: object, depth: number): string {
 	if (value instanceof Uint8Array) return `{"$base64":${JSON.stringify(Buffer.from(value).toString("base64"))}}`;
 	if (depth >= depthMax) return `{"$tooDeep":true}`;
-	if (Array.isArray(value)) return `[${value.map((item) => textOf(item, depth + 1)).join(",")}]`;
+	if (Array.isArray(value)) return `[${value.map((item) => serialiseValue(item, depth + 1)).join(",")}]`;
 	const prototype: unknown = Object.getPrototypeOf(value);
 	if (prototype !== Object.prototype && prototype !== null) return `{"$unknown":${JSON.stringify(String(value))}}`;
-	const properties = Object.entries(value).map(([key, property]) => `${JSON.stringify(key)}:${textOf(property, depth + 1)}`);
+	const properties = Object.entries(value).map(([key, property]) => `${JSON.stringify(key)}:${serialiseValue(property, depth + 1)}`);
 	return `{${properties.join(",")}}`;
 }
 
-function textOf(value: unknown, depth: number): string {
+function serialiseValue(value: unknown, depth: number): string {
 	if (value === null || value === undefined) return "null";
 	if (typeof value === "boolean" || typeof value === "string") return JSON.stringify(value);
 	if (typeof value === "number") return Number.isFinite(value) ? JSON.stringify(value) : `{"$number":"${value}"}`;
-	return typeof value === "object" ? objectText(value, depth) : `{"$unknown":${JSON.stringify(String(value))}}`;
+	return typeof value === "object" ? serialiseObject(value, depth) : `{"$unknown":${JSON.stringify(String(value))}}`;
 }
 
 export function valueJson(value: unknown): string {
-	return textOf(value, 0);
+	return serialiseValue(value, 0);
 }
 
 /** @returns the decoded body, or `{ $undecodable: bytes }` for an invalid encoding */

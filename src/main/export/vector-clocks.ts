@@ -51,10 +51,10 @@ export class VectorClocks {
 	advance(event: IndexedEvent, isVisible: boolean): Int32Array {
 		const host = this.hostOf(event);
 		const clock = this.#clocks[host] as Int32Array;
-		const sent = this.#clockAtSend(event);
-		if (sent !== undefined) for (let i = 0; i < clock.length; i++) clock[i] = Math.max(clock[i] as number, sent[i] as number);
+		const senderClock = this.#clockAtSend(event);
+		if (senderClock !== undefined) for (let i = 0; i < clock.length; i++) clock[i] = Math.max(clock[i] as number, senderClock[i] as number);
 		if (isVisible) clock[host] = (clock[host] as number) + 1;
-		if (event.kind === "messageSent") this.#inFlight.set(key(event.node, event.fields.sequence), { clock: clock.slice(), copies: 1 });
+		if (event.kind === "messageSent") this.#inFlight.set(messageKey(event.node, event.fields.sequence), { clock: clock.slice(), copies: 1 });
 		return clock;
 	}
 
@@ -62,30 +62,30 @@ export class VectorClocks {
 	#clockAtSend({ kind, node, fields }: IndexedEvent): Int32Array | undefined {
 		switch (kind) {
 			case "messageDelivered":
-				return this.#adjustCopies(key(fields.from, fields.sequence), -1);
+				return this.#adjustCopies(messageKey(fields.from, fields.sequence), -1);
 			case "messageDropped":
-				return this.#adjustCopies(key(node, fields.sequence), -1);
+				return this.#adjustCopies(messageKey(node, fields.sequence), -1);
 			case "messageDuplicated":
-				return this.#adjustCopies(key(node, fields.sequence), 1);
+				return this.#adjustCopies(messageKey(node, fields.sequence), 1);
 			case "messageHeld":
 			case "messageForwarded":
-				return this.#adjustCopies(key(node, fields.sequence), 0);
+				return this.#adjustCopies(messageKey(node, fields.sequence), 0);
 			default:
 				return undefined;
 		}
 	}
 
-	#adjustCopies(message: number, delta: number): Int32Array | undefined {
-		const sent = this.#inFlight.get(message);
-		if (sent === undefined) return undefined;
-		sent.copies += delta;
-		if (sent.copies <= 0) this.#inFlight.delete(message);
-		return sent.clock;
+	#adjustCopies(key: number, delta: number): Int32Array | undefined {
+		const message = this.#inFlight.get(key);
+		if (message === undefined) return undefined;
+		message.copies += delta;
+		if (message.copies <= 0) this.#inFlight.delete(key);
+		return message.clock;
 	}
 }
 
 const sequenceRange = 4_294_967_296;
 
-function key(node: string | number | undefined, sequence: string | number | undefined): number {
+function messageKey(node: string | number | undefined, sequence: string | number | undefined): number {
 	return Number(node) * sequenceRange + Number(sequence);
 }

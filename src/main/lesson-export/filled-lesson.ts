@@ -66,7 +66,7 @@ export function fillLesson(parsed: ParsedLesson, planOf: PlanOf): FilledLesson {
 				isOptional,
 				blocks: blocks.map((block) => fillBlock(block, lesson, simulate)),
 			});
-			results.push(blocks.flatMap((progress) => fillDeep(resultSentences(progress.block), valueFormatterAt(progress.before, simulate), lesson)));
+			results.push(blocks.flatMap((progress) => fillDeep(sentencesWithValues(progress.block), valueFormatterAt(progress.before, simulate), lesson)));
 		},
 	});
 	const { id, title } = parsed.lesson;
@@ -81,15 +81,15 @@ export function fillLesson(parsed: ParsedLesson, planOf: PlanOf): FilledLesson {
 }
 
 /** Fills the placeholders of all strings, recursively. Safe for commands and expressions, which never contain braces. */
-function fillDeep<Part>(part: Part, textOf: (expression: string) => string, lesson: Lesson): Part {
-	if (typeof part === "string") return fillValues(part, textOf, lesson) as Part;
-	if (Array.isArray(part)) return part.map((inner) => fillDeep(inner, textOf, lesson)) as Part;
+function fillDeep<Part>(part: Part, formatValue: (expression: string) => string, lesson: Lesson): Part {
+	if (typeof part === "string") return fillValues(part, formatValue, lesson) as Part;
+	if (Array.isArray(part)) return part.map((inner) => fillDeep(inner, formatValue, lesson)) as Part;
 	if (typeof part !== "object" || part === null) return part;
-	const entries = Object.entries(part).map(([key, inner]) => [key, fillDeep(inner, textOf, lesson)]);
+	const entries = Object.entries(part).map(([key, inner]) => [key, fillDeep(inner, formatValue, lesson)]);
 	return Object.fromEntries(entries) as Part;
 }
 
-function resultSentences(block: LessonBlock): readonly string[] {
+function sentencesWithValues(block: LessonBlock): readonly string[] {
 	const text =
 		block.kind === "text" || block.kind === "note" ? block.text : block.kind === "result" ? block.happened : block.kind === "show" ? block.heading : "";
 	return text.split(/(?<=[.!?])\s+|\n{2,}/).filter((sentence) => valuesIn(sentence).length > 0);
@@ -97,18 +97,20 @@ function resultSentences(block: LessonBlock): readonly string[] {
 
 /** The exportable questions. Predictions become single-choice questions; optional steps and questions that need a run are omitted. */
 export function questionsOf({ lesson, needRun }: FilledLesson): readonly Question[] {
-	const questions = lesson.steps.flatMap((step) => (step.isOptional ? [] : step.blocks.flatMap((block, index) => questionIn(block, contextOf(step, index)))));
+	const questions = lesson.steps.flatMap((step) =>
+		step.isOptional ? [] : step.blocks.flatMap((block, index) => toQuestions(block, precedingText(step, index))),
+	);
 	return questions.filter(({ id }) => !needRun.includes(id));
 }
 
-function contextOf({ blocks }: LessonStep, blockIndex: number): string {
+function precedingText({ blocks }: LessonStep, blockIndex: number): string {
 	return blocks
 		.slice(0, blockIndex)
 		.flatMap((block) => (block.kind === "text" ? [block.text] : []))
 		.join("\n\n");
 }
 
-function questionIn(block: LessonBlock, context: string): readonly Question[] {
+function toQuestions(block: LessonBlock, context: string): readonly Question[] {
 	switch (block.kind) {
 		case "predict":
 			return [{ ...block, kind: "choice", severalRight: false, context }];

@@ -55,21 +55,21 @@ class MoodleWriter {
 			case "number": {
 				const answer = this.#element("answer", { fraction: 100 }, [
 					this.#text(plainNumber(question.answer)),
-					this.#plain("tolerance", String(question.tolerance)),
+					this.#simpleElement("tolerance", String(question.tolerance)),
 				]);
-				const unit = [this.#plain("multiplier", "1"), this.#plain("unit_name", question.unit)];
+				const unit = [this.#simpleElement("multiplier", "1"), this.#simpleElement("unit_name", question.unit)];
 				return question.unit === "" ? [answer] : [answer, this.#element("units", {}, [this.#element("unit", {}, unit)])];
 			}
 			case "order": {
 				const items = question.items.map((item, index) =>
 					this.#element("subquestion", { format: "html" }, [this.#text(this.#inlineHtml(item)), this.#element("answer", {}, [this.#text(String(index + 1))])]),
 				);
-				return [this.#plain("shuffleanswers", "true"), ...items];
+				return [this.#simpleElement("shuffleanswers", "true"), ...items];
 			}
 			case "write":
 				return [
-					this.#plain("responseformat", "plain"),
-					this.#plain("responsefieldlines", "5"),
+					this.#simpleElement("responseformat", "plain"),
+					this.#simpleElement("responsefieldlines", "5"),
 					this.#html("graderinfo", `${question.model}\n\n${question.criteria.map((criterion) => `- ${criterion}`).join("\n")}`),
 					this.#element("responsetemplate", { format: "plain_text" }, [this.#text(question.start)]),
 				];
@@ -77,13 +77,13 @@ class MoodleWriter {
 	}
 
 	#choice({ options, severalRight }: BlockOf<"choice">): readonly Element[] {
-		const count = (isRight: boolean): number => Math.min(fractionDenominatorMax, options.filter((option) => option.isRight === isRight).length);
+		const countOptions = (isRight: boolean): number => Math.min(fractionDenominatorMax, options.filter((option) => option.isRight === isRight).length);
 		// Wrong options are penalised so that selecting everything scores zero.
-		const fractions = { right: 100 / count(true), wrong: severalRight ? -100 / count(false) : 0 };
+		const fractions = { right: 100 / countOptions(true), wrong: severalRight ? -100 / countOptions(false) : 0 };
 		return [
-			this.#plain("single", String(!severalRight)),
-			this.#plain("shuffleanswers", String(!options.some(refersToOthers))),
-			this.#plain("answernumbering", "none"),
+			this.#simpleElement("single", String(!severalRight)),
+			this.#simpleElement("shuffleanswers", String(!options.some(refersToOthers))),
+			this.#simpleElement("answernumbering", "none"),
 			...options.map(({ text, feedback, isRight }) =>
 				this.#element("answer", { fraction: Number((isRight ? fractions.right : fractions.wrong).toFixed(5)), format: "html" }, [
 					this.#text(this.#inlineHtml(text)),
@@ -97,7 +97,7 @@ class MoodleWriter {
 		return this.#tree.element(name, attributes, children);
 	}
 
-	#plain(name: string, value: string): Element {
+	#simpleElement(name: string, value: string): Element {
 		return this.#element(name, {}, [value]);
 	}
 

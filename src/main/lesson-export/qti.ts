@@ -50,11 +50,11 @@ export function qtiPackage(lessons: readonly FilledLesson[]): Uint8Array {
 			),
 		),
 	]);
-	const files = { "imsmanifest.xml": manifestOf(items), "test.xml": test, ...Object.fromEntries(items.map(({ href, root }) => [href, root])) };
+	const files = { "imsmanifest.xml": buildManifest(items), "test.xml": test, ...Object.fromEntries(items.map(({ href, root }) => [href, root])) };
 	return zipSync(Object.fromEntries(Object.entries(files).map(([name, root]) => [name, strToU8(xmlFile(root))])), { mtime: zipTimestamp });
 }
 
-function manifestOf(items: readonly Item[]): Element {
+function buildManifest(items: readonly Item[]): Element {
 	const tree = new XmlTree(packagingNamespace);
 	const file = (href: string): Element => tree.element("file", { href });
 	return tree.element("manifest", { identifier: "quorate-questions" }, [
@@ -176,8 +176,8 @@ class ItemWriter {
 
 	/** The model answer and criteria, for the marker. */
 	#rubric({ model, criteria }: BlockOf<"write">): readonly Child[] {
-		const points = criteria.map((criterion) => this.#element("li", {}, renderInline(this.#tree, criterion)));
-		return [...renderBlocks(this.#tree, model), points.length === 0 ? undefined : this.#element("ul", {}, points)];
+		const listItems = criteria.map((criterion) => this.#element("li", {}, renderInline(this.#tree, criterion)));
+		return [...renderBlocks(this.#tree, model), listItems.length === 0 ? undefined : this.#element("ul", {}, listItems)];
 	}
 
 	#processing(): readonly Element[] {
@@ -185,17 +185,17 @@ class ItemWriter {
 		const response = (): Element => this.#element("variable", { identifier: "RESPONSE" });
 		const correct = (): Element => this.#element("correct", { identifier: "RESPONSE" });
 		const score = this.#element("setOutcomeValue", { identifier: "SCORE" }, [this.#element("baseValue", { baseType: "float" }, ["1"])]);
-		const explain = this.#showFeedback(generalFeedbackId);
+		const showGeneralFeedback = this.#showFeedback(generalFeedbackId);
 		switch (question.kind) {
 			case "write":
-				return [explain];
+				return [showGeneralFeedback];
 			case "number": {
 				const { tolerance } = question;
 				const toleranceAttributes = tolerance === 0 ? { toleranceMode: "exact" } : { toleranceMode: "absolute", tolerance: `${tolerance} ${tolerance}` };
-				return [this.#when(this.#element("equal", toleranceAttributes, [response(), correct()]), score), explain];
+				return [this.#when(this.#element("equal", toleranceAttributes, [response(), correct()]), score), showGeneralFeedback];
 			}
 			case "order":
-				return [this.#when(this.#element("match", {}, [response(), correct()]), score), explain];
+				return [this.#when(this.#element("match", {}, [response(), correct()]), score), showGeneralFeedback];
 			case "choice":
 				return [
 					this.#when(this.#element("match", {}, [response(), correct()]), score),
@@ -209,14 +209,17 @@ class ItemWriter {
 		}
 	}
 
-	#when(condition: Element, then: Element): Element {
-		return this.#element("responseCondition", {}, [this.#element("responseIf", {}, [condition, then])]);
+	#when(condition: Element, action: Element): Element {
+		return this.#element("responseCondition", {}, [this.#element("responseIf", {}, [condition, action])]);
 	}
 
 	/** Adds a feedback identifier to the FEEDBACK outcome, which displays it. */
 	#showFeedback(feedback: string): Element {
-		const [shown, added] = [this.#element("variable", { identifier: "FEEDBACK" }), this.#element("baseValue", { baseType: "identifier" }, [feedback])];
-		return this.#element("setOutcomeValue", { identifier: "FEEDBACK" }, [this.#element("multiple", {}, [shown, added])]);
+		const [currentFeedback, addedFeedback] = [
+			this.#element("variable", { identifier: "FEEDBACK" }),
+			this.#element("baseValue", { baseType: "identifier" }, [feedback]),
+		];
+		return this.#element("setOutcomeValue", { identifier: "FEEDBACK" }, [this.#element("multiple", {}, [currentFeedback, addedFeedback])]);
 	}
 
 	#feedback(): readonly Element[] {

@@ -25,28 +25,28 @@ export function renderPlainText(tree: XmlTree, markdown: string): string {
 }
 
 function renderBlockToken(tree: XmlTree, token: MarkedToken): readonly Node[] {
-	const make = (name: string, children: readonly Node[]): Element => tree.element(name, {}, children);
+	const element = (name: string, children: readonly Node[]): Element => tree.element(name, {}, children);
 	switch (token.type) {
 		case "space":
 		case "def":
 			return [];
 		case "heading":
-			return [make("p", [make("strong", renderInlineTokens(tree, token.tokens))])];
+			return [element("p", [element("strong", renderInlineTokens(tree, token.tokens))])];
 		case "paragraph":
-			return [make("p", renderInlineTokens(tree, token.tokens))];
+			return [element("p", renderInlineTokens(tree, token.tokens))];
 		case "blockquote":
 			return [
-				make(
+				element(
 					"blockquote",
 					token.tokens.flatMap((inner) => renderBlockToken(tree, inner as MarkedToken)),
 				),
 			];
 		case "list":
 			return [
-				make(
+				element(
 					token.ordered ? "ol" : "ul",
 					token.items.map(({ tokens }) =>
-						make(
+						element(
 							"li",
 							tokens.flatMap((inner) => (inner.type === "text" ? renderInlineTokens(tree, [inner]) : renderBlockToken(tree, inner as MarkedToken))),
 						),
@@ -54,17 +54,17 @@ function renderBlockToken(tree: XmlTree, token: MarkedToken): readonly Node[] {
 				),
 			];
 		case "code":
-			return [make("pre", [tree.text(token.text)])];
+			return [element("pre", [tree.text(token.text)])];
 		case "table": {
 			const row = (name: string, cells: readonly { readonly tokens: readonly Token[] }[]): Element =>
-				make(
+				element(
 					"tr",
-					cells.map(({ tokens }) => make(name, renderInlineTokens(tree, tokens))),
+					cells.map(({ tokens }) => element(name, renderInlineTokens(tree, tokens))),
 				);
-			return [make("table", [make("tbody", [row("th", token.header), ...token.rows.map((cells) => row("td", cells))])])];
+			return [element("table", [element("tbody", [row("th", token.header), ...token.rows.map((cells) => row("td", cells))])])];
 		}
 		default:
-			return [make("p", renderInlineTokens(tree, [token]))];
+			return [element("p", renderInlineTokens(tree, [token]))];
 	}
 }
 

@@ -42,8 +42,8 @@ class PageWriter {
 		const content = [
 			earlier === null ? undefined : this.#section("↩", `From the lesson “${earlier.title}”`, this.#block(earlier.question)),
 			...steps.map(({ heading, blocks }, index) => {
-				const results = (this.#filled.results[index] ?? []).map((sentence) => this.#line("p", "result", sentence));
-				const items = [...results, ...blocks.flatMap((block) => this.#block(block))];
+				const valueLines = (this.#filled.results[index] ?? []).map((sentence) => this.#line("p", "result", sentence));
+				const items = [...valueLines, ...blocks.flatMap((block) => this.#block(block))];
 				return items.length === 0 ? undefined : this.#section(String(index + 1), heading, items);
 			}),
 		];
@@ -57,8 +57,8 @@ class PageWriter {
 	}
 
 	#ideas({ idea, wrongIdea }: TeacherNotes): Element {
-		const part = (name: string, title: string, markdown: string): Element =>
-			this.#element("section", name, [this.#element("h2", "", [title]), ...renderBlocks(this.#tree, markdown)]);
+		const part = (className: string, title: string, markdown: string): Element =>
+			this.#element("section", className, [this.#element("h2", "", [title]), ...renderBlocks(this.#tree, markdown)]);
 		return this.#element("div", "ideas", [part("idea", "The idea", idea), part("wrong-idea", "The usual wrong idea", wrongIdea)]);
 	}
 

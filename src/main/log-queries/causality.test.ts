@@ -1,6 +1,6 @@
 /**
- * Compares an event's causal cone, including its nodes, links and messages, with a brute-force search over the happened-before
- * relation.
+ * Compares an event's causal cone (its causal past and future, with their nodes, links and messages) with a brute-force search over
+ * the happened-before relation.
  */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
@@ -18,7 +18,7 @@ const runs = [
 ] as const;
 
 const transitKinds = new Set(["messageDropped", "messageDuplicated", "messageHeld", "messageForwarded"]);
-const commands = new Set(["commandApplied", "commandRefused"]);
+const commandKinds = new Set(["commandApplied", "commandRefused"]);
 
 interface TestEvent {
 	readonly kind: string;
@@ -28,40 +28,40 @@ interface TestEvent {
 }
 
 /** Direct happened-before edges, derived straight from the definition. */
-function pairsOf(events: readonly TestEvent[]): readonly (readonly [before: number, after: number])[] {
-	const pairs: [number, number][] = [];
-	const lastOf = new Map<number, number>();
-	const sent = new Map<string, number>();
+function happenedBeforeEdges(events: readonly TestEvent[]): readonly (readonly [before: number, after: number])[] {
+	const edges: [number, number][] = [];
+	const lastIndexByNode = new Map<number, number>();
+	const sendIndexByKey = new Map<string, number>();
 	/** Index of each message's latest forward or hold event. */
-	const steps = new Map<string, number>();
+	const transitIndexByKey = new Map<string, number>();
 	events.forEach(({ kind, node, fields }, index) => {
 		if (transitKinds.has(kind)) {
 			const key = messageKey(node, Number(fields.sequence));
-			pairs.push([sent.get(key) as number, index]);
-			if (kind === "messageForwarded" || kind === "messageHeld") steps.set(key, index);
+			edges.push([sendIndexByKey.get(key) as number, index]);
+			if (kind === "messageForwarded" || kind === "messageHeld") transitIndexByKey.set(key, index);
 			return;
 		}
 		if (node < 0) return;
-		const last = lastOf.get(node);
-		if (last !== undefined) pairs.push([last, index]);
-		lastOf.set(node, index);
-		if (kind === "messageSent") sent.set(messageKey(node, Number(fields.sequence)), index);
+		const last = lastIndexByNode.get(node);
+		if (last !== undefined) edges.push([last, index]);
+		lastIndexByNode.set(node, index);
+		if (kind === "messageSent") sendIndexByKey.set(messageKey(node, Number(fields.sequence)), index);
 		if (kind !== "messageDelivered") return;
 		const key = messageKey(Number(fields.from), Number(fields.sequence));
-		pairs.push([sent.get(key) as number, index]);
-		const step = steps.get(key);
-		if (step !== undefined) pairs.push([step, index]);
+		edges.push([sendIndexByKey.get(key) as number, index]);
+		const transitIndex = transitIndexByKey.get(key);
+		if (transitIndex !== undefined) edges.push([transitIndex, index]);
 	});
-	return pairs;
+	return edges;
 }
 
-function reachableFrom(pairs: readonly (readonly [number, number])[], from: number): ReadonlySet<number> {
-	const next = new Map<number, number[]>();
-	for (const [a, b] of pairs) next.set(a, [...(next.get(a) ?? []), b]);
+function reachableFrom(edges: readonly (readonly [number, number])[], from: number): ReadonlySet<number> {
+	const successors = new Map<number, number[]>();
+	for (const [a, b] of edges) successors.set(a, [...(successors.get(a) ?? []), b]);
 	const reached = new Set<number>();
 	const stack = [from];
 	for (let current = stack.pop(); current !== undefined; current = stack.pop()) {
-		for (const to of next.get(current) ?? []) {
+		for (const to of successors.get(current) ?? []) {
 			if (reached.has(to)) continue;
 			reached.add(to);
 			stack.push(to);
@@ -71,28 +71,28 @@ function reachableFrom(pairs: readonly (readonly [number, number])[], from: numb
 }
 
 /** Uses short slices, which must not affect the result. */
-function coneOf(open: OpenLog, index: number, limit: number): ReturnType<typeof causalityOf> {
-	return causalityOf({ log: () => open, sliceEvents: 100, yieldControl: () => Promise.resolve() }, index, limit);
+function queryCone(openLog: OpenLog, index: number, limit: number): ReturnType<typeof causalityOf> {
+	return causalityOf({ log: () => openLog, sliceEvents: 100, yieldControl: () => Promise.resolve() }, index, limit);
 }
 
 describe.each(runs)("in %s", (lab, overrides) => {
 	const log = new MemoryLog(lab, overrides);
-	const open = log.open();
+	const openLog = log.open();
 	const events = log.events.map(({ words, start }) => decodeRecord(words, start) as TestEvent);
-	const pairs = pairsOf(events);
-	const backwards = pairs.map(([a, b]) => [b, a] as const);
-	const isNodeEvent = (index: number): boolean => !commands.has(events[index]?.kind ?? "") && (events[index]?.node ?? -1) >= 0;
+	const edges = happenedBeforeEdges(events);
+	const reversedEdges = edges.map(([a, b]) => [b, a] as const);
+	const isNodeEvent = (index: number): boolean => !commandKinds.has(events[index]?.kind ?? "") && (events[index]?.node ?? -1) >= 0;
 	const indexes = events.flatMap((_, index) => (isNodeEvent(index) ? [index] : []));
 
 	test("the cone has exactly the events that happened before and after an event", async () => {
 		expect(indexes.length).toBeGreaterThan(200);
 		await fc.assert(
 			fc.asyncProperty(fc.constantFrom(...indexes), async (index) => {
-				const cone = await coneOf(open, index, 20_000);
+				const cone = await queryCone(openLog, index, 20_000);
 				expect(cone.truncated).toBe(false);
 				// Commands are reported in addition; they have no happened-before edges.
-				expect(new Set(cone.past.filter((item) => !commands.has(events[item]?.kind ?? "")))).toEqual(reachableFrom(backwards, index));
-				expect(new Set(cone.future)).toEqual(reachableFrom(pairs, index));
+				expect(new Set(cone.past.filter((entry) => !commandKinds.has(events[entry]?.kind ?? "")))).toEqual(reachableFrom(reversedEdges, index));
+				expect(new Set(cone.future)).toEqual(reachableFrom(edges, index));
 			}),
 			{ seed: 4, numRuns: 40 },
 		);
@@ -102,25 +102,29 @@ describe.each(runs)("in %s", (lab, overrides) => {
 		const names = planIndexOf(log.kernel.plan).vertexNames;
 		await fc.assert(
 			fc.asyncProperty(fc.constantFrom(...indexes), async (index) => {
-				const { past, future, nodes, links, messages } = await coneOf(open, index, 20_000);
-				const own = transitKinds.has(events[index]?.kind ?? "") ? [] : [index];
-				const nodesIn = (list: readonly number[]): ReadonlySet<number> =>
-					new Set([...list, ...own].flatMap((item) => (isNodeEvent(item) && !transitKinds.has(events[item]?.kind ?? "") ? [events[item]?.node ?? -1] : [])));
+				const { past, future, nodes, links, messages } = await queryCone(openLog, index, 20_000);
+				const originIndexes = transitKinds.has(events[index]?.kind ?? "") ? [] : [index];
+				const nodesOfEvents = (list: readonly number[]): ReadonlySet<number> =>
+					new Set(
+						[...list, ...originIndexes].flatMap((entry) =>
+							isNodeEvent(entry) && !transitKinds.has(events[entry]?.kind ?? "") ? [events[entry]?.node ?? -1] : [],
+						),
+					);
 				const nodesOnSide = (side: string): ReadonlySet<number> =>
-					new Set(nodes.flatMap((item) => (item.side === side || item.side === "both" ? [item.node] : [])));
-				expect(nodesOnSide("past")).toEqual(nodesIn(past));
-				expect(nodesOnSide("future")).toEqual(nodesIn(future));
-				const futureSent = [index, ...future].filter((item) => events[item]?.kind === "messageSent");
+					new Set(nodes.flatMap((entry) => (entry.side === side || entry.side === "both" ? [entry.node] : [])));
+				expect(nodesOnSide("past")).toEqual(nodesOfEvents(past));
+				expect(nodesOnSide("future")).toEqual(nodesOfEvents(future));
+				const futureSent = [index, ...future].filter((entry) => events[entry]?.kind === "messageSent");
 				expect(messages.filter(({ side }) => side === "future").length).toBe(futureSent.length);
-				const arrived = [...past, ...own].filter((item) => events[item]?.kind === "messageDelivered");
-				const expectedPast = new Set(arrived.map((item) => messageKey(Number(events[item]?.fields.from), Number(events[item]?.fields.sequence))));
-				if (own.length > 0)
+				const arrived = [...past, ...originIndexes].filter((entry) => events[entry]?.kind === "messageDelivered");
+				const expectedPast = new Set(arrived.map((entry) => messageKey(Number(events[entry]?.fields.from), Number(events[entry]?.fields.sequence))));
+				if (originIndexes.length > 0)
 					expect(new Set(messages.filter(({ side }) => side === "past").map(({ from, sequence }) => messageKey(from, sequence)))).toEqual(expectedPast);
 				for (const { link, side } of links) {
 					const { a, b } = log.kernel.plan.links[link] ?? { a: -1, b: -1 };
 					// Both ends of a link in the cone are in the cone too, unless one is a switch.
 					const ends = [a, b].filter((vertex) => vertex < log.kernel.plan.nodes.length);
-					if (ends.length === 2 && own.length > 0)
+					if (ends.length === 2 && originIndexes.length > 0)
 						expect(
 							ends.filter((end) => nodes.some(({ node }) => node === end)),
 							`${names[a]} ${names[b]} ${side}`,
@@ -132,24 +136,24 @@ describe.each(runs)("in %s", (lab, overrides) => {
 	});
 });
 
-test("a command's effects are in its future, and it is in their past", async () => {
+test("a command's effects are in its future, and the command is in their past", async () => {
 	const log = new MemoryLog("front-door", runs[0][1]);
 	const events = log.events.map(({ words, start }) => decodeRecord(words, start) as TestEvent);
-	const crash = events.findIndex(({ kind }) => kind === "nodeCrashed");
-	const command = events.findLastIndex(({ kind }, index) => kind === "commandApplied" && index < crash);
-	const names = planIndexOf(log.kernel.plan);
-	expect((await coneOf(log.open(), crash, 5_000)).past).toContain(command);
-	const { future, nodes } = await coneOf(log.open(), command, 5_000);
-	expect(future[0]).toBe(crash);
-	expect(nodes).toContainEqual({ node: names.vertexOf("web-3"), side: "future" });
-	const cut = events.findIndex(({ kind }) => kind === "linkCut");
-	const { links } = await coneOf(log.open(), cut, 5_000);
-	expect(links).toEqual([{ link: names.linkBetween(names.vertexOf("balancer") ?? -1, names.vertexOf("web-2") ?? -1), side: "both" }]);
+	const crashIndex = events.findIndex(({ kind }) => kind === "nodeCrashed");
+	const commandIndex = events.findLastIndex(({ kind }, index) => kind === "commandApplied" && index < crashIndex);
+	const planIndex = planIndexOf(log.kernel.plan);
+	expect((await queryCone(log.open(), crashIndex, 5_000)).past).toContain(commandIndex);
+	const { future, nodes } = await queryCone(log.open(), commandIndex, 5_000);
+	expect(future[0]).toBe(crashIndex);
+	expect(nodes).toContainEqual({ node: planIndex.vertexOf("web-3"), side: "future" });
+	const cutIndex = events.findIndex(({ kind }) => kind === "linkCut");
+	const { links } = await queryCone(log.open(), cutIndex, 5_000);
+	expect(links).toEqual([{ link: planIndex.linkBetween(planIndex.vertexOf("balancer") ?? -1, planIndex.vertexOf("web-2") ?? -1), side: "both" }]);
 });
 
 test("a truncated cone still reports the nodes that it reaches", async () => {
 	const log = new MemoryLog("front-door", runs[0][1]);
-	const { future, truncated, nodes } = await coneOf(log.open(), 40, 10);
+	const { future, truncated, nodes } = await queryCone(log.open(), 40, 10);
 	expect(future).toHaveLength(10);
 	expect(truncated).toBe(true);
 	expect(nodes.length).toBe(log.kernel.plan.nodes.length);
@@ -158,18 +162,18 @@ test("a truncated cone still reports the nodes that it reaches", async () => {
 test("nodes are listed in the order in which the cone reaches them", async () => {
 	const log = new MemoryLog("front-door", runs[0][1]);
 	const events = log.events.map(({ words, start }) => decodeRecord(words, start) as TestEvent);
-	const nodeEventIndexes = events.flatMap(({ kind, node }, index) => (node >= 0 && !transitKinds.has(kind) && !commands.has(kind) ? [index] : []));
+	const nodeEventIndexes = events.flatMap(({ kind, node }, index) => (node >= 0 && !transitKinds.has(kind) && !commandKinds.has(kind) ? [index] : []));
 	await fc.assert(
 		fc.asyncProperty(fc.constantFrom(...nodeEventIndexes), async (index) => {
-			const { past, future, nearest } = await coneOf(log.open(), index, 20_000);
-			const own = events[index]?.node;
+			const { past, future, nearest } = await queryCone(log.open(), index, 20_000);
+			const originNode = events[index]?.node;
 			const inOrder = (side: readonly number[]): readonly number[] => [
 				...new Set(
-					side.flatMap((item) => (transitKinds.has(events[item]?.kind ?? "") || (events[item]?.node ?? -1) < 0 ? [] : [events[item]?.node as number])),
+					side.flatMap((entry) => (transitKinds.has(events[entry]?.kind ?? "") || (events[entry]?.node ?? -1) < 0 ? [] : [events[entry]?.node as number])),
 				),
 			];
-			expect(nearest.past).toEqual(inOrder(past).filter((node) => node !== own));
-			expect(nearest.future).toEqual(inOrder(future).filter((node) => node !== own));
+			expect(nearest.past).toEqual(inOrder(past).filter((node) => node !== originNode));
+			expect(nearest.future).toEqual(inOrder(future).filter((node) => node !== originNode));
 		}),
 		{ seed: 9, numRuns: 25 },
 	);

@@ -1,6 +1,7 @@
 /**
- * Computes the causal past and future of an event from program order and send-to-delivery edges, with one scan in each direction.
- * Network events such as forwarding and loss belong to the message, not to its sender, which cannot observe them.
+ * Computes the causal cone of an event (the origin): its causal past and future, from program order and send-to-delivery edges, with
+ * one scan in each direction. Network events such as forwarding and loss belong to the message, not to its sender, which cannot
+ * observe them.
  * @source Lamport: Time, Clocks, and the Ordering of Events in a Distributed System (CACM 1978)
  */
 import type { CallReply } from "../../shared/contract/calls.ts";
@@ -12,12 +13,12 @@ import type { StoredEvent } from "../session-store/reader.ts";
 import { deliveredKey, sentKey, wordOf } from "./message-keys.ts";
 import { type ScanContext, scanInSlices } from "./sliced-scan.ts";
 
-const sentTo = offsetOf("messageSent", "to");
-const sentSequence = offsetOf("messageSent", "sequence");
-const deliveredFrom = offsetOf("messageDelivered", "from");
-const deliveredCopy = offsetOf("messageDelivered", "copy");
-const forwardedVertex = offsetOf("messageForwarded", "vertex");
-const forwardedCopy = offsetOf("messageForwarded", "copy");
+const sentToOffset = offsetOf("messageSent", "to");
+const sentSequenceOffset = offsetOf("messageSent", "sequence");
+const deliveredFromOffset = offsetOf("messageDelivered", "from");
+const deliveredCopyOffset = offsetOf("messageDelivered", "copy");
+const forwardedVertexOffset = offsetOf("messageForwarded", "vertex");
+const forwardedCopyOffset = offsetOf("messageForwarded", "copy");
 
 /** Offset of the message's sequence number in each kind of network event. */
 const sequenceOffsets: ReadonlyMap<number, number> = new Map([
@@ -34,7 +35,7 @@ const linkOffsets: ReadonlyMap<number, number> = new Map([
 	[idOf.linkClogged, offsetOf("linkClogged", "link")],
 	[idOf.linkChanged, offsetOf("linkChanged", "link")],
 ]);
-const droppedReason = offsetOf("messageDropped", "reason");
+const dropReasonOffset = offsetOf("messageDropped", "reason");
 /** Drop reasons that a command can cause immediately. */
 const commandDropReasons: ReadonlySet<DropReason | undefined> = new Set<DropReason>(["cut", "partition", "command", "nodeDown"]);
 
@@ -69,22 +70,22 @@ class ConeSideScan {
 	readonly nodes = new Set<number>();
 	readonly messages = new Map<string, TrackedMessage>();
 	readonly #cone: ConeBuilder;
-	readonly #name: ConeMessageSide;
+	readonly #side: ConeMessageSide;
 	readonly #limit: number;
-	#scanned = 0;
-	#scannedAfterTruncation = 0;
+	#scannedCount = 0;
+	#scannedAfterTruncationCount = 0;
 
-	constructor(cone: ConeBuilder, name: ConeMessageSide, limit: number) {
+	constructor(cone: ConeBuilder, side: ConeMessageSide, limit: number) {
 		this.#cone = cone;
-		this.#name = name;
+		this.#side = side;
 		this.#limit = limit;
 	}
 
 	/** Counts one scanned event. Returns false when the scan should stop. */
 	shouldContinue(): boolean {
-		if (++this.#scanned > scanEventsMax) this.truncated = true;
-		else if (this.truncated && (++this.#scannedAfterTruncation > afterTruncationEventsMax || this.#cone.isSaturated(this.#name))) return false;
-		return this.#scanned <= scanEventsMax;
+		if (++this.#scannedCount > scanEventsMax) this.truncated = true;
+		else if (this.truncated && (++this.#scannedAfterTruncationCount > afterTruncationEventsMax || this.#cone.isSaturated(this.#side))) return false;
+		return this.#scannedCount <= scanEventsMax;
 	}
 
 	addEvent(event: StoredEvent): void {
@@ -95,33 +96,33 @@ class ConeSideScan {
 	/** Adds a node that has an event in the cone. Its other events on this side are then in the cone too. */
 	addNode(node: number): void {
 		this.nodes.add(node);
-		this.#cone.addNode(node, this.#name);
+		this.#cone.addNode(node, this.#side);
 	}
 
 	/** Adds the link that the event changed, if any. */
 	addChangedLink(event: StoredEvent): void {
 		const offset = linkOffsets.get(kindOf(event));
-		if (offset !== undefined) this.#cone.addLink(wordOf(event, offset), this.#name);
+		if (offset !== undefined) this.#cone.addLink(wordOf(event, offset), this.#side);
 	}
 
 	addRoute(event: StoredEvent, from: number, { to, via }: TrackedMessage): void {
-		this.#cone.addRoute({ from, to, via }, this.#name);
+		this.#cone.addRoute({ from, to, via }, this.#side);
 		if (kindOf(event) === idOf.messageSent) this.addMessage(event);
 	}
 
 	/** Adds the message of a send event to this side. */
 	addMessage(event: StoredEvent): void {
-		this.#cone.addMessage({ from: nodeOf(event), sequence: wordOf(event, sentSequence), side: this.#name });
+		this.#cone.addMessage({ from: nodeOf(event), sequence: wordOf(event, sentSequenceOffset), side: this.#side });
 	}
 }
 
 /** The known route of the origin's message: its vertex if the origin is a forward event. */
 function initialRoute(origin: StoredEvent): number[] {
-	return kindOf(origin) === idOf.messageForwarded ? [wordOf(origin, forwardedVertex)] : [];
+	return kindOf(origin) === idOf.messageForwarded ? [wordOf(origin, forwardedVertexOffset)] : [];
 }
 
 function isCommandEffect(event: StoredEvent): boolean {
-	if (kindOf(event) === idOf.messageDropped) return commandDropReasons.has(dropReasons[wordOf(event, droppedReason)]);
+	if (kindOf(event) === idOf.messageDropped) return commandDropReasons.has(dropReasons[wordOf(event, dropReasonOffset)]);
 	return controlKinds.has(kindOf(event)) && !commandKinds.has(kindOf(event));
 }
 
@@ -129,7 +130,8 @@ async function scanPast(context: ScanContext, origin: StoredEvent, side: ConeSid
 	/** Time of the fault whose command the backward scan will reach next; -1 if none. */
 	let commandUs = controlKinds.has(kindOf(origin)) && !commandKinds.has(kindOf(origin)) ? atUsOf(origin) : -1;
 	const trackMessage = (event: StoredEvent): void => {
-		if (kindOf(event) === idOf.messageDelivered) side.messages.set(deliveredKey(event), { copy: wordOf(event, deliveredCopy), to: nodeOf(event), via: [] });
+		if (kindOf(event) === idOf.messageDelivered)
+			side.messages.set(deliveredKey(event), { copy: wordOf(event, deliveredCopyOffset), to: nodeOf(event), via: [] });
 	};
 	const originKey = networkMessageKey(origin);
 	if (originKey !== null) side.messages.set(originKey, { copy: null, to: -1, via: initialRoute(origin) });
@@ -142,8 +144,8 @@ async function scanPast(context: ScanContext, origin: StoredEvent, side: ConeSid
 		if (key !== null) {
 			const message = side.messages.get(key);
 			if (message === undefined || kind === idOf.messageDropped) return false;
-			if (kind === idOf.messageForwarded && (message.copy === null || message.copy === wordOf(event, forwardedCopy)))
-				message.via.unshift(wordOf(event, forwardedVertex));
+			if (kind === idOf.messageForwarded && (message.copy === null || message.copy === wordOf(event, forwardedCopyOffset)))
+				message.via.unshift(wordOf(event, forwardedVertexOffset));
 			side.addEvent(event);
 			return false;
 		}
@@ -169,7 +171,7 @@ async function scanFuture(context: ScanContext, origin: StoredEvent, side: ConeS
 	let commandUs = kindOf(origin) === idOf.commandApplied ? atUsOf(origin) : -1;
 	const trackMessage = (event: StoredEvent): void => {
 		if (kindOf(event) !== idOf.messageSent) return;
-		side.messages.set(sentKey(event), { copy: null, to: wordOf(event, sentTo), via: [] });
+		side.messages.set(sentKey(event), { copy: null, to: wordOf(event, sentToOffset), via: [] });
 		side.addMessage(event);
 	};
 	const originKey = networkMessageKey(origin);
@@ -185,14 +187,14 @@ async function scanFuture(context: ScanContext, origin: StoredEvent, side: ConeS
 			const message = side.messages.get(key);
 			if (commandUs >= 0) side.addEvent(event);
 			if (message === undefined || commandUs >= 0) return false;
-			if (kind === idOf.messageForwarded) message.via.push(wordOf(event, forwardedVertex));
+			if (kind === idOf.messageForwarded) message.via.push(wordOf(event, forwardedVertexOffset));
 			side.addEvent(event);
 			return false;
 		}
 		if (commandUs >= 0) side.addChangedLink(event);
 		const message = kind === idOf.messageDelivered ? side.messages.get(deliveredKey(event)) : undefined;
 		if (message === undefined && commandUs < 0 && (nodeOf(event) < 0 || !side.nodes.has(nodeOf(event)))) return false;
-		if (message !== undefined) side.addRoute(event, wordOf(event, deliveredFrom), { ...message, to: nodeOf(event) });
+		if (message !== undefined) side.addRoute(event, wordOf(event, deliveredFromOffset), { ...message, to: nodeOf(event) });
 		if (nodeOf(event) >= 0) side.addNode(nodeOf(event));
 		trackMessage(event);
 		side.addEvent(event);
@@ -210,8 +212,8 @@ export async function causalityOf(context: ScanContext, index: number, limit: nu
 	const origin = eventAt(log, index);
 	if (origin !== undefined) {
 		if (networkMessageKey(origin) === null) cone.addNode(nodeOf(origin), "both");
-		const link = linkOffsets.get(kindOf(origin));
-		if (link !== undefined) cone.addLink(wordOf(origin, link), "both");
+		const linkOffset = linkOffsets.get(kindOf(origin));
+		if (linkOffset !== undefined) cone.addLink(wordOf(origin, linkOffset), "both");
 		await scanPast(context, origin, past);
 		await scanFuture(context, origin, future);
 	}

@@ -60,7 +60,7 @@ function fitToPeriod(subject: ParsedValue["subject"], periodUs: number): ParsedV
 	return { ...subject, overUs: Math.min(subject.overUs, longestUs) };
 }
 
-function curveOf(expression: string, inputs: { readonly plan: Plan; readonly registry: ServiceRegistry }): Curve {
+function parseCurve(expression: string, inputs: { readonly plan: Plan; readonly registry: ServiceRegistry }): Curve {
 	const value = parseValueExpression(expression, inputs.plan);
 	if (value.when.from.kind !== "at" || value.when.from.us !== 0 || value.when.to.kind !== "end")
 		throw new GrammarError("check-invalid", "a chart shows every time; leave out after, before and between", 0, "");
@@ -72,21 +72,21 @@ export async function chartOf(
 	{ fromUs, toUs, points, expressions }: ChartRequest,
 	inputs: { readonly plan: Plan; readonly registry: ServiceRegistry; readonly reachUs: number },
 ): Promise<CallReply<"log.chart">> {
-	const curves = expressions.map((expression) => tryParse(() => curveOf(expression, inputs)));
+	const curves = expressions.map((expression) => tryParse(() => parseCurve(expression, inputs)));
 	const validCurves = curves.flatMap(({ value }) => value ?? []);
 	const stepUs = (toUs - fromUs) / points;
-	const startOf = (period: number): number => Math.ceil(fromUs + period * stepUs);
+	const periodStartUs = (period: number): number => Math.ceil(fromUs + period * stepUs);
 	let period = -1;
 	const nextPeriod = (): void => {
-		const endUs = Math.min(startOf(period + 1), inputs.reachUs);
-		if (period >= 0) for (const { numbers, fold } of validCurves) numbers.push(startOf(period) < inputs.reachUs ? fold.read(endUs).number : null);
+		const endUs = Math.min(periodStartUs(period + 1), inputs.reachUs);
+		if (period >= 0) for (const { numbers, fold } of validCurves) numbers.push(periodStartUs(period) < inputs.reachUs ? fold.read(endUs).number : null);
 		period++;
-		for (const curve of validCurves) curve.begin(startOf(period), Math.max(startOf(period), startOf(period + 1) - 1));
+		for (const curve of validCurves) curve.begin(periodStartUs(period), Math.max(periodStartUs(period), periodStartUs(period + 1) - 1));
 	};
 	nextPeriod();
 	const range = { fromUs: validCurves.some(({ isState }) => isState) ? 0 : fromUs, toUs };
 	await scanInSlices(context, range, (event) => {
-		while (period < points && atUsOf(event) >= startOf(period + 1)) nextPeriod();
+		while (period < points && atUsOf(event) >= periodStartUs(period + 1)) nextPeriod();
 		if (period === points) return true;
 		applyToFolds(
 			validCurves.flatMap(({ fold }) => fold),

@@ -6,7 +6,7 @@ import { atUsOf, type OpenLog } from "../session-store/log-location.ts";
 import type { StoredEvent } from "../session-store/reader.ts";
 import { textOf } from "./pages.ts";
 
-function isSame(a: StoredEvent, b: StoredEvent): boolean {
+function isSameEvent(a: StoredEvent, b: StoredEvent): boolean {
 	const length = a.words[a.start + recordLengthWord] as number;
 	if (a.index !== b.index || (b.words[b.start + recordLengthWord] as number) !== length) return false;
 	for (let i = 0; i < length; i++) if (a.words[a.start + i] !== b.words[b.start + i]) return false;
@@ -28,45 +28,45 @@ const blockCostEvents = 256;
 /** Compares block digests and returns the first event index of the first differing block. */
 async function firstDifferingBlock({ logs, sliceEvents, yieldControl }: ComparisonContext, eventCount: number): Promise<number> {
 	const sliceBlocks = Math.max(1, Math.floor(sliceEvents / blockCostEvents));
-	for (let sameEvents = 0; ; await yieldControl()) {
-		const [here, there] = logs();
-		if (here.session.header.digestHeader !== there.session.header.digestHeader) return 0;
-		const others = there.session.blocks({ branch: there.branch, fromIndex: sameEvents });
+	for (let sameEventCount = 0; ; await yieldControl()) {
+		const [thisLog, otherLog] = logs();
+		if (thisLog.session.header.digestHeader !== otherLog.session.header.digestHeader) return 0;
+		const otherBlocks = otherLog.session.blocks({ branch: otherLog.branch, fromIndex: sameEventCount });
 		let budget = sliceBlocks;
-		for (const block of here.session.blocks({ branch: here.branch, fromIndex: sameEvents })) {
+		for (const block of thisLog.session.blocks({ branch: thisLog.branch, fromIndex: sameEventCount })) {
 			if (budget-- === 0) break;
-			const other = others.next();
+			const other = otherBlocks.next();
 			if (other.done === true || other.value.eventCount !== block.eventCount || !sameBytes(other.value.digest, block.digest)) return block.firstIndex;
-			sameEvents = block.firstIndex + block.eventCount;
+			sameEventCount = block.firstIndex + block.eventCount;
 		}
-		if (budget >= 0 || sameEvents >= eventCount) return Math.min(sameEvents, eventCount);
+		if (budget >= 0 || sameEventCount >= eventCount) return Math.min(sameEventCount, eventCount);
 	}
 }
 
 /** Compares the events that both logs had at the start of the call. */
 export async function compareLogs(context: ComparisonContext): Promise<CallReply<"log.compare">> {
-	const [hereCount, thereCount] = context.logs().map(({ eventCount }) => eventCount) as [number, number];
+	const [thisEventCount, otherEventCount] = context.logs().map(({ eventCount }) => eventCount) as [number, number];
 	const summarise = (event: StoredEvent | undefined, log: OpenLog): { index: number; atUs: number; text: string } | null =>
 		event === undefined ? null : { index: event.index, atUs: atUsOf(event), text: textOf(event, log.session.plan).slice(0, 1_000) };
-	let sameEvents = await firstDifferingBlock(context, hereCount);
+	let sameEvents = await firstDifferingBlock(context, thisEventCount);
 	for (;;) {
-		const [here, there] = context.logs();
-		const others = there.session.events({ branch: there.branch, fromIndex: sameEvents, toIndex: thereCount - 1 });
+		const [thisLog, otherLog] = context.logs();
+		const otherEvents = otherLog.session.events({ branch: otherLog.branch, fromIndex: sameEvents, toIndex: otherEventCount - 1 });
 		let budget = context.sliceEvents;
 		let isAtEnd = true;
-		for (const event of here.session.events({ branch: here.branch, fromIndex: sameEvents, toIndex: hereCount - 1 })) {
+		for (const event of thisLog.session.events({ branch: thisLog.branch, fromIndex: sameEvents, toIndex: thisEventCount - 1 })) {
 			if (budget-- === 0) {
 				isAtEnd = false;
 				break;
 			}
-			const other = others.next();
-			if (other.done === true || !isSame(event, other.value))
-				return { sameEvents, here: summarise(event, here), there: summarise(other.done === true ? undefined : other.value, there) };
+			const other = otherEvents.next();
+			if (other.done === true || !isSameEvent(event, other.value))
+				return { sameEvents, here: summarise(event, thisLog), there: summarise(other.done === true ? undefined : other.value, otherLog) };
 			sameEvents = event.index + 1;
 		}
 		if (isAtEnd) {
-			const extra = others.next();
-			return { sameEvents, here: null, there: summarise(extra.done === true ? undefined : extra.value, there) };
+			const extra = otherEvents.next();
+			return { sameEvents, here: null, there: summarise(extra.done === true ? undefined : extra.value, otherLog) };
 		}
 		await context.yieldControl();
 	}

@@ -28,21 +28,21 @@ function controlEventIndexes(log: MemoryLog, fromUs: number, toUs: number): read
 describe("with more faults than the response limit", () => {
 	test("the latest faults are returned and older ones are counted", () => {
 		const log = new MemoryLog("ping", { untilUs: 1_000_000, story: slowCommands(700) });
-		const all = controlEventIndexes(log, 0, 1_000_000);
-		expect(all.length).toBeGreaterThan(1_400);
+		const allIndexes = controlEventIndexes(log, 0, 1_000_000);
+		expect(allIndexes.length).toBeGreaterThan(1_400);
 		const result = queryDensity(log, { fromUs: 0, toUs: 1_000_000 });
-		expect(result.faults.map(({ index }) => index)).toEqual(all.slice(-1_000));
-		expect(result.faultsOmitted).toBe(all.length - 1_000);
+		expect(result.faults.map(({ index }) => index)).toEqual(allIndexes.slice(-1_000));
+		expect(result.faultsOmitted).toBe(allIndexes.length - 1_000);
 		expect(result.bandsOmitted).toBe(700 - result.bands.length);
 		expect(queryDensity(log, { fromUs: 600_000, toUs: 1_000_000 })).toMatchObject({ faultsOmitted: 0, bandsOmitted: 0 });
 	});
 
 	test("faults evicted from the index are still counted", () => {
 		const log = new MemoryLog("ping", { untilUs: 11_000_000, story: slowCommands(10_500) });
-		const all = controlEventIndexes(log, 0, 11_000_000);
-		expect(all.length).toBeGreaterThan(20_000);
+		const allIndexes = controlEventIndexes(log, 0, 11_000_000);
+		expect(allIndexes.length).toBeGreaterThan(20_000);
 		const result = queryDensity(log, { fromUs: 0, toUs: 11_000_000 });
-		expect(result.faults.map(({ index }) => index)).toEqual(all.slice(-1_000));
-		expect(result.faultsOmitted).toBe(all.length - 1_000);
+		expect(result.faults.map(({ index }) => index)).toEqual(allIndexes.slice(-1_000));
+		expect(result.faultsOmitted).toBe(allIndexes.length - 1_000);
 	});
 });

@@ -1,6 +1,6 @@
 /**
- * Event counts by node and time at any zoom level. The log is read once into a fixed number of buckets, which widen as it grows.
- * Long ranges are answered from these buckets, short ones from the events. Memory depends only on the node count.
+ * Event counts by node and time at any zoom level. The log is read once into a fixed number of base buckets, which widen as it
+ * grows. Long ranges are answered from these buckets, short ones from the events. Memory depends only on the node count.
  */
 import type { CallReply } from "../../shared/contract/calls.ts";
 import { bandsMax } from "../../shared/contract/log-calls.ts";
@@ -14,8 +14,8 @@ import type { StoredEvent } from "../session-store/reader.ts";
 
 type Fault = CallReply<"log.density">["faults"][number];
 
-const baseBuckets = 4_096;
-const firstBaseUs = 64;
+const baseBucketCount = 4_096;
+const initialBaseBucketUs = 64;
 /** The index retains between one and two times this many recent faults. */
 const faultsRetained = 10_000;
 const faultsReturnedMax = 1_000;
@@ -32,7 +32,7 @@ export class DensityIndex {
 	readonly #nodeCount: number;
 	/** One lane of buckets per node, plus a last lane for lost messages. */
 	readonly #counts: Uint32Array;
-	#baseUs = firstBaseUs;
+	#baseBucketUs = initialBaseBucketUs;
 	readonly #faults: Fault[] = [];
 	#evictedFaultCount = 0;
 	/** Time of the latest evicted fault. */
@@ -43,7 +43,7 @@ export class DensityIndex {
 	constructor(plan: Plan) {
 		this.#nodeCount = plan.nodes.length;
 		this.#bands = new BandFold(plan);
-		this.#counts = new Uint32Array((this.#nodeCount + 1) * baseBuckets);
+		this.#counts = new Uint32Array((this.#nodeCount + 1) * baseBucketCount);
 	}
 
 	/** Number of events indexed so far. */
@@ -61,18 +61,18 @@ export class DensityIndex {
 
 	#apply(event: StoredEvent, { session: { plan } }: OpenLog): void {
 		const atUs = atUsOf(event);
-		while (atUs >= this.#baseUs * baseBuckets) this.#widen();
-		const bucket = Math.floor(atUs / this.#baseUs);
+		while (atUs >= this.#baseBucketUs * baseBucketCount) this.#widen();
+		const bucket = Math.floor(atUs / this.#baseBucketUs);
 		const node = nodeOf(event);
 		const kind = kindOf(event);
-		if (node >= 0 && node < this.#nodeCount) increment(this.#counts, node * baseBuckets + bucket);
-		if (kind === idOf.messageDropped) increment(this.#counts, this.#nodeCount * baseBuckets + bucket);
-		const name = eventKindById[kind];
-		if (name === undefined || eventSchema[name].class !== "control") return;
+		if (node >= 0 && node < this.#nodeCount) increment(this.#counts, node * baseBucketCount + bucket);
+		if (kind === idOf.messageDropped) increment(this.#counts, this.#nodeCount * baseBucketCount + bucket);
+		const kindName = eventKindById[kind];
+		if (kindName === undefined || eventSchema[kindName].class !== "control") return;
 		const decoded = decodeRecord(event.words, event.start);
 		if (typeof decoded === "string") return;
 		this.#bands.take(decoded, event.index);
-		this.#faults.push({ index: event.index, atUs, kind: name, node, text: eventText(decoded, plan).slice(0, 1_000) });
+		this.#faults.push({ index: event.index, atUs, kind: kindName, node, text: eventText(decoded, plan).slice(0, 1_000) });
 		if (this.#faults.length > 2 * faultsRetained) this.#evictOldFaults();
 	}
 
@@ -85,11 +85,11 @@ export class DensityIndex {
 	/** Doubles the bucket width. */
 	#widen(): void {
 		for (let lane = 0; lane <= this.#nodeCount; lane++) {
-			const counts = this.#counts.subarray(lane * baseBuckets, (lane + 1) * baseBuckets);
-			for (let i = 0; i < baseBuckets / 2; i++) counts[i] = (counts[2 * i] as number) + (counts[2 * i + 1] as number);
-			counts.fill(0, baseBuckets / 2);
+			const counts = this.#counts.subarray(lane * baseBucketCount, (lane + 1) * baseBucketCount);
+			for (let i = 0; i < baseBucketCount / 2; i++) counts[i] = (counts[2 * i] as number) + (counts[2 * i + 1] as number);
+			counts.fill(0, baseBucketCount / 2);
 		}
-		this.#baseUs *= 2;
+		this.#baseBucketUs *= 2;
 	}
 
 	query(log: OpenLog, { fromUs, toUs, buckets, nodes }: DensityRange): CallReply<"log.density"> {
@@ -97,7 +97,7 @@ export class DensityIndex {
 		const bucketUs = Math.max(1, toUs - fromUs + 1) / buckets;
 		const counts = new Uint32Array(lanes.length * buckets);
 		const lost = new Uint32Array(buckets);
-		if (bucketUs >= this.#baseUs) this.#resample({ fromUs, bucketUs, buckets, lanes, counts, lost });
+		if (bucketUs >= this.#baseBucketUs) this.#resample({ fromUs, bucketUs, buckets, lanes, counts, lost });
 		else countEvents(log, { fromUs, toUs, bucketUs, buckets, lanes, counts, lost });
 		const inRange = this.#faults.filter(({ atUs }) => atUs >= fromUs && atUs <= toUs);
 		const faults = inRange.slice(-faultsReturnedMax);
@@ -108,18 +108,18 @@ export class DensityIndex {
 	}
 
 	/** Adds each base bucket entirely to the result bucket in which it starts. */
-	#resample({ fromUs, bucketUs, buckets, lanes, counts, lost }: Target): void {
-		const first = Math.max(0, Math.floor(fromUs / this.#baseUs));
-		for (let base = first; base < baseBuckets; base++) {
-			const bucket = Math.floor(Math.max(0, base * this.#baseUs - fromUs) / bucketUs);
+	#resample({ fromUs, bucketUs, buckets, lanes, counts, lost }: ResultBuckets): void {
+		const first = Math.max(0, Math.floor(fromUs / this.#baseBucketUs));
+		for (let base = first; base < baseBucketCount; base++) {
+			const bucket = Math.floor(Math.max(0, base * this.#baseBucketUs - fromUs) / bucketUs);
 			if (bucket >= buckets) break;
-			for (const [lane, node] of lanes.entries()) add(counts, lane * buckets + bucket, this.#counts[node * baseBuckets + base] as number);
-			add(lost, bucket, this.#counts[this.#nodeCount * baseBuckets + base] as number);
+			for (const [lane, node] of lanes.entries()) add(counts, lane * buckets + bucket, this.#counts[node * baseBucketCount + base] as number);
+			add(lost, bucket, this.#counts[this.#nodeCount * baseBucketCount + base] as number);
 		}
 	}
 }
 
-interface Target {
+interface ResultBuckets {
 	readonly fromUs: number;
 	readonly bucketUs: number;
 	readonly buckets: number;
@@ -136,11 +136,11 @@ function increment(counts: Uint32Array, index: number): void {
 	add(counts, index, 1);
 }
 
-function countEvents(log: OpenLog, { fromUs, toUs, bucketUs, buckets, lanes, counts, lost }: Target & { readonly toUs: number }): void {
-	const laneOf = new Map(lanes.map((node, lane) => [node, lane]));
+function countEvents(log: OpenLog, { fromUs, toUs, bucketUs, buckets, lanes, counts, lost }: ResultBuckets & { readonly toUs: number }): void {
+	const laneByNode = new Map(lanes.map((node, lane) => [node, lane]));
 	for (const event of log.session.events({ branch: log.branch, fromUs, toUs, toIndex: log.eventCount - 1 })) {
 		const bucket = Math.min(buckets - 1, Math.floor((atUsOf(event) - fromUs) / bucketUs));
-		const lane = laneOf.get(nodeOf(event));
+		const lane = laneByNode.get(nodeOf(event));
 		if (lane !== undefined) increment(counts, lane * buckets + bucket);
 		if (kindOf(event) === idOf.messageDropped) increment(lost, bucket);
 	}

@@ -8,7 +8,7 @@ import type { ExportFilter } from "../export/source.ts";
 import type { OpenLog } from "../session-store/log-location.ts";
 import type { ProgressListener, QueryParams } from "./reader-protocol.ts";
 
-function searchOf(line: string | null, log: OpenLog): SearchQuery | undefined {
+function parseOptionalSearch(line: string | null, log: OpenLog): SearchQuery | undefined {
 	if (line === null || line.trim() === "") return undefined;
 	const search = parseSearch(line, log.session.plan);
 	if (isSearchError(search)) throw new QuorateError("usage", `Error in the search: ${search.message}`);
@@ -21,7 +21,7 @@ export async function exportLog(
 	{ request, target, onProgress }: { readonly request: QueryParams<"export">["request"]; readonly target: string; readonly onProgress: ProgressListener },
 ): Promise<{ readonly bytes: number }> {
 	const { format, fromUs, toUs, kinds, nodes, drawing } = request;
-	const search = searchOf(request.search, log);
+	const search = parseOptionalSearch(request.search, log);
 	const filter: ExportFilter = {
 		branch: log.branch,
 		...(fromUs === null ? {} : { fromUs }),

@@ -7,7 +7,7 @@ import { FileSummaries } from "../run/file-summaries.ts";
 import { compile, guideOfIdenticalLab, type LabText, readCatalogue, readLab, readLabFile, stripFileName } from "../run/lab-catalog.ts";
 import { clusterThumbnailOf } from "./cluster-thumbnail.ts";
 
-const invalidShownMax = 100;
+const invalidLabsListedMax = 100;
 const problemCharsMax = 4_000;
 
 export interface ListOptions {
@@ -19,13 +19,16 @@ export interface ListOptions {
 
 /** Compiles each lab for its thumbnail. That costs no more than describing it, because YAML parsing dominates both. */
 export function listLabs(registry: ServiceRegistry, { folder, summaries = new FileSummaries() }: ListOptions = {}): CallReply<"labs.list"> {
-	const summaryOf = (lab: LabText, id: string) => {
+	const summariseLab = (lab: LabText, id: string) => {
 		const { plan, description } = compile(lab, registry, {});
 		const { title, shows, durationUs, topic, place } = description;
 		return { id, title, shows, durationUs, topic, place, cluster: clusterThumbnailOf(plan) };
 	};
-	const { labs, invalid } = readCatalogue((lab, id) => summaries.getOrCompute({ kind: "lab", id, text: lab.text }, () => summaryOf(lab, id)), folder);
-	return { labs: [...labs], invalid: invalid.slice(0, invalidShownMax).map(({ file, problem }) => ({ file, problem: problem.slice(0, problemCharsMax) })) };
+	const { labs, invalid } = readCatalogue((lab, id) => summaries.getOrCompute({ kind: "lab", id, text: lab.text }, () => summariseLab(lab, id)), folder);
+	return {
+		labs: [...labs],
+		invalid: invalid.slice(0, invalidLabsListedMax).map(({ file, problem }) => ({ file, problem: problem.slice(0, problemCharsMax) })),
+	};
 }
 
 /** A lab as stored in a session. */

@@ -39,7 +39,7 @@ function record(path: string, story: readonly string[]): number {
 }
 
 const range = { fromUs: 0, toUs: 2_000_000 };
-const page = { fromIndex: 0, toIndex: null, fromUs: null, toUs: null, kinds: null, nodes: null, text: null, limit: 10, backwards: false };
+const pageRequest = { fromIndex: 0, toIndex: null, fromUs: null, toUs: null, kinds: null, nodes: null, text: null, limit: 10, backwards: false };
 const noProgress = (): never => expect.unreachable("unexpected progress report");
 const noYield = (): Promise<void> => Promise.reject(new Error("unexpected yield"));
 const unslicedHooks: QueryHooks = { onProgress: noProgress, yieldControl: noYield };
@@ -50,68 +50,68 @@ const queryUnsliced = <Name extends QueryName>(query: Name, params: QueryParams<
 
 test("a first read is sliced, lets other queries interleave, and matches an unsliced read", async () => {
 	const progress: (readonly [done: number, total: number])[] = [];
-	let yields = 0;
+	let yieldCount = 0;
 	const reader = new LogReader({ registry, sliceEvents: 1_000 });
 	const yieldControl = async (): Promise<void> => {
-		yields++;
-		expect(await reader.handle("log.events", { location, request: page }, unslicedHooks)).toMatchObject({ nextIndex: 10 });
+		yieldCount++;
+		expect(await reader.handle("log.events", { location, request: pageRequest }, unslicedHooks)).toMatchObject({ nextIndex: 10 });
 	};
 	const request = { ...range, buckets: 50, nodes: null };
 	const sliced = await reader.handle("log.density", { location, request }, { onProgress: (done, total) => void progress.push([done, total]), yieldControl });
 	expect(eventCount).toBeGreaterThan(3_000);
-	const slices = Math.ceil(eventCount / 1_000);
-	expect(progress).toEqual(Array.from({ length: slices }, (_, slice) => [Math.min(eventCount, (slice + 1) * 1_000), eventCount]));
-	expect(yields).toBe(progress.length - 1);
+	const sliceCount = Math.ceil(eventCount / 1_000);
+	expect(progress).toEqual(Array.from({ length: sliceCount }, (_, slice) => [Math.min(eventCount, (slice + 1) * 1_000), eventCount]));
+	expect(yieldCount).toBe(progress.length - 1);
 	expect(sliced).toEqual(await queryUnsliced("log.density", { location, request }));
 	// The index is cached, so a second query does not yield.
 	await reader.handle("log.density", { location, request }, unslicedHooks);
 });
 
 /** Every query whose first scan may cover the whole log. */
-const scans = {
+const scanRequests = {
 	"log.density": { ...range, buckets: 50, nodes: null },
 	"log.view": { atUs: 1_999_999 },
 	"log.board": { atUs: null, names: [0, 1, 2] },
 	"log.traces": { ...range, order: "latest", limit: 500 },
 	"log.spans": { traceNode: 0, traceSequence: -1 },
 	"log.series": { ...range, points: 20, nodes: null },
-	"log.events": { ...page, kinds: ["nodeCrashed" as const] },
+	"log.events": { ...pageRequest, kinds: ["nodeCrashed" as const] },
 	// Scans back to the first event and forward to the last.
 	"log.causality": { index: 3_000, limit: 20_000 },
 	"log.messages": { ...range, nodes: null, limit: 5_000 },
 	"log.xray": { ...range, traceNode: 0, traceSequence: -1 },
 } as const;
-type ScanQuery = keyof typeof scans;
-const queries = Object.keys(scans) as ScanQuery[];
-const paramsOf = (query: ScanQuery): QueryParams<ScanQuery> => ({ location, request: scans[query] }) as unknown as QueryParams<ScanQuery>;
+type ScanQuery = keyof typeof scanRequests;
+const queries = Object.keys(scanRequests) as ScanQuery[];
+const paramsOf = (query: ScanQuery): QueryParams<ScanQuery> => ({ location, request: scanRequests[query] }) as unknown as QueryParams<ScanQuery>;
 
 describe.each(queries)("%s", (query) => {
 	test("gives the unsliced result, even if the file is closed between slices", async () => {
 		const sliceEvents = 500;
 		for (const isClosed of [false, true]) {
 			const reader = new LogReader({ registry, sliceEvents });
-			let yields = 0;
+			let yieldCount = 0;
 			const yieldControl = async (): Promise<void> => {
-				yields++;
+				yieldCount++;
 				// Closes the file and drops its cached indexes.
 				if (isClosed) await reader.handle("forget", { path: location.path }, unslicedHooks);
 			};
 			const sliced = await reader.handle(query, paramsOf(query), { onProgress: () => {}, yieldControl });
 			expect(sliced).toEqual(await queryUnsliced(query, paramsOf(query)));
-			expect([yields >= Math.floor(eventCount / sliceEvents) - 1, yields <= Math.ceil(eventCount / sliceEvents)]).toEqual([true, true]);
+			expect([yieldCount >= Math.floor(eventCount / sliceEvents) - 1, yieldCount <= Math.ceil(eventCount / sliceEvents)]).toEqual([true, true]);
 		}
 	});
 
 	test("stops when cancelled", async () => {
 		const reader = new LogReader({ registry, sliceEvents: 500 });
-		const read = vi.spyOn(Session.prototype, "events");
-		let yields = 0;
-		const yieldControl = (): Promise<void> => (++yields < 2 ? Promise.resolve() : Promise.reject(new QuorateError("cancelled", "Cancelled")));
+		const eventsSpy = vi.spyOn(Session.prototype, "events");
+		let yieldCount = 0;
+		const yieldControl = (): Promise<void> => (++yieldCount < 2 ? Promise.resolve() : Promise.reject(new QuorateError("cancelled", "Cancelled")));
 		await expect(reader.handle(query, paramsOf(query), { onProgress: () => {}, yieldControl })).rejects.toMatchObject({ code: "cancelled" });
 		// One read per slice, or per block when scanning backwards, plus the lookup of the first or last event.
-		expect(read.mock.calls.length).toBeLessThanOrEqual(5);
-		expect(yields).toBe(2);
-		read.mockRestore();
+		expect(eventsSpy.mock.calls.length).toBeLessThanOrEqual(5);
+		expect(yieldCount).toBe(2);
+		eventsSpy.mockRestore();
 	});
 });
 
@@ -124,13 +124,13 @@ test("concurrent queries for different times each get their own result", async (
 });
 
 test("a backward page is the same when sliced", async () => {
-	const request = { ...page, fromIndex: null, backwards: true, text: "web-3", limit: 50 };
-	let yields = 0;
-	const yieldControl = async (): Promise<void> => void yields++;
+	const request = { ...pageRequest, fromIndex: null, backwards: true, text: "web-3", limit: 50 };
+	let yieldCount = 0;
+	const yieldControl = async (): Promise<void> => void yieldCount++;
 	const sliced = await new LogReader({ registry, sliceEvents: 800 }).handle("log.events", { location, request }, { onProgress: () => {}, yieldControl });
 	expect(sliced).toEqual(await queryUnsliced("log.events", { location, request }));
 	// Text search costs more per event, so its slices are shorter.
-	expect(yields).toBeGreaterThan(2);
+	expect(yieldCount).toBeGreaterThan(2);
 });
 
 describe("log comparison", () => {
@@ -140,25 +140,25 @@ describe("log comparison", () => {
 			rmSync(other, { force: true });
 			const otherCount = record(other, command === null ? [] : [command]);
 			const params = { location, other: { ...location, path: other, committedEvents: otherCount } };
-			let yields = 0;
-			const yieldControl = async (): Promise<void> => void yields++;
+			let yieldCount = 0;
+			const yieldControl = async (): Promise<void> => void yieldCount++;
 			const sliced = await new LogReader({ registry, sliceEvents: 256 }).handle("log.compare", params, { onProgress: noProgress, yieldControl });
 			expect(sliced).toEqual(await queryUnsliced("log.compare", params));
 			expect(sliced.here === null).toBe(command === null);
 			// One block per slice.
-			expect(yields).toBeGreaterThanOrEqual(Math.floor(sliced.sameEvents / 1_024) - 1);
+			expect(yieldCount).toBeGreaterThanOrEqual(Math.floor(sliced.sameEvents / 1_024) - 1);
 		}
 	});
 
 	test("stops when cancelled", async () => {
 		const yieldControl = (): Promise<void> => Promise.reject(new QuorateError("cancelled", "Cancelled"));
-		const blocks = vi.spyOn(Session.prototype, "blocks");
+		const blocksSpy = vi.spyOn(Session.prototype, "blocks");
 		await expect(
 			new LogReader({ registry, sliceEvents: 256 }).handle("log.compare", { location, other: location }, { onProgress: noProgress, yieldControl }),
 		).rejects.toMatchObject({
 			code: "cancelled",
 		});
-		expect(blocks).toHaveBeenCalledTimes(2);
-		blocks.mockRestore();
+		expect(blocksSpy).toHaveBeenCalledTimes(2);
+		blocksSpy.mockRestore();
 	});
 });

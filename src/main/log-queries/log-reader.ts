@@ -43,7 +43,7 @@ import { xrayOf } from "./xray.ts";
 
 const notesReturnedMax = 100_000;
 /** Events per slice of a long scan; a slice takes some tens of milliseconds. */
-const sliceEvents = 32_768;
+const defaultSliceEvents = 32_768;
 
 export interface LogReaderDependencies {
 	readonly registry: ServiceRegistry;
@@ -56,10 +56,10 @@ export class LogReader {
 	readonly #sliceEvents: number;
 	readonly #summaries = FileSummaries.fromBuild();
 
-	constructor({ registry, sliceEvents: slice = sliceEvents }: LogReaderDependencies) {
+	constructor({ registry, sliceEvents = defaultSliceEvents }: LogReaderDependencies) {
 		this.#registry = registry;
 		this.#logs = new OpenLogs(registry);
-		this.#sliceEvents = slice;
+		this.#sliceEvents = sliceEvents;
 	}
 
 	/** @throws QuorateError */
@@ -78,9 +78,9 @@ export class LogReader {
 		},
 		"log.causality": ({ location, request: { index, limit } }, hooks) => causalityOf(this.#scanContext(location, hooks), index, limit),
 		"log.density": async ({ location, request }, { onProgress, yieldControl }) => {
-			requireOrder(request);
+			requireValidRange(request);
 			let log = this.#logs.open(location);
-			requireSize(request.buckets * (request.nodes?.length ?? log.session.plan.nodes.length) * 4);
+			requireResultSize(request.buckets * (request.nodes?.length ?? log.session.plan.nodes.length) * 4);
 			const { density } = this.#logs.learnt(location, log);
 			const isLong = log.eventCount - density.eventCount > this.#sliceEvents;
 			while (!density.advance(log, this.#sliceEvents)) {
@@ -93,19 +93,19 @@ export class LogReader {
 			return density.query(log, request);
 		},
 		"log.messages": ({ location, request }, hooks) => {
-			requireOrder(request);
+			requireValidRange(request);
 			return messagesWithin(this.#scanContext(location, hooks), request);
 		},
 		"log.view": async ({ location, request: { atUs } }, hooks) => {
-			const { log, instants } = await this.#advanceIndex(location, atUs, hooks);
-			return instants.at(log, atUs);
+			const { log, stateIndex } = await this.#advanceIndex(location, atUs, hooks);
+			return stateIndex.at(log, atUs);
 		},
 		"log.board": async ({ location, request }, hooks) => {
-			const { log, instants } = await this.#advanceIndex(location, request.atUs ?? lastEventUs(this.#logs.open(location)), hooks);
-			return instants.factsAt(log, request);
+			const { log, stateIndex } = await this.#advanceIndex(location, request.atUs ?? lastEventUs(this.#logs.open(location)), hooks);
+			return stateIndex.factsAt(log, request);
 		},
 		"log.traces": async ({ location, request }, hooks) => {
-			requireOrder(request);
+			requireValidRange(request);
 			const fold = new TraceFold(request);
 			await scanInSlices(this.#scanContext(location, hooks), { fromUs: request.fromUs }, (event) => fold.apply(event));
 			return fold.result();
@@ -117,11 +117,11 @@ export class LogReader {
 		},
 		"log.xray": ({ location, request }, hooks) => xrayOf(this.#scanContext(location, hooks), request),
 		"log.series": async ({ location, request }, hooks) => {
-			requireOrder(request);
+			requireValidRange(request);
 			const { session } = this.#logs.open(location);
 			const { plan } = session;
 			const { untilUs: reachUs } = session.head(location.branch);
-			requireSize(request.points * (request.nodes?.length ?? plan.nodes.length) * 8);
+			requireResultSize(request.points * (request.nodes?.length ?? plan.nodes.length) * 8);
 			const fold = new SeriesFold(plan, request);
 			const { fromUs, toUs } = request;
 			await scanInSlices(this.#scanContext(location, hooks), { fromUs, toUs }, (event) => {
@@ -131,7 +131,7 @@ export class LogReader {
 			return fold.result(reachUs);
 		},
 		"log.clocks": ({ location, request }) => {
-			requireOrder(request);
+			requireValidRange(request);
 			const log = this.#logs.open(location);
 			const nodes = (request.nodes ?? log.session.plan.nodes.map((_, node) => node)).filter((node) => node < log.session.plan.nodes.length);
 			const grid = { fromUs: request.fromUs, stepUs: (request.toUs - request.fromUs) / (request.points - 1), points: request.points };
@@ -139,7 +139,7 @@ export class LogReader {
 			return { ...grid, nodes, wallUs: new Uint8Array(wallTimesUs.buffer) };
 		},
 		"log.chart": ({ location, request }, hooks) => {
-			requireOrder(request);
+			requireValidRange(request);
 			const { session } = this.#logs.open(location);
 			return chartOf(this.#scanContext(location, hooks), request, {
 				plan: session.plan,
@@ -173,11 +173,11 @@ export class LogReader {
 				branch,
 				commands: [...session.commands(location.branch)],
 				labText: session.labText,
-				problem: problemOf(session),
+				problem: serialiseProblem(session),
 				guide: session.guide() ?? "",
 			};
 		},
-		summary: ({ path }) => withSession(path, "structure", (session) => ({ content: summaryOf(session), problem: problemOf(session) })),
+		summary: ({ path }) => withSession(path, "structure", (session) => ({ content: summaryOf(session), problem: serialiseProblem(session) })),
 		describe: ({ path }) => withSession(path, "structure", describeSession),
 		notes: ({ path }) => withSession(path, "structure", (session) => ({ notes: [...session.notes()].slice(0, notesReturnedMax) })),
 		addNote: ({ path, note }) => {
@@ -234,14 +234,14 @@ export class LogReader {
 	}
 
 	/** Advances the state index to `atUs`, in slices. */
-	async #advanceIndex(location: LogLocation, atUs: number, { yieldControl }: QueryHooks): Promise<{ readonly log: OpenLog; readonly instants: StateIndex }> {
+	async #advanceIndex(location: LogLocation, atUs: number, { yieldControl }: QueryHooks): Promise<{ readonly log: OpenLog; readonly stateIndex: StateIndex }> {
 		let log = this.#logs.open(location);
 		const { stateIndex } = this.#logs.learnt(location, log);
 		while (!stateIndex.advanceTowards(log, atUs, this.#sliceEvents)) {
 			await yieldControl();
 			log = this.#logs.open(location);
 		}
-		return { log, instants: stateIndex };
+		return { log, stateIndex };
 	}
 }
 
@@ -254,15 +254,15 @@ function withSession<Result>(path: string, depth: "structure" | "full", read: (s
 	}
 }
 
-function problemOf({ problem }: Session): SerialisedError | null {
+function serialiseProblem({ problem }: Session): SerialisedError | null {
 	return problem === null ? null : serialiseError(problem);
 }
 
-function requireOrder({ fromUs, toUs }: { readonly fromUs: number; readonly toUs: number }): void {
+function requireValidRange({ fromUs, toUs }: { readonly fromUs: number; readonly toUs: number }): void {
 	if (toUs < fromUs) throw new QuorateError("usage", "The period ends before it begins");
 }
 
-function requireSize(bytes: number): void {
+function requireResultSize(bytes: number): void {
 	if (bytes > pageBytesMax) throw new QuorateError("usage", "The result is too large", { advice: "Select a shorter period or fewer nodes." });
 }
 

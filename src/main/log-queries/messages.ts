@@ -7,29 +7,31 @@ import { atUsOf, idOf, kindOf, nodeOf, type OpenLog } from "../session-store/log
 import type { StoredEvent } from "../session-store/reader.ts";
 import { type ScanContext, scanInSlices } from "./sliced-scan.ts";
 
+/** One copy of a message from its send to its outcome, as the timeline draws it. */
 export type Arrow = Infer<typeof arrowView>;
+/** One copy of a message that is in flight at a given time, as the topology draws it. */
 export type Flight = Infer<typeof flightView>;
 
-const sent = {
+const sentOffsets = {
 	sequence: offsetOf("messageSent", "sequence"),
 	to: offsetOf("messageSent", "to"),
 	name: offsetOf("messageSent", "name"),
 	inReplyTo: offsetOf("messageSent", "inReplyTo"),
 };
-const delivered = {
+const deliveredOffsets = {
 	from: offsetOf("messageDelivered", "from"),
 	sequence: offsetOf("messageDelivered", "sequence"),
 	copy: offsetOf("messageDelivered", "copy"),
 };
-const dropped = {
+const droppedOffsets = {
 	sequence: offsetOf("messageDropped", "sequence"),
 	copy: offsetOf("messageDropped", "copy"),
 	reason: offsetOf("messageDropped", "reason"),
 };
-const duplicated = { sequence: offsetOf("messageDuplicated", "sequence"), copy: offsetOf("messageDuplicated", "copy") };
+const duplicatedOffsets = { sequence: offsetOf("messageDuplicated", "sequence"), copy: offsetOf("messageDuplicated", "copy") };
 
-const word = ({ words, start }: StoredEvent, offset: number): number => words[start + offset] as number;
-const keyOf = (from: number, sequence: number, copy: number): string => `${from}:${sequence}:${copy}`;
+const readWord = ({ words, start }: StoredEvent, offset: number): number => words[start + offset] as number;
+const copyKey = (from: number, sequence: number, copy: number): string => `${from}:${sequence}:${copy}`;
 
 /** Tracks in-flight messages. Sequence numbers are not reset on restart, so sender, sequence and copy identify a message uniquely. */
 export class MessageTracker {
@@ -50,9 +52,17 @@ export class MessageTracker {
 				this.#onDuplicated(event);
 				return undefined;
 			case idOf.messageDelivered:
-				return this.#onEnded(event, keyOf(word(event, delivered.from), word(event, delivered.sequence), word(event, delivered.copy)), -1);
+				return this.#onEnded(
+					event,
+					copyKey(readWord(event, deliveredOffsets.from), readWord(event, deliveredOffsets.sequence), readWord(event, deliveredOffsets.copy)),
+					-1,
+				);
 			case idOf.messageDropped:
-				return this.#onEnded(event, keyOf(nodeOf(event), word(event, dropped.sequence), word(event, dropped.copy)), word(event, dropped.reason));
+				return this.#onEnded(
+					event,
+					copyKey(nodeOf(event), readWord(event, droppedOffsets.sequence), readWord(event, droppedOffsets.copy)),
+					readWord(event, droppedOffsets.reason),
+				);
 			default:
 				return undefined;
 		}
@@ -60,14 +70,14 @@ export class MessageTracker {
 
 	#onSent(event: StoredEvent): void {
 		const from = nodeOf(event);
-		const sequence = word(event, sent.sequence);
-		this.open.set(keyOf(from, sequence, 0), {
+		const sequence = readWord(event, sentOffsets.sequence);
+		this.open.set(copyKey(from, sequence, 0), {
 			from,
-			to: word(event, sent.to),
+			to: readWord(event, sentOffsets.to),
 			sequence,
 			copy: 0,
-			name: word(event, sent.name),
-			isReply: word(event, sent.inReplyTo) !== 0,
+			name: readWord(event, sentOffsets.name),
+			isReply: readWord(event, sentOffsets.inReplyTo) !== 0,
 			sentIndex: event.index,
 			sentUs: atUsOf(event),
 			endIndex: -1,
@@ -79,10 +89,10 @@ export class MessageTracker {
 
 	#onDuplicated(event: StoredEvent): void {
 		const from = nodeOf(event);
-		const sequence = word(event, duplicated.sequence);
-		const copy = word(event, duplicated.copy);
-		const original = this.open.get(keyOf(from, sequence, 0));
-		if (original !== undefined) this.open.set(keyOf(from, sequence, copy), { ...original, copy });
+		const sequence = readWord(event, duplicatedOffsets.sequence);
+		const copy = readWord(event, duplicatedOffsets.copy);
+		const original = this.open.get(copyKey(from, sequence, 0));
+		if (original !== undefined) this.open.set(copyKey(from, sequence, copy), { ...original, copy });
 	}
 
 	#onEnded(event: StoredEvent, key: string, reason: number): Arrow | undefined {
@@ -112,18 +122,18 @@ export async function messagesWithin(
 	{ fromUs, toUs, nodes, limit }: MessageRange,
 ): Promise<{ readonly messages: readonly Arrow[]; readonly truncated: boolean }> {
 	const nodeFilter = nodes === null ? null : new Set(nodes);
-	const isWanted = (arrow: Arrow): boolean => arrow.endUs >= fromUs && (nodeFilter === null || nodeFilter.has(arrow.from) || nodeFilter.has(arrow.to));
+	const isMatch = (arrow: Arrow): boolean => arrow.endUs >= fromUs && (nodeFilter === null || nodeFilter.has(arrow.from) || nodeFilter.has(arrow.to));
 	const tracker = new MessageTracker();
 	const matches: Arrow[] = [];
-	let scannedAfter = 0;
+	let scannedAfterCount = 0;
 	let truncated = false;
 	await scanInSlices(context, { fromIndex: Math.max(0, indexAt(context.log(), fromUs) - lookBackEvents) }, (event) => {
 		const isAfter = atUsOf(event) > toUs;
-		if (isAfter && kindOf(event) === idOf.messageSent) return ++scannedAfter > lookAheadEvents;
+		if (isAfter && kindOf(event) === idOf.messageSent) return ++scannedAfterCount > lookAheadEvents;
 		const ended = tracker.apply(event);
-		if (ended !== undefined && isWanted(ended)) matches.push(ended);
+		if (ended !== undefined && isMatch(ended)) matches.push(ended);
 		truncated ||= matches.length > limit;
-		return truncated || (isAfter && (tracker.open.size === 0 || ++scannedAfter > lookAheadEvents));
+		return truncated || (isAfter && (tracker.open.size === 0 || ++scannedAfterCount > lookAheadEvents));
 	});
 	for (const arrow of tracker.open.values()) {
 		if (arrow.sentUs > toUs || (nodeFilter !== null && !nodeFilter.has(arrow.from) && !nodeFilter.has(arrow.to))) continue;
@@ -144,16 +154,16 @@ function indexAt({ session, branch, eventCount }: OpenLog, atUs: number): number
 export function flightsAt(log: OpenLog, tracker: MessageTracker, nextIndex: number, limit: number): readonly Flight[] {
 	const ends = new Map<string, Arrow>();
 	if (tracker.open.size > 0) {
-		const ahead = new MessageTracker(tracker.open);
-		let scanned = 0;
-		let unresolved = ahead.open.size;
+		const lookAheadTracker = new MessageTracker(tracker.open);
+		let scannedCount = 0;
+		let unresolvedCount = lookAheadTracker.open.size;
 		for (const event of log.session.events({ branch: log.branch, fromIndex: nextIndex, toIndex: log.eventCount - 1 })) {
-			if (unresolved === 0 || ++scanned > lookAheadEvents) break;
+			if (unresolvedCount === 0 || ++scannedCount > lookAheadEvents) break;
 			if (kindOf(event) === idOf.messageSent) continue;
-			const ended = ahead.apply(event);
+			const ended = lookAheadTracker.apply(event);
 			if (ended === undefined) continue;
-			ends.set(keyOf(ended.from, ended.sequence, ended.copy), ended);
-			unresolved--;
+			ends.set(copyKey(ended.from, ended.sequence, ended.copy), ended);
+			unresolvedCount--;
 		}
 	}
 	const flights: Flight[] = [];

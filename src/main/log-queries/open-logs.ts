@@ -37,15 +37,15 @@ export class OpenLogs {
 
 	/** @throws QuorateError as `openSession` does, or `usage` for an unknown branch */
 	open(location: LogLocation): OpenLog {
-		const file = this.#file(location);
+		const file = this.#getOrOpenFile(location);
 		this.#requireSameSession(file, location);
-		const log = logOf(file.session, location.branch);
+		const log = findBranchLog(file.session, location.branch);
 		if (log !== undefined && log.eventCount >= location.committedEvents) return log;
 		this.#reopen(file);
 		this.#requireSameSession(file, location);
-		const fresh = logOf(file.session, location.branch);
-		if (fresh === undefined) throw new QuorateError("usage", `Branch ${location.branch} cannot be read`);
-		return fresh;
+		const reopenedLog = findBranchLog(file.session, location.branch);
+		if (reopenedLog === undefined) throw new QuorateError("usage", `Branch ${location.branch} cannot be read`);
+		return reopenedLog;
 	}
 
 	/** Rejects a file that was replaced by another session, to which the cached indexes do not apply. */
@@ -58,6 +58,7 @@ export class OpenLogs {
 		});
 	}
 
+	/** The cached indexes of a log, created on first use. */
 	learnt(location: LogLocation, log: OpenLog): LogIndexes {
 		const key = `${location.branch} ${location.path}`;
 		const cached = this.#indexes.find((candidate) => candidate.key === key);
@@ -76,11 +77,11 @@ export class OpenLogs {
 		this.#indexes = this.#indexes.filter(({ key }) => !key.endsWith(` ${path}`));
 	}
 
-	#file({ path, salvage }: LogLocation): OpenFile {
+	#getOrOpenFile({ path, salvage }: LogLocation): OpenFile {
 		const cached = this.#files.find((file) => file.path === path && file.salvage === salvage);
 		const file = cached ?? this.#openFile(path, salvage);
 		this.#files = [file, ...this.#files.filter((candidate) => candidate !== file)];
-		for (const old of this.#files.splice(filesMax)) old.session.close();
+		for (const evicted of this.#files.splice(filesMax)) evicted.session.close();
 		return file;
 	}
 
@@ -89,9 +90,9 @@ export class OpenLogs {
 	}
 
 	#reopen(file: OpenFile): void {
-		const grown = file.session.refresh();
-		if (grown !== null) {
-			file.session = grown;
+		const refreshed = file.session.refresh();
+		if (refreshed !== null) {
+			file.session = refreshed;
 			return;
 		}
 		const { session } = this.#openFile(file.path, file.salvage);
@@ -100,7 +101,7 @@ export class OpenLogs {
 	}
 }
 
-function logOf(session: Session, branch: number): OpenLog | undefined {
+function findBranchLog(session: Session, branch: number): OpenLog | undefined {
 	const match = session.branches.find((candidate) => candidate.branch === branch);
 	return match === undefined ? undefined : { session, branch, eventCount: match.head.eventCount };
 }

@@ -19,33 +19,25 @@ const pageWordsMax = 1_048_576;
 class PageBuilder {
 	readonly indexes: number[] = [];
 	readonly #records: Int32Array[] = [];
-	#words = 0;
+	#wordCount = 0;
 
 	get isFull(): boolean {
-		return this.#words >= pageWordsMax;
+		return this.#wordCount >= pageWordsMax;
 	}
 
 	add({ index, words, start }: StoredEvent): void {
 		const length = words[start + recordLengthWord] as number;
 		this.indexes.push(index);
 		this.#records.push(words.slice(start, start + length));
-		this.#words += length;
+		this.#wordCount += length;
 	}
 
-	page({
-		backwards: isBackwards,
-		nextIndex,
-		eventCount,
-	}: {
-		readonly backwards: boolean;
-		readonly nextIndex: number | null;
-		readonly eventCount: number;
-	}): EventPage {
-		if (isBackwards) {
+	page({ backwards, nextIndex, eventCount }: { readonly backwards: boolean; readonly nextIndex: number | null; readonly eventCount: number }): EventPage {
+		if (backwards) {
 			this.indexes.reverse();
 			this.#records.reverse();
 		}
-		const words = new Int32Array(this.#words);
+		const words = new Int32Array(this.#wordCount);
 		let offset = 0;
 		for (const record of this.#records) {
 			words.set(record, offset);
@@ -67,7 +59,7 @@ export function textOf({ words, start }: StoredEvent, plan: Plan): string {
 	return typeof event === "string" ? event : eventText(event, plan);
 }
 
-function matcher({ kinds, nodes, text, fromUs, toUs }: PageRequest, plan: Plan): (event: StoredEvent) => boolean {
+function createMatcher({ kinds, nodes, text, fromUs, toUs }: PageRequest, plan: Plan): (event: StoredEvent) => boolean {
 	const kindIds = kinds === null ? null : new Set(kinds.map((kind) => eventSchema[kind].id));
 	const nodeFilter = nodes === null ? null : new Set(nodes);
 	const needle = text === null || text === "" ? null : text.toLowerCase();
@@ -86,14 +78,14 @@ const textCostEvents = 8;
 export async function eventPage(context: ScanContext, request: PageRequest): Promise<EventPage> {
 	const { session, eventCount } = context.log();
 	const { backwards, limit, fromUs, toUs } = request;
-	const matches = matcher(request, session.plan);
+	const matches = createMatcher(request, session.plan);
 	const builder = new PageBuilder();
-	let scanned = 0;
+	let scannedCount = 0;
 	let nextIndex: number | null = null;
 	const visit = (event: StoredEvent): boolean => {
 		// A backward scan ends at the start of the time range.
 		if (backwards && fromUs !== null && atUsOf(event) < fromUs) return true;
-		if (builder.indexes.length >= limit || builder.isFull || ++scanned > scanEventsMax) {
+		if (builder.indexes.length >= limit || builder.isFull || ++scannedCount > scanEventsMax) {
 			nextIndex = event.index;
 			return true;
 		}

@@ -18,7 +18,7 @@ interface PendingQuery {
 	readonly settled: Promise<unknown>;
 }
 
-function pathOf(params: unknown): string | undefined {
+function extractPath(params: unknown): string | undefined {
 	const { path, location } = (params ?? {}) as { readonly path?: string; readonly location?: { readonly path?: string } };
 	return location?.path ?? path;
 }
@@ -51,7 +51,7 @@ export class ReaderClient {
 		const { onProgress, signal } = options;
 		if (signal?.aborted === true) return Promise.reject(new QuorateError("cancelled", "Cancelled"));
 		if (this.#closing !== null) return Promise.reject(new QuorateError("cancelled", "Quorate is closing"));
-		const path = pathOf(params);
+		const path = extractPath(params);
 		const lock = path === undefined || name === "forget" ? undefined : this.#locks.get(path);
 		if (lock !== undefined) return lock.then(() => this.query(name, params, options));
 		if (this.#pending.size >= pendingMax)

@@ -3,23 +3,23 @@ import { describe, expect, test } from "vitest";
 import type { QueryName, ReaderRequest } from "./reader-protocol.ts";
 import { RequestScheduler } from "./request-scheduler.ts";
 
-const requestOf = (id: number, query: QueryName): ReaderRequest => ({ id, query, params: null });
+const createRequest = (id: number, query: QueryName): ReaderRequest => ({ id, query, params: null });
 
 /** A fake reader whose requests take a given number of steps. */
 class FakeReader {
 	readonly trace: string[] = [];
 	readonly scheduler: RequestScheduler;
-	readonly #steps: ReadonlyMap<number, number>;
+	readonly #stepCounts: ReadonlyMap<number, number>;
 	readonly #actions = new Map<string, () => void>();
 	#finished = Promise.withResolvers<void>();
-	#pending = 0;
+	#pendingCount = 0;
 
 	constructor(steps: Readonly<Record<number, number>>) {
-		this.#steps = new Map(Object.entries(steps).map(([id, count]) => [Number(id), count]));
+		this.#stepCounts = new Map(Object.entries(steps).map(([id, count]) => [Number(id), count]));
 		this.scheduler = new RequestScheduler({
 			handle: async ({ id }, yieldControl) => {
 				try {
-					for (let step = 1; step <= (this.#steps.get(id) ?? 1); step++) {
+					for (let step = 1; step <= (this.#stepCounts.get(id) ?? 1); step++) {
 						if (step > 1) await yieldControl();
 						this.#record(`${id}.${step}`);
 					}
@@ -38,8 +38,8 @@ class FakeReader {
 	}
 
 	enqueue(id: number, query: QueryName): void {
-		this.#pending++;
-		this.scheduler.enqueue(requestOf(id, query));
+		this.#pendingCount++;
+		this.scheduler.enqueue(createRequest(id, query));
 	}
 
 	/** Runs `action` right after `entry` is recorded. */
@@ -58,7 +58,7 @@ class FakeReader {
 	}
 
 	#settle(): void {
-		if (--this.#pending === 0) this.#finished.resolve();
+		if (--this.#pendingCount === 0) this.#finished.resolve();
 	}
 }
 

@@ -40,9 +40,9 @@ class RunningRequest {
 	#resume: () => void = () => {};
 	#yielded = Promise.withResolvers<void>();
 
-	constructor(request: ReaderRequest, isHurried: boolean) {
+	constructor(request: ReaderRequest, isUninterrupted: boolean) {
 		this.request = request;
-		this.isUninterrupted = isHurried;
+		this.isUninterrupted = isUninterrupted;
 	}
 
 	/** Runs the request until its next yield or its end. */
@@ -74,7 +74,7 @@ export class RequestScheduler {
 	#running: RunningRequest[] = [];
 	#isBusy = false;
 	/** Whether the last step started a new request. */
-	#wasNew = false;
+	#didStartRequest = false;
 
 	constructor(dependencies: RequestSchedulerDependencies) {
 		this.#dependencies = dependencies;
@@ -82,7 +82,7 @@ export class RequestScheduler {
 
 	enqueue(request: ReaderRequest): void {
 		this.#queue.push(request);
-		if (!this.#isBusy) void this.#work();
+		if (!this.#isBusy) void this.#runLoop();
 	}
 
 	/** Has no effect on a finished request. */
@@ -92,7 +92,7 @@ export class RequestScheduler {
 		for (const running of this.#running) if (running.request.id === id) running.isCancelled = true;
 	}
 
-	async #work(): Promise<void> {
+	async #runLoop(): Promise<void> {
 		this.#isBusy = true;
 		for (;;) {
 			await this.#dependencies.pollMessages();
@@ -112,8 +112,8 @@ export class RequestScheduler {
 
 	/** Alternates between starting a queued request and resuming a running one. */
 	#next(): RunningRequest | undefined {
-		const started = this.#wasNew && this.#running.length > 1 ? undefined : this.#startNext();
-		this.#wasNew = started !== undefined;
+		const started = this.#didStartRequest && this.#running.length > 1 ? undefined : this.#startNext();
+		this.#didStartRequest = started !== undefined;
 		if (started !== undefined) return started;
 		const running = this.#running.shift();
 		if (running !== undefined) this.#running.push(running);
@@ -122,17 +122,17 @@ export class RequestScheduler {
 
 	#startNext(): RunningRequest | undefined {
 		const isIdle = this.#running.length === 0;
-		const index = this.#queue.findIndex((candidate, position) => (isIdle && position === 0) || (canInterleave(candidate) && !this.#isLocked()));
+		const index = this.#queue.findIndex((candidate, position) => (isIdle && position === 0) || (canInterleave(candidate) && !this.#isExclusiveRunning()));
 		const request = this.#queue[index];
 		if (request === undefined) return undefined;
-		const isHurried = this.#queue.slice(0, index).some((other) => !canInterleave(other));
+		const isUninterrupted = this.#queue.slice(0, index).some((other) => !canInterleave(other));
 		this.#queue.splice(index, 1);
-		const running = new RunningRequest(request, isHurried);
+		const running = new RunningRequest(request, isUninterrupted);
 		this.#running.push(running);
 		return running;
 	}
 
-	#isLocked(): boolean {
+	#isExclusiveRunning(): boolean {
 		return this.#running.some(({ request }) => !canInterleave(request));
 	}
 }

@@ -33,7 +33,7 @@ export async function scanInSlices(
 		const current = log();
 		let budget = sliceEvents;
 		let next: StoredEvent | undefined;
-		for (const event of eventsOf(current, range)) {
+		for (const event of readEvents(current, range)) {
 			if (budget-- === 0) {
 				next = event;
 				break;
@@ -47,7 +47,7 @@ export async function scanInSlices(
 	}
 }
 
-function eventsOf(log: OpenLog, { isBackwards, ...range }: ScanRange & { readonly fromIndex: number; readonly toIndex: number }): Iterable<StoredEvent> {
+function readEvents(log: OpenLog, { isBackwards, ...range }: ScanRange & { readonly fromIndex: number; readonly toIndex: number }): Iterable<StoredEvent> {
 	if (range.toIndex < range.fromIndex) return [];
 	return isBackwards === true ? backwards(log, range.toIndex, range.fromIndex) : log.session.events({ ...range, branch: log.branch });
 }

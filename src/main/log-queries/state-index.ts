@@ -1,6 +1,7 @@
 /**
- * Reconstructs the state at any time by running the folds of a live run over the log. The leading folds save checkpoints at
- * intervals. A backward seek resumes from the nearest checkpoint, so it reads a bounded part of the log.
+ * Reconstructs the state at any time by running the folds (incremental reducers over events) of a live run over the log. The leading
+ * folds, which have advanced furthest, save checkpoints at intervals. A backward seek resumes from the nearest checkpoint, so it
+ * reads a bounded part of the log.
  */
 import { CheckSet } from "../../core/checks/check-set.ts";
 import { ClockHistory } from "../../core/clock-history.ts";
@@ -94,22 +95,22 @@ const checkpointsTimesNodes = 1_600;
 const checkpointLimitMin = 12;
 const checkpointLimitMax = 64;
 /** Number of folds cached at recent seek positions, to make stepping forward cheap. */
-const recentMax = 3;
+const recentFoldsMax = 3;
 
 export class StateIndex {
 	readonly #plan: Plan;
 	readonly #registry: ServiceRegistry;
 	readonly #checkpointsMax: number;
-	readonly #initialSpacing: number;
+	readonly #initialSpacingEvents: number;
 	#clocks: ClockHistory;
-	#clockEvents: number;
+	#clocksEventCount: number;
 	/** The folds that have advanced furthest. */
 	#leading: Folds;
 	/** Ascending, starting with the empty state. Cloned before use, never advanced. */
 	#checkpoints: Folds[];
-	#spacing: number;
+	#spacingEvents: number;
 	#nextCheckpointIndex: number;
-	#recent: Folds[] = [];
+	#recentFolds: Folds[] = [];
 	/** Event count of the log when the leading folds were finalised at the end of the run, or -1. Finalised folds cannot advance. */
 	#finalisedEventCount = -1;
 
@@ -119,13 +120,13 @@ export class StateIndex {
 		this.#registry = registry;
 		this.#checkpointsMax =
 			options.checkpointsMax ?? Math.max(checkpointLimitMin, Math.min(checkpointLimitMax, Math.floor(checkpointsTimesNodes / plan.nodes.length)));
-		this.#initialSpacing = options.spacingEvents ?? spacingEventsDefault;
-		this.#spacing = this.#initialSpacing;
-		this.#nextCheckpointIndex = this.#spacing;
+		this.#initialSpacingEvents = options.spacingEvents ?? spacingEventsDefault;
+		this.#spacingEvents = this.#initialSpacingEvents;
+		this.#nextCheckpointIndex = this.#spacingEvents;
 		this.#leading = Folds.fresh(plan, registry);
 		this.#checkpoints = [this.#leading.clone()];
-		this.#clocks = clocksOf(log);
-		this.#clockEvents = log.eventCount;
+		this.#clocks = buildClockHistory(log);
+		this.#clocksEventCount = log.eventCount;
 	}
 
 	/**
@@ -151,8 +152,8 @@ export class StateIndex {
 	}
 
 	/** The facts published up to `atUs`, or up to the end of the log if it is null. */
-	factsAt(log: OpenLog, { atUs: wantedUs, names }: { readonly atUs: number | null; readonly names: readonly number[] }): CallReply<"log.board"> {
-		const atUs = wantedUs ?? lastEventUs(log);
+	factsAt(log: OpenLog, { atUs: requestedUs, names }: { readonly atUs: number | null; readonly names: readonly number[] }): CallReply<"log.board"> {
+		const atUs = requestedUs ?? lastEventUs(log);
 		return { atUs, ...this.#foldsAt(log, atUs).facts.query(new Set(names)) };
 	}
 
@@ -192,7 +193,7 @@ export class StateIndex {
 			return this.#leading;
 		}
 		// The run continued past its planned end. Checkpoints cannot be finalised, so fold from the start.
-		const folds = this.#isAtRunEnd(atUs) ? Folds.fresh(this.#plan, this.#registry) : this.#nearest(atUs);
+		const folds = this.#isAtRunEnd(atUs) ? Folds.fresh(this.#plan, this.#registry) : this.#nearestFolds(atUs);
 		folds.advance(log, atUs);
 		return folds;
 	}
@@ -211,42 +212,42 @@ export class StateIndex {
 	#saveCheckpoint(): void {
 		this.#checkpoints.push(this.#leading.clone());
 		if (this.#checkpoints.length > this.#checkpointsMax) {
-			this.#spacing *= 2;
+			this.#spacingEvents *= 2;
 			this.#checkpoints = this.#checkpoints.filter((_, i) => i % 2 === 0);
 		}
-		this.#nextCheckpointIndex = (this.#checkpoints.at(-1) as Folds).nextIndex + this.#spacing;
+		this.#nextCheckpointIndex = (this.#checkpoints.at(-1) as Folds).nextIndex + this.#spacingEvents;
 	}
 
 	#reset(): void {
 		this.#leading = Folds.fresh(this.#plan, this.#registry);
 		this.#checkpoints = [this.#leading.clone()];
-		this.#spacing = this.#initialSpacing;
-		this.#nextCheckpointIndex = this.#spacing;
-		this.#recent = [];
+		this.#spacingEvents = this.#initialSpacingEvents;
+		this.#nextCheckpointIndex = this.#spacingEvents;
+		this.#recentFolds = [];
 		this.#finalisedEventCount = -1;
 	}
 
 	/** The furthest folds that are not past `atUs`: recent ones, or a clone of a checkpoint. */
-	#nearest(atUs: number): Folds {
+	#nearestFolds(atUs: number): Folds {
 		const checkpoint = this.#checkpoints.findLast((candidate) => candidate.atUs <= atUs);
-		const recent = this.#recent.filter((candidate) => candidate.atUs <= atUs).sort((a, b) => b.nextIndex - a.nextIndex)[0];
+		const recent = this.#recentFolds.filter((candidate) => candidate.atUs <= atUs).sort((a, b) => b.nextIndex - a.nextIndex)[0];
 		const isNearer = recent !== undefined && recent.nextIndex >= (checkpoint?.nextIndex ?? 0);
 		const folds = isNearer ? recent : (checkpoint as Folds).clone();
-		this.#recent = [folds, ...this.#recent.filter((candidate) => candidate !== folds)].slice(0, recentMax);
+		this.#recentFolds = [folds, ...this.#recentFolds.filter((candidate) => candidate !== folds)].slice(0, recentFoldsMax);
 		return folds;
 	}
 
 	/** Rebuilt when the log grows, because it may have new clock commands. */
 	#currentClocks(log: OpenLog): ClockHistory {
-		if (log.eventCount !== this.#clockEvents) {
-			this.#clocks = clocksOf(log);
-			this.#clockEvents = log.eventCount;
+		if (log.eventCount !== this.#clocksEventCount) {
+			this.#clocks = buildClockHistory(log);
+			this.#clocksEventCount = log.eventCount;
 		}
 		return this.#clocks;
 	}
 }
 
-function clocksOf({ session, branch }: OpenLog): ClockHistory {
+function buildClockHistory({ session, branch }: OpenLog): ClockHistory {
 	return new ClockHistory(session.plan, session.header.seed, session.commands(branch));
 }
 

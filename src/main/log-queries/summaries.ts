@@ -13,7 +13,7 @@ export function summaryOf(session: Session): NonNullable<QueryResult<"summary">[
 	const mainHead = session.head(0);
 	const longest = branches.reduce((best, { branch, head }) => (head.untilUs > best.head.untilUs ? { branch, head } : best), { branch: 0, head: mainHead });
 	const isFromLesson = session.labFilePaths().includes(lessonTitleFile);
-	const verdicts = isFromLesson ? [] : mainHead.verdicts;
+	const checkResults = isFromLesson ? [] : mainHead.verdicts;
 	return {
 		labId: header.labId,
 		title: plan.title,
@@ -26,8 +26,8 @@ export function summaryOf(session: Session): NonNullable<QueryResult<"summary">[
 		branches: branches.length,
 		finished: damage === null && branches.every(({ head }) => head.finished),
 		isFromLesson,
-		checksFailed: verdicts.filter((verdict) => storedResultOf(verdict, mainHead.finished) === "failed").length,
-		checksUndecided: verdicts.filter((verdict) => storedResultOf(verdict, mainHead.finished) === "undecided").length,
+		checksFailed: checkResults.filter((checkResult) => storedResultOf(checkResult, mainHead.finished) === "failed").length,
+		checksUndecided: checkResults.filter((checkResult) => storedResultOf(checkResult, mainHead.finished) === "undecided").length,
 		nodes: plan.nodes.length,
 		thumbnail: thumbnailOf(session, longest.branch),
 	};
@@ -44,7 +44,7 @@ export function describeSession(session: Session): Omit<CallReply<"sessions.desc
 			eventCount: head.eventCount,
 			untilUs: head.untilUs,
 			finished: head.finished,
-			checks: head.verdicts.map((verdict) => ({ id: verdict.id, result: storedResultOf(verdict, head.finished) })),
+			checks: head.verdicts.map((checkResult) => ({ id: checkResult.id, result: storedResultOf(checkResult, head.finished) })),
 		})),
 		damage: (session.damage?.reasons ?? []).slice(0, damageReasonsMax).map((reason) => reason.slice(0, 4_000)),
 		labText: session.labText,

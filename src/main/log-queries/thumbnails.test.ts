@@ -28,15 +28,15 @@ describe.each([
 			const thumbnail = thumbnailOf(session, 0);
 			expect(thumbnailView.parse(thumbnail)).toEqual(thumbnail);
 			const { untilUs } = session.head(0);
-			const exact = new Array<number>(thumbnailBuckets).fill(0);
+			const exactCounts = new Array<number>(thumbnailBuckets).fill(0);
 			for (const atUs of recorded.timesUs) {
 				const bucket = Math.min(thumbnailBuckets - 1, Math.floor((atUs * thumbnailBuckets) / (untilUs + 1)));
-				exact[bucket] = (exact[bucket] as number) + 1;
+				exactCounts[bucket] = (exactCounts[bucket] as number) + 1;
 			}
 			// A bucket's error is at most the two sampled segments at its edges.
 			const tolerance = eventCount <= 4_096 ? 1 : 2 * 1_024 * Math.ceil(eventCount / 1_024 / 256);
-			for (const [bucket, counted] of thumbnail.counts.entries()) expect(Math.abs(counted - (exact[bucket] as number))).toBeLessThanOrEqual(tolerance);
-			const sum = thumbnail.counts.reduce((total, counted) => total + counted, 0);
+			for (const [bucket, count] of thumbnail.counts.entries()) expect(Math.abs(count - (exactCounts[bucket] as number))).toBeLessThanOrEqual(tolerance);
+			const sum = thumbnail.counts.reduce((total, count) => total + count, 0);
 			expect(Math.abs(sum - recorded.events.length)).toBeLessThanOrEqual(thumbnailBuckets / 2);
 			const commands = [...session.commands(0)];
 			expect(thumbnail.marks).toEqual(commands.slice(0, thumbnailMarksMax).map(({ atUs, line }) => ({ atUs, verb: line.split(" ")[0]?.slice(0, 16) })));

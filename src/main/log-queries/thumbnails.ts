@@ -23,9 +23,9 @@ export function thumbnailOf(session: Session, branch: number): Thumbnail {
 	const bucketUs = Math.max(1, untilUs + 1) / thumbnailBuckets;
 	const histogram: Histogram = { counts, bucketUs };
 	if (eventCount <= countedEventsMax)
-		for (const event of session.events({ branch })) spread(histogram, { fromUs: atUsOf(event), toUs: atUsOf(event), events: 1 });
-	else for (const segment of segments(session, { branch, eventCount, untilUs })) spread(histogram, segment);
-	return { ...clusterThumbnailOf(session.plan), untilUs, counts: counts.map(Math.round), ...marksOf(session, branch) };
+		for (const event of session.events({ branch })) addSegment(histogram, { fromUs: atUsOf(event), toUs: atUsOf(event), events: 1 });
+	else for (const segment of segments(session, { branch, eventCount, untilUs })) addSegment(histogram, segment);
+	return { ...clusterThumbnailOf(session.plan), untilUs, counts: counts.map(Math.round), ...collectCommandMarks(session, branch) };
 }
 
 interface Histogram {
@@ -45,10 +45,10 @@ function* segments(
 	session: Session,
 	{ branch, eventCount, untilUs }: { readonly branch: number; readonly eventCount: number; readonly untilUs: number },
 ): Generator<Segment> {
-	const blocks = Math.ceil(eventCount / blockEvents);
-	const step = Math.ceil(blocks / sampledBlocksMax);
+	const blockCount = Math.ceil(eventCount / blockEvents);
+	const step = Math.ceil(blockCount / sampledBlocksMax);
 	let previous: { readonly index: number; readonly fromUs: number } | null = null;
-	for (let block = 0; block < blocks; block += step) {
+	for (let block = 0; block < blockCount; block += step) {
 		for (const { firstIndex, fromUs } of session.blocks({ branch, fromIndex: block * blockEvents })) {
 			if (previous !== null) yield { fromUs: previous.fromUs, toUs: fromUs, events: firstIndex - previous.index };
 			previous = { index: firstIndex, fromUs };
@@ -59,7 +59,7 @@ function* segments(
 }
 
 /** Distributes a segment's events over the buckets that it overlaps. */
-function spread({ counts, bucketUs }: Histogram, { fromUs, toUs, events }: Segment): void {
+function addSegment({ counts, bucketUs }: Histogram, { fromUs, toUs, events }: Segment): void {
 	const last = counts.length - 1;
 	const first = Math.min(last, Math.floor(fromUs / bucketUs));
 	const end = Math.min(last, Math.floor(toUs / bucketUs));
@@ -71,16 +71,16 @@ function spread({ counts, bucketUs }: Histogram, { fromUs, toUs, events }: Segme
 }
 
 /** Marks for the commands of the scenario and of users. */
-function marksOf(session: Session, branch: number): Pick<Thumbnail, "marks" | "marksOmitted"> {
+function collectCommandMarks(session: Session, branch: number): Pick<Thumbnail, "marks" | "marksOmitted"> {
 	const marks: { atUs: number; verb: string }[] = [];
-	let omitted = 0;
+	let omittedCount = 0;
 	for (const { atUs, line, origin } of session.commands(branch)) {
 		// Do not reveal a hidden fault to the student who has to find it.
 		if (origin === "lab" && wasHidden({ atUs, line }, session.plan)) continue;
 		if (marks.length < thumbnailMarksMax) marks.push({ atUs, verb: (line.split(" ", 1)[0] ?? "").slice(0, verbCharsMax) });
-		else if (++omitted >= marksCountedMax) break;
+		else if (++omittedCount >= marksCountedMax) break;
 	}
-	return { marks, marksOmitted: omitted };
+	return { marks, marksOmitted: omittedCount };
 }
 
 const marksCountedMax = 1_000;

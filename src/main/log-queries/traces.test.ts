@@ -14,14 +14,14 @@ describe("traces in a time range", () => {
 	/** Root spans, computed independently from the log. */
 	const roots = new Map<number, { readonly startedUs: number; finishedUs: number; status: string }>();
 	for (const { index, words, start } of log.events) {
-		const word = (kind: "spanStarted" | "spanFinished", field: string): number => words[start + offsetOf(kind, field as never)] as number;
-		if (words[start] === kindId("spanStarted") && word("spanStarted", "parentSequence") === 0)
-			roots.set(word("spanStarted", "spanSequence"), { startedUs: log.atUs(index), finishedUs: -1, status: "open" });
+		const readField = (kind: "spanStarted" | "spanFinished", field: string): number => words[start + offsetOf(kind, field as never)] as number;
+		if (words[start] === kindId("spanStarted") && readField("spanStarted", "parentSequence") === 0)
+			roots.set(readField("spanStarted", "spanSequence"), { startedUs: log.atUs(index), finishedUs: -1, status: "open" });
 		else if (words[start] === kindId("spanFinished")) {
-			const root = roots.get(word("spanFinished", "spanSequence"));
+			const root = roots.get(readField("spanFinished", "spanSequence"));
 			const startedUs = readUs(words, start + offsetOf("spanFinished", "startedUs"));
 			if (root === undefined || root.startedUs !== startedUs || root.finishedUs >= 0) continue;
-			[root.finishedUs, root.status] = [log.atUs(index), spanStatuses[word("spanFinished", "status")] ?? ""];
+			[root.finishedUs, root.status] = [log.atUs(index), spanStatuses[readField("spanFinished", "status")] ?? ""];
 		}
 	}
 	const rootsInRange = [...roots.values()].filter(({ startedUs }) => startedUs >= range.fromUs && startedUs <= range.toUs);
@@ -79,7 +79,7 @@ describe("traces in a time range", () => {
 describe("a single trace", () => {
 	const log = new MemoryLog("front-door", { untilUs: 2 * second, story: ["1s set link balancer web-2 loss 100%"] });
 
-	function spansOf(trace: { readonly traceNode: number; readonly traceSequence: number }): CallReply<"log.spans"> {
+	function querySpans(trace: { readonly traceNode: number; readonly traceSequence: number }): CallReply<"log.spans"> {
 		const fold = new SpanFold(trace);
 		for (const event of log.events) if (fold.apply(event)) break;
 		return fold.result();
@@ -93,7 +93,7 @@ describe("a single trace", () => {
 	test("includes its messages to the balancer, to a server and back", () => {
 		const succeeded = traces.find(({ status }) => status === "ok");
 		if (succeeded === undefined) throw new Error("no request was answered");
-		const { spans, messages, truncated } = spansOf(succeeded);
+		const { spans, messages, truncated } = querySpans(succeeded);
 		expect([spans.length, truncated]).toEqual([succeeded.spans, false]);
 		const nameOf = (node: number): string => (log.kernel.plan.nodes[node]?.name ?? "").replace(/\d/, "N");
 		const hops = messages.map(({ from, to, isReply, fate }) => `${nameOf(from)} ${nameOf(to)} ${isReply ? "reply" : "asks"} ${fate}`);
@@ -105,7 +105,7 @@ describe("a single trace", () => {
 	});
 
 	test("reports a lost message with its reason", () => {
-		const lost = traces.flatMap((trace) => spansOf(trace).messages).find(({ fate }) => fate === "lost");
+		const lost = traces.flatMap((trace) => querySpans(trace).messages).find(({ fate }) => fate === "lost");
 		expect(lost?.reason).toBe("loss");
 		expect(lost?.endIndex).toBeGreaterThan(lost?.sentIndex ?? 0);
 	});
@@ -118,11 +118,11 @@ describe("a duplicated message", () => {
 	/** Delivery and drop events of each message's copies, in log order. */
 	const ends = new Map<string, { readonly index: number; readonly isDelivery: boolean }[]>();
 	for (const { index, words, start } of log.events) {
-		const word = (kind: "messageDelivered" | "messageDropped", field: string): number => words[start + offsetOf(kind, field as never)] as number;
+		const readField = (kind: "messageDelivered" | "messageDropped", field: string): number => words[start + offsetOf(kind, field as never)] as number;
 		const isDelivery = words[start] === kindId("messageDelivered");
 		if (!isDelivery && words[start] !== kindId("messageDropped")) continue;
-		const from = isDelivery ? word("messageDelivered", "from") : (words[start + recordNodeWord] as number);
-		const key = `${from} ${word(isDelivery ? "messageDelivered" : "messageDropped", "sequence")}`;
+		const from = isDelivery ? readField("messageDelivered", "from") : (words[start + recordNodeWord] as number);
+		const key = `${from} ${readField(isDelivery ? "messageDelivered" : "messageDropped", "sequence")}`;
 		ends.set(key, [...(ends.get(key) ?? []), { index, isDelivery }]);
 	}
 	const reported = new Map<string, CallReply<"log.spans">["messages"][number]>();

@@ -12,7 +12,7 @@ type Span = Infer<typeof spanView>;
 type Trace = Infer<typeof traceSummary>;
 type Arrow = Infer<typeof arrowView>;
 
-const started = {
+const startedOffsets = {
 	sequence: offsetOf("spanStarted", "spanSequence"),
 	name: offsetOf("spanStarted", "name"),
 	traceNode: offsetOf("spanStarted", "traceNode"),
@@ -20,12 +20,12 @@ const started = {
 	parentNode: offsetOf("spanStarted", "parentNode"),
 	parentSequence: offsetOf("spanStarted", "parentSequence"),
 };
-const finished = {
+const finishedOffsets = {
 	sequence: offsetOf("spanFinished", "spanSequence"),
 	status: offsetOf("spanFinished", "status"),
 	startedUs: offsetOf("spanFinished", "startedUs"),
 };
-const sent = {
+const sentOffsets = {
 	sequence: offsetOf("messageSent", "sequence"),
 	to: offsetOf("messageSent", "to"),
 	name: offsetOf("messageSent", "name"),
@@ -33,27 +33,27 @@ const sent = {
 	traceNode: offsetOf("messageSent", "traceNode"),
 	traceSequence: offsetOf("messageSent", "traceSequence"),
 };
-const delivered = { from: offsetOf("messageDelivered", "from"), sequence: offsetOf("messageDelivered", "sequence") };
-const dropped = { sequence: offsetOf("messageDropped", "sequence"), reason: offsetOf("messageDropped", "reason") };
+const deliveredOffsets = { from: offsetOf("messageDelivered", "from"), sequence: offsetOf("messageDelivered", "sequence") };
+const droppedOffsets = { sequence: offsetOf("messageDropped", "sequence"), reason: offsetOf("messageDropped", "reason") };
 const scanEventsMax = 1_000_000;
 const spansMax = 2_000;
 const messagesMax = 2_000;
 /** Limit of traces tracked per query. */
 const tracesMax = 20_000;
-const word = ({ words, start }: StoredEvent, offset: number): number => words[start + offset] as number;
+const readWord = ({ words, start }: StoredEvent, offset: number): number => words[start + offset] as number;
 const keyOf = (node: number, sequence: number): string => `${node}:${sequence}`;
-const statusOf = (event: StoredEvent): Span["status"] => spanStatuses[word(event, finished.status)] ?? "error";
+const readSpanStatus = (event: StoredEvent): Span["status"] => spanStatuses[readWord(event, finishedOffsets.status)] ?? "error";
 
 type TraceOrder = CallRequest<"log.traces">["order"];
 type TraceRequest = Pick<CallRequest<"log.traces">, "fromUs" | "toUs" | "order" | "limit">;
 
-const byStart = (a: Trace, b: Trace): number => b.startedUs - a.startedUs || b.traceNode - a.traceNode || b.traceSequence - a.traceSequence;
+const byLatestStart = (a: Trace, b: Trace): number => b.startedUs - a.startedUs || b.traceNode - a.traceNode || b.traceSequence - a.traceSequence;
 /** Unfinished traces rank as slower than all finished ones. */
 const durationUs = ({ startedUs, finishedUs }: Trace): number => (finishedUs < 0 ? Number.MAX_SAFE_INTEGER - startedUs : finishedUs - startedUs);
-const byOrder: { readonly [order in TraceOrder]: (a: Trace, b: Trace) => number } = {
-	latest: byStart,
-	failed: byStart,
-	slowest: (a, b) => durationUs(b) - durationUs(a) || byStart(a, b),
+const comparators: { readonly [order in TraceOrder]: (a: Trace, b: Trace) => number } = {
+	latest: byLatestStart,
+	failed: byLatestStart,
+	slowest: (a, b) => durationUs(b) - durationUs(a) || byLatestStart(a, b),
 };
 
 /** Collects the traces whose root span starts in the range. Expects the events from the start of the range. */
@@ -63,7 +63,7 @@ export class TraceFold {
 	/** Maps each open root span to its trace key. */
 	readonly #roots = new Map<string, string>();
 	#truncated = false;
-	#scanned = 0;
+	#scannedCount = 0;
 
 	constructor(request: TraceRequest) {
 		this.#request = request;
@@ -71,42 +71,42 @@ export class TraceFold {
 
 	/** @returns true when the scan can stop */
 	apply(event: StoredEvent): boolean {
-		if (++this.#scanned > scanEventsMax) return true;
+		if (++this.#scannedCount > scanEventsMax) return true;
 		const kind = kindOf(event);
-		if (kind === idOf.spanStarted) this.#start(event);
-		else if (kind === idOf.spanFinished) this.#finish(event);
+		if (kind === idOf.spanStarted) this.#onSpanStarted(event);
+		else if (kind === idOf.spanFinished) this.#onSpanFinished(event);
 		return atUsOf(event) > this.#request.toUs && this.#roots.size === 0;
 	}
 
 	result(): CallReply<"log.traces"> {
 		const { order, limit } = this.#request;
 		const matching = [...this.#traces.values()].filter(({ status }) => order !== "failed" || status === "error");
-		return { traces: matching.sort(byOrder[order]).slice(0, limit), count: matching.length, truncated: this.#truncated };
+		return { traces: matching.sort(comparators[order]).slice(0, limit), count: matching.length, truncated: this.#truncated };
 	}
 
-	#start(event: StoredEvent): void {
-		const [traceNode, traceSequence] = [word(event, started.traceNode), word(event, started.traceSequence)];
+	#onSpanStarted(event: StoredEvent): void {
+		const [traceNode, traceSequence] = [readWord(event, startedOffsets.traceNode), readWord(event, startedOffsets.traceSequence)];
 		const key = keyOf(traceNode, traceSequence);
 		const existing = this.#traces.get(key);
 		if (existing !== undefined) {
 			this.#traces.set(key, { ...existing, spans: existing.spans + 1 });
 			return;
 		}
-		if (atUsOf(event) > this.#request.toUs || word(event, started.parentSequence) !== 0) return;
+		if (atUsOf(event) > this.#request.toUs || readWord(event, startedOffsets.parentSequence) !== 0) return;
 		if (this.#traces.size >= tracesMax) {
 			this.#truncated = true;
 			return;
 		}
-		this.#roots.set(keyOf(nodeOf(event), word(event, started.sequence)), key);
-		const name = word(event, started.name);
+		this.#roots.set(keyOf(nodeOf(event), readWord(event, startedOffsets.sequence)), key);
+		const name = readWord(event, startedOffsets.name);
 		this.#traces.set(key, { traceNode, traceSequence, name, startedUs: atUsOf(event), finishedUs: -1, status: "open", spans: 1 });
 	}
 
-	#finish(event: StoredEvent): void {
-		const root = keyOf(nodeOf(event), word(event, finished.sequence));
+	#onSpanFinished(event: StoredEvent): void {
+		const root = keyOf(nodeOf(event), readWord(event, finishedOffsets.sequence));
 		const key = this.#roots.get(root);
 		const trace = key === undefined ? undefined : this.#traces.get(key);
-		if (key !== undefined && trace !== undefined) this.#traces.set(key, { ...trace, finishedUs: atUsOf(event), status: statusOf(event) });
+		if (key !== undefined && trace !== undefined) this.#traces.set(key, { ...trace, finishedUs: atUsOf(event), status: readSpanStatus(event) });
 		this.#roots.delete(root);
 	}
 }
@@ -127,18 +127,19 @@ export class SpanFold {
 	/** @returns true when the scan can stop */
 	apply(event: StoredEvent): boolean {
 		const kind = kindOf(event);
-		if (kind === idOf.messageSent) this.#send(event);
-		else if (kind === idOf.messageDelivered) this.#endMessage(event, `${word(event, delivered.from)}:${word(event, delivered.sequence)}`, "delivered");
-		else if (kind === idOf.messageDropped) this.#endMessage(event, `${nodeOf(event)}:${word(event, dropped.sequence)}`, "lost");
+		if (kind === idOf.messageSent) this.#onMessageSent(event);
+		else if (kind === idOf.messageDelivered)
+			this.#endMessage(event, `${readWord(event, deliveredOffsets.from)}:${readWord(event, deliveredOffsets.sequence)}`, "delivered");
+		else if (kind === idOf.messageDropped) this.#endMessage(event, `${nodeOf(event)}:${readWord(event, droppedOffsets.sequence)}`, "lost");
 		else if (kind === idOf.spanStarted && this.#belongsToTrace(event)) {
 			if (this.#spans.size >= spansMax) {
 				this.#truncated = true;
 				return true;
 			}
-			this.#spans.set(keyOf(nodeOf(event), word(event, started.sequence)), openSpanOf(event));
+			this.#spans.set(keyOf(nodeOf(event), readWord(event, startedOffsets.sequence)), toOpenSpan(event));
 			this.#openSpanCount++;
 			this.#scannedSinceMatch = 0;
-		} else if (kind === idOf.spanFinished && this.#openSpanCount > 0) this.#finish(event);
+		} else if (kind === idOf.spanFinished && this.#openSpanCount > 0) this.#onSpanFinished(event);
 		// Even after all spans have ended, an in-flight message may continue the trace.
 		return this.#spans.size > 0 && ++this.#scannedSinceMatch > scanEventsMax / 4;
 	}
@@ -148,23 +149,23 @@ export class SpanFold {
 	}
 
 	#belongsToTrace(event: StoredEvent): boolean {
-		return word(event, started.traceNode) === this.#trace.traceNode && word(event, started.traceSequence) === this.#trace.traceSequence;
+		return readWord(event, startedOffsets.traceNode) === this.#trace.traceNode && readWord(event, startedOffsets.traceSequence) === this.#trace.traceSequence;
 	}
 
-	#send(event: StoredEvent): void {
-		if (word(event, sent.traceNode) !== this.#trace.traceNode || word(event, sent.traceSequence) !== this.#trace.traceSequence) return;
+	#onMessageSent(event: StoredEvent): void {
+		if (readWord(event, sentOffsets.traceNode) !== this.#trace.traceNode || readWord(event, sentOffsets.traceSequence) !== this.#trace.traceSequence) return;
 		if (this.#messages.size >= messagesMax) {
 			this.#truncated = true;
 			return;
 		}
-		const sequence = word(event, sent.sequence);
+		const sequence = readWord(event, sentOffsets.sequence);
 		this.#messages.set(keyOf(nodeOf(event), sequence), {
 			from: nodeOf(event),
-			to: word(event, sent.to),
+			to: readWord(event, sentOffsets.to),
 			sequence,
 			copy: 0,
-			name: word(event, sent.name),
-			isReply: word(event, sent.inReplyTo) !== 0,
+			name: readWord(event, sentOffsets.name),
+			isReply: readWord(event, sentOffsets.inReplyTo) !== 0,
 			sentIndex: event.index,
 			sentUs: atUsOf(event),
 			endIndex: -1,
@@ -176,24 +177,24 @@ export class SpanFold {
 	}
 
 	/** The first delivered copy counts. A message is lost only if no copy is delivered. */
-	#endMessage(event: StoredEvent, key: string, fate: "delivered" | "lost"): void {
+	#endMessage(event: StoredEvent, key: string, outcome: "delivered" | "lost"): void {
 		const message = this.#messages.get(key);
-		if (message === undefined || message.fate === "delivered" || message.fate === fate) return;
-		const reason = fate === "lost" ? (dropReasons[word(event, dropped.reason)] ?? null) : null;
-		this.#messages.set(key, { ...message, endIndex: event.index, endUs: atUsOf(event), fate, reason });
+		if (message === undefined || message.fate === "delivered" || message.fate === outcome) return;
+		const reason = outcome === "lost" ? (dropReasons[readWord(event, droppedOffsets.reason)] ?? null) : null;
+		this.#messages.set(key, { ...message, endIndex: event.index, endUs: atUsOf(event), fate: outcome, reason });
 		this.#scannedSinceMatch = 0;
 	}
 
-	#finish(event: StoredEvent): void {
-		const key = keyOf(nodeOf(event), word(event, finished.sequence));
+	#onSpanFinished(event: StoredEvent): void {
+		const key = keyOf(nodeOf(event), readWord(event, finishedOffsets.sequence));
 		const span = this.#spans.get(key);
 		if (span === undefined) return;
 		this.#spans.set(key, {
 			...span,
-			startedUs: readUs(event.words, event.start + finished.startedUs),
+			startedUs: readUs(event.words, event.start + finishedOffsets.startedUs),
 			finishedUs: atUsOf(event),
 			finishIndex: event.index,
-			status: statusOf(event),
+			status: readSpanStatus(event),
 			attributes: decodeOrNull(bodyOf(event.words, event.start)),
 		});
 		this.#openSpanCount--;
@@ -201,13 +202,13 @@ export class SpanFold {
 	}
 }
 
-function openSpanOf(event: StoredEvent): Span {
+function toOpenSpan(event: StoredEvent): Span {
 	return {
 		node: nodeOf(event),
-		sequence: word(event, started.sequence),
-		parentNode: word(event, started.parentNode),
-		parentSequence: word(event, started.parentSequence),
-		name: word(event, started.name),
+		sequence: readWord(event, startedOffsets.sequence),
+		parentNode: readWord(event, startedOffsets.parentNode),
+		parentSequence: readWord(event, startedOffsets.parentSequence),
+		name: readWord(event, startedOffsets.name),
 		startedUs: atUsOf(event),
 		finishedUs: -1,
 		status: "open",

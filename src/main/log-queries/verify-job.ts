@@ -14,8 +14,8 @@ export interface VerifyJobOptions {
 	readonly onProgress: ProgressListener;
 }
 
-function branchReportOf(verdict: BranchVerification, events: number): BranchReport {
-	const { branch } = verdict;
+function toBranchReport(verification: BranchVerification, events: number): BranchReport {
+	const { branch } = verification;
 	const inconclusive = (text: string): BranchReport => ({
 		branch,
 		same: false,
@@ -25,27 +25,27 @@ function branchReportOf(verdict: BranchVerification, events: number): BranchRepo
 		recorded: null,
 		repeated: null,
 	});
-	switch (verdict.kind) {
+	switch (verification.kind) {
 		case "partly":
-			return inconclusive(`${verdict.events} events match. Not run again, because their services have changed: ${verdict.leftOut.join(", ")}`);
+			return inconclusive(`${verification.events} events match. Not run again, because their services have changed: ${verification.leftOut.join(", ")}`);
 		case "notRun":
-			return inconclusive(`The file is undamaged, but it cannot be run again: ${obstacleMessages[verdict.obstacle]}.`);
+			return inconclusive(`The file is undamaged, but it cannot be run again: ${obstacleMessages[verification.obstacle]}.`);
 		case "empty":
 			return inconclusive("The file has no events.");
 		case "same":
-			return { branch, same: true, events, text: `${verdict.events} events match`, index: null, recorded: null, repeated: null };
+			return { branch, same: true, events, text: `${verification.events} events match`, index: null, recorded: null, repeated: null };
 		case "verdicts":
 			return {
 				branch,
 				same: false,
 				events,
-				text: `All events match, but these check results differ: ${verdict.ids.join(", ")}`.slice(0, 4_000),
+				text: `All events match, but these check results differ: ${verification.ids.join(", ")}`.slice(0, 4_000),
 				index: null,
 				recorded: null,
 				repeated: null,
 			};
 		case "differs": {
-			const { index, exact, fromIndex, recorded, repeated } = verdict.difference;
+			const { index, exact, fromIndex, recorded, repeated } = verification.difference;
 			const text = exact ? `First difference at event ${index}.` : `First difference between events ${fromIndex} and ${index}.`;
 			return { branch, same: false, events, text, index, recorded: recorded?.slice(0, 4_000) ?? null, repeated: repeated?.slice(0, 4_000) ?? null };
 		}
@@ -53,21 +53,21 @@ function branchReportOf(verdict: BranchVerification, events: number): BranchRepo
 }
 
 /** @throws QuorateError if the session cannot be read or re-run */
-export async function verifySession(path: string, { branch, registry, onProgress: tell }: VerifyJobOptions): Promise<VerifyReport> {
+export async function verifySession(path: string, { branch, registry, onProgress: reportProgress }: VerifyJobOptions): Promise<VerifyReport> {
 	const session = openSession(path);
 	try {
 		const selected = session.branches.filter((candidate) => branch === null || candidate.branch === branch);
 		const total = selected.reduce((sum, { head }) => sum + head.eventCount, 0);
 		let doneEvents = 0;
-		const verdicts: BranchVerification[] = [];
-		for (const { branch: number, head } of selected) {
-			const onProgress = (events: number): void => tell(doneEvents + Math.min(events, head.eventCount), total);
-			verdicts.push(await verifyBranch(session, number, { registry, executor: executorOptionsFor("inline"), onProgress }));
+		const verifications: BranchVerification[] = [];
+		for (const { branch: branchNumber, head } of selected) {
+			const onProgress = (events: number): void => reportProgress(doneEvents + Math.min(events, head.eventCount), total);
+			verifications.push(await verifyBranch(session, branchNumber, { registry, executor: executorOptionsFor("inline"), onProgress }));
 			doneEvents += head.eventCount;
-			tell(doneEvents, total);
+			reportProgress(doneEvents, total);
 		}
-		const result = overallResult(verdicts);
-		const branches = verdicts.map((verdict) => branchReportOf(verdict, session.head(verdict.branch).eventCount));
+		const result = overallResult(verifications);
+		const branches = verifications.map((verification) => toBranchReport(verification, session.head(verification.branch).eventCount));
 		return { same: result === "same", result, branches };
 	} finally {
 		session.close();

@@ -1,6 +1,7 @@
 /**
- * Finds every node that worked on a request, with the messages, CPU time and disk operations that it spent. The log links only
- * messages and spans to a trace, so other work in the same handler step is attributed to the request too. The scan is bounded.
+ * The X-ray query: finds every node that worked on a request, with the messages, CPU time and disk operations that it spent. The log
+ * links only messages and spans to a trace, so other work in the same handler step is attributed to the request too. The scan is
+ * bounded.
  */
 import type { CallReply, CallRequest } from "../../shared/contract/calls.ts";
 import { offsetOf, readUs } from "../../shared/event-record.ts";
@@ -12,29 +13,29 @@ type Xray = CallReply<"log.xray">;
 type NodeWork = Xray["machines"][number];
 type Counts = Omit<{ -readonly [Field in keyof NodeWork]: NodeWork[Field] }, "node" | "firstUs" | "lastUs">;
 
-const sent = {
+const sentOffsets = {
 	sequence: offsetOf("messageSent", "sequence"),
 	to: offsetOf("messageSent", "to"),
 	traceNode: offsetOf("messageSent", "traceNode"),
 	traceSequence: offsetOf("messageSent", "traceSequence"),
 };
-const delivered = { from: offsetOf("messageDelivered", "from"), sequence: offsetOf("messageDelivered", "sequence") };
-const spanStarted = {
+const deliveredOffsets = { from: offsetOf("messageDelivered", "from"), sequence: offsetOf("messageDelivered", "sequence") };
+const spanStartedOffsets = {
 	sequence: offsetOf("spanStarted", "spanSequence"),
 	traceNode: offsetOf("spanStarted", "traceNode"),
 	traceSequence: offsetOf("spanStarted", "traceSequence"),
 };
-const spanFinished = offsetOf("spanFinished", "spanSequence");
-const computeStarted = offsetOf("computeFinished", "startedUs");
+const finishedSequenceOffset = offsetOf("spanFinished", "spanSequence");
+const computeStartedOffset = offsetOf("computeFinished", "startedUs");
 const scanEventsMax = 400_000;
 /** Events scanned after the request has finished, because it may have later effects. */
-const afterEventsMax = 20_000;
+const afterFinishEventsMax = 20_000;
 const messagesMax = 100_000;
 
-const word = ({ words, start }: StoredEvent, offset: number): number => words[start + offset] as number;
+const readWord = ({ words, start }: StoredEvent, offset: number): number => words[start + offset] as number;
 const zeroCounts = (): Counts => ({ received: 0, sent: 0, computeUs: 0, diskWrites: 0, diskSyncs: 0, diskReads: 0 });
 /** Events that invoke a handler and so start a new step. */
-const stepStarts: ReadonlySet<number> = new Set([idOf.messageDelivered, idOf.timerFired, idOf.computeFinished, idOf.diskSynced, idOf.diskRead]);
+const stepStartKinds: ReadonlySet<number> = new Set([idOf.messageDelivered, idOf.timerFired, idOf.computeFinished, idOf.diskSynced, idOf.diskRead]);
 
 /** A node's work since its last handler invocation, and whether it belongs to the request. */
 class Step {
@@ -62,7 +63,7 @@ class XrayScan {
 		const kind = kindOf(event);
 		if (node < 0) return;
 		let step = this.#steps.get(node);
-		if (step === undefined || stepStarts.has(kind)) {
+		if (step === undefined || stepStartKinds.has(kind)) {
 			if (step !== undefined) this.#endStep(node, step);
 			step = new Step();
 			this.#steps.set(node, step);
@@ -81,31 +82,31 @@ class XrayScan {
 		const { counts } = step;
 		switch (kind) {
 			case idOf.messageSent:
-				if (!this.#belongsToTrace(event, sent.traceNode, sent.traceSequence) || this.#messages.size >= messagesMax) return;
+				if (!this.#belongsToTrace(event, sentOffsets.traceNode, sentOffsets.traceSequence) || this.#messages.size >= messagesMax) return;
 				step.belongsToTrace = true;
 				counts.sent++;
-				this.#messages.add(`${node} ${word(event, sent.sequence)}`);
-				this.#addHop(node, word(event, sent.to));
+				this.#messages.add(`${node} ${readWord(event, sentOffsets.sequence)}`);
+				this.#addHop(node, readWord(event, sentOffsets.to));
 				return;
 			case idOf.messageDelivered:
-				if (!this.#messages.has(`${word(event, delivered.from)} ${word(event, delivered.sequence)}`)) return;
+				if (!this.#messages.has(`${readWord(event, deliveredOffsets.from)} ${readWord(event, deliveredOffsets.sequence)}`)) return;
 				step.belongsToTrace = true;
 				counts.received++;
 				return;
 			case idOf.spanStarted:
-				if (!this.#belongsToTrace(event, spanStarted.traceNode, spanStarted.traceSequence)) return;
+				if (!this.#belongsToTrace(event, spanStartedOffsets.traceNode, spanStartedOffsets.traceSequence)) return;
 				step.belongsToTrace = true;
-				this.#spans.add(`${node} ${word(event, spanStarted.sequence)}`);
+				this.#spans.add(`${node} ${readWord(event, spanStartedOffsets.sequence)}`);
 				return;
 			case idOf.spanFinished: {
-				const sequence = word(event, spanFinished);
+				const sequence = readWord(event, finishedSequenceOffset);
 				if (!this.#spans.delete(`${node} ${sequence}`)) return;
 				step.belongsToTrace = true;
 				if (node === this.#request.traceNode && sequence === this.#request.traceSequence) this.isFinished = true;
 				return;
 			}
 			case idOf.computeFinished:
-				counts.computeUs += atUsOf(event) - readUs(event.words, event.start + computeStarted);
+				counts.computeUs += atUsOf(event) - readUs(event.words, event.start + computeStartedOffset);
 				return;
 			case idOf.diskWritten:
 				counts.diskWrites++;
@@ -120,7 +121,7 @@ class XrayScan {
 	}
 
 	#belongsToTrace(event: StoredEvent, nodeOffset: number, sequenceOffset: number): boolean {
-		return word(event, nodeOffset) === this.#request.traceNode && word(event, sequenceOffset) === this.#request.traceSequence;
+		return readWord(event, nodeOffset) === this.#request.traceNode && readWord(event, sequenceOffset) === this.#request.traceSequence;
 	}
 
 	#addHop(from: number, to: number): void {
@@ -142,12 +143,12 @@ class XrayScan {
 /** @param request its `fromUs` must not be later than the start of the request */
 export async function xrayOf(context: ScanContext, request: Omit<CallRequest<"log.xray">, "run">): Promise<Xray> {
 	const scan = new XrayScan(request);
-	let scanned = 0;
-	let scannedAfter = 0;
+	let scannedCount = 0;
+	let scannedAfterCount = 0;
 	await scanInSlices(context, { fromUs: request.fromUs }, (event) => {
-		if (++scanned > scanEventsMax || atUsOf(event) > request.toUs || (scan.isFinished && ++scannedAfter > afterEventsMax)) return true;
+		if (++scannedCount > scanEventsMax || atUsOf(event) > request.toUs || (scan.isFinished && ++scannedAfterCount > afterFinishEventsMax)) return true;
 		scan.apply(event);
 		return false;
 	});
-	return scan.result(scanned > scanEventsMax);
+	return scan.result(scannedCount > scanEventsMax);
 }

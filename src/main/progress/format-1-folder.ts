@@ -29,8 +29,8 @@ export function readFormat1Folder(libraryFolder: string): FolderContent {
 		if (id === name || !learnerId.safeParse(id).success) continue;
 		const file = join(format1Folder, name);
 		try {
-			const read = readProgressFile({ path: join(libraryFolder, file), name });
-			if (read.version === 1) content.files.set(id, read);
+			const progressFile = readProgressFile({ path: join(libraryFolder, file), name });
+			if (progressFile.version === 1) content.files.set(id, progressFile);
 			else content.unreadable.push({ file, problem: "This file does not belong here. Open it with “Continue with a file…”." });
 		} catch (error) {
 			if (!(error instanceof QuorateError)) throw error;

@@ -11,9 +11,9 @@ import type { LearnerRecord } from "./learner-record.ts";
 /** Sessions that belong to other students' work. Names consist of a lesson title and a minute, so they repeat across a classroom. */
 export function sessionsOfOthers(file: Format1File, localFiles: readonly Format1File[]): ReadonlySet<string> {
 	const worksOf = ({ assignments = {} }: Format1File) => Object.values(assignments);
-	const own = new Set(worksOf(file).map(({ work }) => work));
-	const others = localFiles.flatMap(worksOf).filter(({ work }) => !own.has(work));
-	const answers = others.flatMap(({ lessons }) => Object.values(lessons)).flatMap(({ answers }) => Object.values(answers));
+	const ownWorkIds = new Set(worksOf(file).map(({ work }) => work));
+	const otherWorks = localFiles.flatMap(worksOf).filter(({ work }) => !ownWorkIds.has(work));
+	const answers = otherWorks.flatMap(({ lessons }) => Object.values(lessons)).flatMap(({ answers }) => Object.values(answers));
 	return new Set(answers.flatMap(({ run }) => run?.session ?? []));
 }
 

@@ -45,7 +45,7 @@ export const hashOf = (value: unknown): string => createHash("sha256").update(JS
 export function convertFormat1(file: Format1File, recover: RecoverRun): LearnerRecord {
 	const { people, lesson, savedMs, assignments = {} } = file;
 	const id = hashOf([people, savedMs]);
-	const entriesOf = (saved: Infer<typeof snapshot>): readonly LogEntry[] => {
+	const toLogEntries = (saved: Infer<typeof snapshot>): readonly LogEntry[] => {
 		const sessions = new Set<string>();
 		const answers = Object.entries(saved.answers).map(([block, { run: reference, ...input }]) => {
 			const run = reference === undefined ? null : recover(reference);
@@ -58,7 +58,8 @@ export function convertFormat1(file: Format1File, recover: RecoverRun): LearnerR
 		];
 		return actions.map((action) => ({ atMs: savedMs, writer: hashOf([id, action]), action }));
 	};
-	const logsOf = (snapshots: Infer<typeof lessons>): LessonLogs => Object.entries(snapshots).map(([lesson, saved]) => ({ lesson, entries: entriesOf(saved) }));
-	const works = Object.entries(assignments).map(([assignment, work]) => ({ ...work, assignment, isActive: true, lessons: logsOf(work.lessons) }));
-	return { id, people, lesson, savedMs, lessons: logsOf(file.lessons), works };
+	const toLessonLogs = (snapshots: Infer<typeof lessons>): LessonLogs =>
+		Object.entries(snapshots).map(([lesson, saved]) => ({ lesson, entries: toLogEntries(saved) }));
+	const works = Object.entries(assignments).map(([assignment, work]) => ({ ...work, assignment, isActive: true, lessons: toLessonLogs(work.lessons) }));
+	return { id, people, lesson, savedMs, lessons: toLessonLogs(file.lessons), works };
 }

@@ -1,4 +1,7 @@
-/** Reads and writes the rows of learners, assigned works and logs, within the caller's transaction. Validates rows and enforces the limits. */
+/**
+ * Reads and writes the rows of learners, works and logs, within the caller's transaction. A work is one student's attempt at an
+ * assignment. Validates rows and enforces the limits.
+ */
 import { identityOf, type Student } from "../../shared/assignment/student.ts";
 import { type LearnerView, type LogKey, learnerView, progressLimits } from "../../shared/contract/progress-calls.ts";
 import { QuorateError } from "../../shared/errors.ts";
@@ -11,8 +14,8 @@ import { entryId, type LogEntry, logEntry, wallMsMax } from "./log-entries.ts";
 
 type Work = LearnerView["works"][number];
 
-/** The `work` of practice logs. NULL would escape the unique index. */
-const practice = "";
+/** The `work` column of practice logs, which belong to no assignment. NULL would bypass the unique index. */
+const practiceWorkId = "";
 
 export function learnerRemoved(): QuorateError {
 	return new QuorateError("usage", "Your progress was removed from this computer, perhaps in another window.", {
@@ -25,7 +28,7 @@ function requireAtMost(count: unknown, max: number, { of, per }: { readonly of: 
 		throw new QuorateError("usage", `The progress cannot be saved: the limit is ${max.toLocaleString("en")} ${of}s per ${per}.`, { kept: savedWorkIsSafe });
 }
 
-function viewOf(database: Database, row: Row): LearnerView {
+function readLearnerView(database: Database, row: Row): LearnerView {
 	const id = String(row.id);
 	const logs = Map.groupBy(database.prepare("SELECT * FROM logs WHERE learner = ? ORDER BY work, lesson").all(id), ({ work }) => work);
 	const lessonsOf = (work: unknown) => (logs.get(work) ?? []).map((log) => ({ lesson: log.lesson, step: log.step, isDone: log.is_done === 1 }));
@@ -39,17 +42,24 @@ function viewOf(database: Database, row: Row): LearnerView {
 			isActive: is_active === 1,
 			lessons: lessonsOf(work),
 		}));
-	return learnerView.parse({ id, people: JSON.parse(String(row.people)), lesson: row.lesson, savedMs: row.saved_ms, lessons: lessonsOf(practice), works });
+	return learnerView.parse({
+		id,
+		people: JSON.parse(String(row.people)),
+		lesson: row.lesson,
+		savedMs: row.saved_ms,
+		lessons: lessonsOf(practiceWorkId),
+		works,
+	});
 }
 
 export function listLearners(database: Database): readonly LearnerView[] {
 	const rows = database.prepare("SELECT * FROM learners ORDER BY saved_ms DESC, id").all();
-	return rows.map((row) => viewOf(database, row));
+	return rows.map((row) => readLearnerView(database, row));
 }
 
 export function findLearner(database: Database, id: string): LearnerView | undefined {
 	const row = database.prepare("SELECT * FROM learners WHERE id = ?").get(id);
-	return row === undefined ? undefined : viewOf(database, row);
+	return row === undefined ? undefined : readLearnerView(database, row);
 }
 
 /** @throws QuorateError if the learner was removed */
@@ -73,10 +83,10 @@ export function deleteLearner(database: Database, id: string): void {
 }
 
 export function deletePracticeLogs(database: Database, learner: string): void {
-	database.prepare("DELETE FROM logs WHERE learner = ? AND work = ?").run(learner, practice);
+	database.prepare("DELETE FROM logs WHERE learner = ? AND work = ?").run(learner, practiceWorkId);
 }
 
-/** The work that has the same seeds as this student would get. */
+/** Finds the work on this assignment with the same student identity, and therefore the same seeds. */
 export function findWork({ works }: LearnerView, assignment: string, student: Student): Work | undefined {
 	return works.find((work) => work.assignment === assignment && identityOf(work.student) === identityOf(student));
 }
@@ -98,7 +108,7 @@ export function activateWork(database: Database, learner: string, { assignment, 
 export function readEntries(database: Database, { learner, work, lesson }: LogKey): readonly LogEntry[] {
 	return database
 		.prepare("SELECT at_ms, writer, action FROM entries JOIN logs ON log = id WHERE learner = ? AND work = ? AND lesson = ? ORDER BY at_ms, writer")
-		.all(learner, work ?? practice, lesson)
+		.all(learner, work ?? practiceWorkId, lesson)
 		.map((row) => logEntry.parse({ atMs: row.at_ms, writer: row.writer, action: JSON.parse(String(row.action)) }));
 }
 
@@ -111,26 +121,26 @@ export function updateLog(database: Database, key: LogKey, update: (entries: rea
 	requireAtMost(JSON.stringify(actions).length, progressLimits.logChars, { of: "character", per: "lesson" });
 	requireAtMost(after.at(-1)?.atMs ?? 0, wallMsMax, { of: "millisecond", per: "timestamp" });
 	const { step, isDone } = foldLog(actions);
-	const scope = [key.learner, key.work ?? practice];
+	const scope = [key.learner, key.work ?? practiceWorkId];
 	const row = database
 		.prepare("INSERT INTO logs VALUES (NULL, ?, ?, ?, ?, ?) ON CONFLICT DO UPDATE SET step = excluded.step, is_done = excluded.is_done RETURNING id")
 		.get(...scope, key.lesson, step, Number(isDone));
-	const logs = database.prepare("SELECT count(*) AS n FROM logs WHERE learner = ? AND work = ?").get(...scope)?.n;
-	requireAtMost(logs, progressLimits.lessons, { of: "lesson", per: "learner" });
-	const log = Number(row?.id);
+	const logCount = database.prepare("SELECT count(*) AS n FROM logs WHERE learner = ? AND work = ?").get(...scope)?.n;
+	requireAtMost(logCount, progressLimits.lessons, { of: "lesson", per: "learner" });
+	const logId = Number(row?.id);
 	const dropped = new Map(before.map((entry) => [entryId(entry), entry]));
 	for (const entry of after) {
 		if (!dropped.delete(entryId(entry)))
-			database.prepare("INSERT INTO entries VALUES (?, ?, ?, ?)").run(log, entry.atMs, entry.writer, JSON.stringify(entry.action));
+			database.prepare("INSERT INTO entries VALUES (?, ?, ?, ?)").run(logId, entry.atMs, entry.writer, JSON.stringify(entry.action));
 	}
-	for (const { atMs, writer } of dropped.values()) database.prepare("DELETE FROM entries WHERE log = ? AND at_ms = ? AND writer = ?").run(log, atMs, writer);
+	for (const { atMs, writer } of dropped.values()) database.prepare("DELETE FROM entries WHERE log = ? AND at_ms = ? AND writer = ?").run(logId, atMs, writer);
 	return after;
 }
 
 /** @throws QuorateError if the learner was removed */
 export function readRecord(database: Database, learner: string): LearnerRecord {
 	const view = getLearner(database, learner);
-	const logsOf = (work: string | null, lessons: LearnerView["lessons"]): LessonLogs =>
+	const readLogs = (work: string | null, lessons: LearnerView["lessons"]): LessonLogs =>
 		lessons.map(({ lesson }) => ({ lesson, entries: readEntries(database, { learner, work, lesson }) }));
-	return { ...view, lessons: logsOf(null, view.lessons), works: view.works.map((work) => ({ ...work, lessons: logsOf(work.work, work.lessons) })) };
+	return { ...view, lessons: readLogs(null, view.lessons), works: view.works.map((work) => ({ ...work, lessons: readLogs(work.work, work.lessons) })) };
 }

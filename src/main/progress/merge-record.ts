@@ -7,19 +7,19 @@ import { allLogs, type LearnerRecord, type LessonLogs } from "./learner-record.t
 import { activateWork, findLearner, findWork, getLearner, putLearner, putWork, readRecord, updateLog } from "./learner-tables.ts";
 import { entryId, type LogEntry, mergeEntries } from "./log-entries.ts";
 
-const entriesOf = (record: LearnerRecord): readonly LogEntry[] => allLogs(record).flatMap(({ entries }) => entries);
-const namesOf = ({ people }: Pick<LearnerView, "people">): string => identityOf({ name: people.join(","), number: "" });
+const allEntries = (record: LearnerRecord): readonly LogEntry[] => allLogs(record).flatMap(({ entries }) => entries);
+const nameKey = ({ people }: Pick<LearnerView, "people">): string => identityOf({ name: people.join(","), number: "" });
 
-/** Ignores drafts, which later typing replaces. */
-function includesWork(whole: LearnerRecord, part: LearnerRecord): boolean {
-	const ids = new Set(entriesOf(whole).map(entryId));
-	return entriesOf(part).every((entry) => entry.action.kind === "draft" || ids.has(entryId(entry)));
+/** True if `record` has every entry of `other`. Ignores drafts, which later typing replaces. */
+function includesEntries(record: LearnerRecord, other: LearnerRecord): boolean {
+	const ids = new Set(allEntries(record).map(entryId));
+	return allEntries(other).every((entry) => entry.action.kind === "draft" || ids.has(entryId(entry)));
 }
 
 /** Learners that share history with the record: its id, an assigned work or a writer. */
 function relatedLearners(database: Database, record: LearnerRecord): readonly LearnerRecord[] {
 	const works = record.works.map(({ work }) => work);
-	const writers = [...new Set(entriesOf(record).map(({ writer }) => writer))];
+	const writers = [...new Set(allEntries(record).map(({ writer }) => writer))];
 	return database
 		.prepare(`SELECT id FROM learners WHERE id = ?
 			OR id IN (SELECT learner FROM works WHERE work IN (SELECT value FROM json_each(?)))
@@ -37,10 +37,10 @@ function relatedLearners(database: Database, record: LearnerRecord): readonly Le
 export function ownerOf(database: Database, record: LearnerRecord, currentId: string | null): string {
 	const related = relatedLearners(database, record);
 	const owner =
-		related.find((local) => namesOf(local) === namesOf(record)) ?? related.find((local) => includesWork(local, record) || includesWork(record, local));
+		related.find((local) => nameKey(local) === nameKey(record)) ?? related.find((local) => includesEntries(local, record) || includesEntries(record, local));
 	if (owner !== undefined) return owner.id;
 	const current = currentId === null ? undefined : findLearner(database, currentId);
-	if (current !== undefined && namesOf(current) === namesOf(record) && [current, ...current.works].every(({ lessons }) => lessons.length === 0))
+	if (current !== undefined && nameKey(current) === nameKey(record) && [current, ...current.works].every(({ lessons }) => lessons.length === 0))
 		return current.id;
 	return related.some(({ id }) => id === record.id) ? randomBytes(16).toString("hex") : record.id;
 }
@@ -57,14 +57,14 @@ export function mergeRecord(database: Database, record: LearnerRecord): LearnerV
 	mergeLogs(null, record.lessons);
 	let merged = getLearner(database, learner);
 	for (const incoming of record.works) {
-		const known = findWork(merged, incoming.assignment, incoming.student);
+		const existingWork = findWork(merged, incoming.assignment, incoming.student);
 		const isIdTaken = merged.works.some(({ work }) => work === incoming.work);
-		const work = { ...incoming, work: known?.work ?? (isIdTaken ? randomBytes(8).toString("hex") : incoming.work) };
-		if (known === undefined || isNewer) putWork(database, learner, work);
+		const work = { ...incoming, work: existingWork?.work ?? (isIdTaken ? randomBytes(8).toString("hex") : incoming.work) };
+		if (existingWork === undefined || isNewer) putWork(database, learner, work);
 		const hasLocalWork = merged.works.some(({ assignment, isActive, lessons }) => assignment === work.assignment && isActive && lessons.length > 0);
 		if (work.isActive && (!hasLocalWork || (isNewer && work.lessons.length > 0))) activateWork(database, learner, work);
 		mergeLogs(work.work, work.lessons);
-		if (known === undefined) merged = { ...merged, works: [...merged.works, { ...work, lessons: [] }] };
+		if (existingWork === undefined) merged = { ...merged, works: [...merged.works, { ...work, lessons: [] }] };
 	}
 	return getLearner(database, learner);
 }

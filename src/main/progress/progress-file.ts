@@ -14,9 +14,12 @@ const version = 2;
 
 const progressFile = z.discriminatedUnion("version", [format1File, learnerRecord.extend({ format: z.literal(format), version: z.literal(version) })]);
 
-const saveAgain = "To get a progress file, select “Save progress as a file…” on the start page.";
+const defaultAdvice = "To get a progress file, select “Save progress as a file…” on the start page.";
 
-/** Runs before validation, which would otherwise collect an issue for each of millions of values. */
+/**
+ * Describes the size limit that the JSON value exceeds, if any. Runs before validation, which would otherwise collect an issue for
+ * each of millions of values.
+ */
 function exceededLimit(root: unknown): string | null {
 	const values = [root];
 	for (const value of values) {
@@ -30,11 +33,11 @@ function exceededLimit(root: unknown): string | null {
 
 /** @throws QuorateError that names the file and the cause */
 export function readProgressFile({ path, name }: { readonly path: string; readonly name: string }): Infer<typeof progressFile> {
-	const fileError = (problem: string, advice = saveAgain): QuorateError => new QuorateError("usage", `“${name}” ${sanitiseText(problem)}.`, { advice });
+	const fileError = (problem: string, advice = defaultAdvice): QuorateError => new QuorateError("usage", `“${name}” ${sanitiseText(problem)}.`, { advice });
 	const text = readTextFile(path, { fileName: name, bytesMax: progressLimits.fileBytes });
 	if (text.trim() === "") throw fileError("is empty");
-	const nesting = exceededJsonLimit(text);
-	if (nesting !== null) throw fileError(nesting);
+	const nestingProblem = exceededJsonLimit(text);
+	if (nestingProblem !== null) throw fileError(nestingProblem);
 	let json: { readonly format?: unknown; readonly version?: unknown } | null;
 	try {
 		json = JSON.parse(text);
@@ -44,8 +47,8 @@ export function readProgressFile({ path, name }: { readonly path: string; readon
 	if (json?.format !== format) throw fileError("is not a progress file");
 	if (typeof json.version === "number" && json.version > version)
 		throw fileError(`was saved by a newer Quorate (format ${json.version})`, "Update Quorate on this computer.");
-	const limit = exceededLimit(json);
-	if (limit !== null) throw fileError(`is too large: ${limit}`);
+	const limitProblem = exceededLimit(json);
+	if (limitProblem !== null) throw fileError(`is too large: ${limitProblem}`);
 	try {
 		return progressFile.parse(json);
 	} catch (error) {
@@ -61,7 +64,8 @@ export function readProgressFile({ path, name }: { readonly path: string; readon
 export function encodeProgressFile(record: LearnerRecord): Uint8Array {
 	const file = { format, version, ...record };
 	const bytes = new TextEncoder().encode(`${JSON.stringify(file, null, "\t")}\n`);
-	const limit = bytes.length > progressLimits.fileBytes ? `it has more than ${progressLimits.fileBytes.toLocaleString("en")} bytes` : exceededLimit(file);
-	if (limit !== null) throw new QuorateError("usage", `The progress is too large for a file: ${limit}.`, { kept: "It stays on this computer." });
+	const limitProblem =
+		bytes.length > progressLimits.fileBytes ? `it has more than ${progressLimits.fileBytes.toLocaleString("en")} bytes` : exceededLimit(file);
+	if (limitProblem !== null) throw new QuorateError("usage", `The progress is too large for a file: ${limitProblem}.`, { kept: "It stays on this computer." });
 	return bytes;
 }

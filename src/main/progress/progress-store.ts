@@ -53,7 +53,7 @@ export class ProgressStore {
 		});
 	}
 
-	/** Also deletes the learner's format 1 file: the student is told that no names and answers stay. */
+	/** Also deletes the learner's format 1 file, because the student is promised that no names or answers remain. */
 	remove({ learner }: CallRequest<"progress.remove">): void {
 		this.#database.write((database) => {
 			deleteLearner(database, learner);
@@ -93,7 +93,7 @@ export class ProgressStore {
 		});
 	}
 
-	/** `savedMs` never goes back, because it decides which copy's names win a merge. */
+	/** `savedMs` never decreases, because it decides which copy's names win a merge. */
 	#save(database: Database, learner: Omit<LearnerView, "lessons" | "works">): LearnerView {
 		putLearner(database, { ...learner, savedMs: Math.min(Math.max(this.#nowMs(), learner.savedMs + 1), wallMsMax) });
 		return getLearner(database, learner.id);

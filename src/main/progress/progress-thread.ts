@@ -7,7 +7,7 @@ import { ProgressStore } from "./progress-store.ts";
 const port = parentPort;
 assert(port !== null, "progress is stored by a worker thread");
 const { libraryFolder, target } = workerData as ProgressThreadData;
-// Transfers load the session reader, which the store would only wait for.
+// Imported lazily: transfers need the session reader, and loading it would delay the store's start.
 const instance = new (target === "store" ? ProgressStore : (await import("./progress-transfer.ts")).ProgressTransfer)(libraryFolder);
 
 function handle({ method, args }: ProgressRequest): ProgressReply {
