@@ -37,7 +37,7 @@ describe("elections", () => {
 	});
 });
 
-test("two members that claim victory both count, even if known by the same name", () => {
+test("two members that claim victory both count, even if the others report only one leader", () => {
 	const propsFor = factTableBuilder({ a: ["elections"], b: ["elections"] });
 	const settled = { key: "1", round: 1, sent: 2, leader: "a", algorithm: "ring", expected: 5, most: 8 };
 	const won = [
@@ -50,17 +50,17 @@ test("two members that claim victory both count, even if known by the same name"
 
 describe("mutual exclusion", () => {
 	const propsFor = factTableBuilder({ a: ["mutual-exclusion"], b: ["mutual-exclusion"], c: ["mutual-exclusion"] });
-	const wanted = { algorithm: "ricart-agrawala", asks: ["x", "y"] };
-	const left = (entries: number, messagesInAll: number) => ({ algorithm: "ricart-agrawala", messages: 4, entries, messagesInAll, least: 4, most: 4 });
+	const request = { algorithm: "ricart-agrawala", asks: ["x", "y"] };
+	const exit = (entries: number, messagesInAll: number) => ({ algorithm: "ricart-agrawala", messages: 4, entries, messagesInAll, least: 4, most: 4 });
 	const facts = [
-		["c", "mutex.wanted", wanted, 100],
-		["a", "mutex.wanted", wanted, 200],
-		["b", "mutex.wanted", wanted, 250],
+		["c", "mutex.wanted", request, 100],
+		["a", "mutex.wanted", request, 200],
+		["b", "mutex.wanted", request, 250],
 		["b", "mutex.entered", null, 300],
-		["b", "mutex.left", left(3, 12), 400],
-		["c", "mutex.left", left(1, 8), 50],
-		["c", "mutex.wanted", wanted, 410],
-		["b", "mutex.wanted", wanted, 420],
+		["b", "mutex.left", exit(3, 12), 400],
+		["c", "mutex.left", exit(1, 8), 50],
+		["c", "mutex.wanted", request, 410],
+		["b", "mutex.wanted", request, 420],
 		["b", "mutex.entered", null, 430],
 	] as const;
 
@@ -78,13 +78,13 @@ describe("mutual exclusion", () => {
 	});
 
 	test("shows consents for the current request only", () => {
-		const wantedFor = (request: number) => ({ algorithm: "maekawa", asks: ["b", "c", "d", "e"], request });
+		const requestFact = (request: number) => ({ algorithm: "maekawa", asks: ["b", "c", "d", "e"], request });
 		const reply = (key: string, consent: string, request: number) => ({ key, consent, request });
 		const props = propsFor([
-			["a", "mutex.wanted", wantedFor(1), 100],
+			["a", "mutex.wanted", requestFact(1), 100],
 			["a", "mutex.consent", reply("b", "given", 1), 110],
 			["a", "mutex.consent", reply("e", "given", 1), 110],
-			["a", "mutex.wanted", wantedFor(2), 200],
+			["a", "mutex.wanted", requestFact(2), 200],
 			["a", "mutex.consent", reply("b", "asked-back", 2), 210],
 			["a", "mutex.consent", reply("c", "nonsense", 2), 220],
 			["a", "mutex.consent", reply("d", "given", 2), 230],

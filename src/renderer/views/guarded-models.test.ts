@@ -24,10 +24,10 @@ const propsFor = (facts: readonly FactEntry[], down = -1) => ({
 });
 
 describe("membership", () => {
-	const opinion = (node: number, key: string, state: string) => fact(node, "membership.state", { key, state, life: 1, incarnation: 0 });
-	const facts = [opinion(0, "b", "suspected"), opinion(0, "c", "dead"), opinion(1, "c", "alive"), opinion(2, "a", "dead")];
+	const stateFact = (node: number, key: string, state: string) => fact(node, "membership.state", { key, state, life: 1, incarnation: 0 });
+	const facts = [stateFact(0, "b", "suspected"), stateFact(0, "c", "dead"), stateFact(1, "c", "alive"), stateFact(2, "a", "dead")];
 
-	test("opinions are indexed by observer and subject", () => {
+	test("member states are indexed by observer and subject", () => {
 		const [a, b] = readMembers(propsFor(facts));
 		expect([a?.opinions.get(1)?.state, a?.opinions.get(2)?.state, b?.opinions.get(2)?.state, b?.opinions.get(0)]).toEqual([
 			"suspected",
@@ -37,7 +37,7 @@ describe("membership", () => {
 		]);
 	});
 
-	test("ignores opinions of crashed members and reports undetected crashes and false positives", () => {
+	test("ignores crashed observers and reports undetected crashes and false positives", () => {
 		expect(summaryOf(readMembers(propsFor(facts, 2)))).toEqual({ suspicions: 1, falselyDead: [], undetected: [{ name: "c", by: 1 }] });
 		expect(summaryOf(readMembers(propsFor(facts))).falselyDead).toEqual(["a", "c"]);
 	});

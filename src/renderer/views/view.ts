@@ -33,6 +33,7 @@ export interface DrawingProps {
 	readonly run: RunController;
 	/** Node names, patterns or links to highlight. */
 	readonly highlight: readonly string[];
+	/** Name patterns of the nodes to omit. */
 	readonly hide: readonly string[];
 	/** Whether the student can select and act on elements. */
 	readonly isActive: boolean;
@@ -49,7 +50,7 @@ export interface Caption {
 }
 
 export interface Captions {
-	/** By node index. */
+	/** Keyed by node index. */
 	readonly lines: ReadonlyMap<number, Caption>;
 	/** Nodes that consider themselves leader, drawn with a crown. Defaults to the run's known leaders. */
 	readonly leaders?: ReadonlySet<number>;

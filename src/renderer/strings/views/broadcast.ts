@@ -1,4 +1,4 @@
-/** Texts of the broadcast view. */
+/** UI strings for the broadcast view. */
 import { plural } from "../words.ts";
 
 export const broadcastStrings = {
@@ -6,7 +6,7 @@ export const broadcastStrings = {
 	description: "Each column shows the messages of one node, in their order of delivery.",
 	inOrder: "Every message came after its cause",
 	tooEarly: (count: number) => `${plural(count, "message")} delivered before ${count === 1 ? "its cause" : "their causes"}`,
-	counts: (delivered: number, due: number) => `${delivered} of ${plural(due, "delivery", "deliveries")}`,
+	counts: (delivered: number, expected: number) => `${delivered} of ${plural(expected, "delivery", "deliveries")}`,
 	order: "Messages of each node, latest last",
 	earlier: (count: number) => `${count} earlier`,
 	nothing: "none yet",

@@ -1,4 +1,4 @@
-/** Texts of the shopping cart view. */
+/** UI strings for the shopping cart view. */
 import { plural } from "../words.ts";
 
 export const cartsStrings = {

@@ -1,4 +1,4 @@
-/** Texts of the clock view. */
+/** UI strings for the clock view. */
 import { plural } from "../words.ts";
 
 export const clockStrings = {
@@ -28,7 +28,7 @@ export const clockStrings = {
 	allWithinBound: "All clock errors are within their limits",
 	outOfBoundNodes: (names: readonly string[]) => `Clock error above its limit: ${names.join(", ")}`,
 	notSet: "No clock has been set yet",
-	calculation: (roundTrip: string, least: string) => `${roundTrip}/2 − ${least}`,
+	calculation: (roundTrip: string, minDelay: string) => `${roundTrip}/2 − ${minDelay}`,
 	writes: "Writes by simulation time, latest first",
 	write: "Write",
 	writeColumns: { true: "time", wall: "node clock", lamport: "Lamport", hybrid: "hybrid", vector: "vector", result: "result" },

@@ -1,4 +1,4 @@
-/** Texts of the atomic commit view. */
+/** UI strings for the atomic commit view. */
 import { plural } from "../words.ts";
 
 export const commitStrings = {

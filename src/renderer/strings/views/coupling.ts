@@ -1,24 +1,25 @@
-/** Texts of the view that compares shared memory with messages. */
+/** UI strings for the view that compares shared memory with messages. */
 import { plural } from "../words.ts";
 
-const times = (ratio: number): string => String(Number(ratio.toPrecision(ratio < 100 ? 2 : 3)));
+const formatRatio = (ratio: number): string => String(Number(ratio.toPrecision(ratio < 100 ? 2 : 3)));
 
 export const couplingStrings = {
 	title: "Memory or messages",
 	description: "Threads with shared memory and nodes with messages do the same tasks.",
 	work: { counter: "Counter", sum: "Sum", matrix: "Matrix product" } as { readonly [work: string]: string },
+	/** `box` is shared memory and `many` is message passing, as named in the facts. */
 	world: { box: "memory", many: "messages" } as { readonly [world: string]: string },
 	inRun: "In this run, in simulation time",
 	axis: "scale",
 	notBegun: "not started",
 	working: "running",
 	right: "correct",
-	wrong: (got: number, expected: number) => `${got}, expected ${expected}`,
-	allRight: (done: number, all: number) => (done === all ? "All results are correct" : `${done} of ${plural(all, "task")} finished, all correct`),
+	wrong: (actual: number, expected: number) => `${actual}, expected ${expected}`,
+	allRight: (done: number, total: number) => (done === total ? "All results are correct" : `${done} of ${plural(total, "task")} finished, all correct`),
 	noneYet: "No results yet",
 	someWrong: (count: number) => plural(count, "wrong result"),
-	slower: (ratio: number) => `messages take ${times(ratio)} times as long`,
-	faster: (ratio: number) => `messages are ${times(ratio)} times as fast`,
+	slower: (ratio: number) => `messages take ${formatRatio(ratio)} times as long`,
+	faster: (ratio: number) => `messages are ${formatRatio(ratio)} times as fast`,
 	touches: { box: (count: number) => plural(count, "access", "accesses"), many: (count: number) => plural(count, "message") } as {
 		readonly [world: string]: (count: number) => string;
 	},

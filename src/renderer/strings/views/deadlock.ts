@@ -1,4 +1,4 @@
-/** Texts of the deadlock view. */
+/** UI strings for the deadlock view. */
 import { plural } from "../words.ts";
 
 export const deadlockStrings = {

@@ -1,4 +1,4 @@
-/** Texts of the view that shows a year of drive failures. */
+/** UI strings for the view that shows a year of drive failures. */
 import { plural } from "../words.ts";
 
 export const drivesStrings = {

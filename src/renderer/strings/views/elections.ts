@@ -1,10 +1,10 @@
-/** Texts of the leader election view. */
+/** UI strings for the leader election view. */
 import { plural } from "../words.ts";
 
 export const electionStrings = {
 	title: "Election",
 	description: "Shows the leader that each node follows, and the messages of each election.",
-	leads: (name: string, followers: number, of: number) => `${name} is the leader for ${followers} of ${plural(of, "running node")}`,
+	leads: (name: string, followers: number, total: number) => `${name} is the leader for ${followers} of ${plural(total, "running node")}`,
 	multipleLeaders: (names: readonly string[]) => `${names.join(" and ")} are leaders at the same time`,
 	bothWon: (names: readonly string[], round: number) => `${names.join(" and ")} both won round ${round}`,
 	noLeader: "No leader",

@@ -1,4 +1,4 @@
-/** Texts of the file system view. */
+/** UI strings for the file system view. */
 import { plural } from "../words.ts";
 
 export const filesStrings = {
@@ -21,7 +21,7 @@ export const filesStrings = {
 	move: (path: string, label: string, from: string, to: string) => `${path || "unknown file"}, block ${label}: ${from} to ${to}`,
 	incoming: (label: string, from: string) => `→ ${label} from ${from}`,
 	copy: (path: string, label: string, isCorrupted: boolean) => `${path || "unknown file"}, block ${label}${isCorrupted ? ", corrupted, not detected yet" : ""}`,
-	availability: (available: number, wanted: number) => `${available} of ${wanted}`,
-	block: (number: number, available: number, wanted: number) => `Block ${number}: ${available} of ${plural(wanted, "replica")} available`,
+	availability: (available: number, target: number) => `${available} of ${target}`,
+	block: (number: number, available: number, target: number) => `Block ${number}: ${available} of ${plural(target, "replica")} available`,
 	blockLost: (number: number) => `Block ${number} is lost`,
 } as const;

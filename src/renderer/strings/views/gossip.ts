@@ -1,4 +1,4 @@
-/** Texts of the gossip view. */
+/** UI strings for the gossip view. */
 import { plural } from "../words.ts";
 
 export const gossipStrings = {
@@ -6,7 +6,7 @@ export const gossipStrings = {
 	description: "Each square is a node, with the round in which it received the news.",
 	modes: { push: "push", pull: "pull", "push-pull": "push and pull" } as { readonly [mode: string]: string },
 	allKnow: (count: number, round: number) => `${count === 1 ? "1 node has" : `All ${count} nodes have`} the news since round ${round}`,
-	someKnow: (count: number, of: number) => `${count} of ${plural(of, "node")} have the news`,
+	someKnow: (count: number, total: number) => `${count} of ${plural(total, "node")} have the news`,
 	round: (round: number) => `round ${round}`,
 	who: "Nodes that have the news",
 	knows: (name: string, round: number) => `${name} received it in round ${round}`,
@@ -14,7 +14,7 @@ export const gossipStrings = {
 	down: (name: string) => `${name} is down`,
 	legend: { knows: "received in this round", not: "not received", down: "down" },
 	chart: "Nodes that have the news, by round",
-	summary: (counted: number, expected: number, round: number) => `${counted} after round ${round}, expected without losses: ${expected}`,
+	summary: (measured: number, expected: number, round: number) => `${measured} after round ${round}, expected without losses: ${expected}`,
 	counted: "measured",
 	expected: "expected without losses",
 	rounds: "Rounds until all nodes have the news",

@@ -1,4 +1,4 @@
-/** Texts of the job view. */
+/** UI strings for the job view. */
 import { plural } from "../words.ts";
 
 export const jobsStrings = {

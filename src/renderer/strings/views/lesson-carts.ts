@@ -1,4 +1,4 @@
-/** Texts of the drawing of a shop in lessons. */
+/** UI strings for the carts lesson drawing. */
 import { plural } from "../words.ts";
 
 export const lessonCartsStrings = {

@@ -1,4 +1,4 @@
-/** Texts of the clocks drawing in lessons. */
+/** UI strings for the clocks lesson drawing. */
 export const lessonClocksStrings = {
 	clocks: "Clocks of the nodes",
 	clock: (name: string) => `Clock of ${name}`,

@@ -1,11 +1,11 @@
-/** Texts of the drawing of atomic commit in lessons, where a transaction is a trip with several parts. */
+/** UI strings for the atomic commit captions in lessons. A transaction is presented as a trip; each participant books one item. */
 
 export const lessonCommitStrings = {
 	part: (index: number) => ["flight", "hotel", "car"][index] ?? `part ${index + 1}`,
 	asks: "“Can you book?”",
 	decided: { commit: "decided: book", abort: "decided: cancel" },
-	yes: (part: string) => `${part}: yes`,
-	no: (part: string) => `${part}: no`,
-	waits: (part: string, time: string) => `${part}: yes, waits ${time}`,
-	done: { commit: (part: string) => `${part}: booked`, abort: (part: string) => `${part}: cancelled` },
+	yes: (item: string) => `${item}: yes`,
+	no: (item: string) => `${item}: no`,
+	waits: (item: string, time: string) => `${item}: yes, waits ${time}`,
+	done: { commit: (item: string) => `${item}: booked`, abort: (item: string) => `${item}: cancelled` },
 } as const;

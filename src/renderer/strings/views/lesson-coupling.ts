@@ -1,8 +1,8 @@
-/** Texts of the drawing that compares threads with nodes, in lessons. */
+/** UI strings for the lesson drawing that compares shared memory (`box`) with message passing (`many`). */
 import { formatThousands } from "../../../shared/units.ts";
 import { plural } from "../words.ts";
 
-const times = (ratio: number): string => formatThousands(Number(ratio.toPrecision(2)));
+const formatRatio = (ratio: number): string => formatThousands(Number(ratio.toPrecision(2)));
 
 export const lessonCouplingStrings = {
 	teams: "Two teams do the same work",
@@ -14,6 +14,6 @@ export const lessonCouplingStrings = {
 	messages: (count: number) => plural(count, "message"),
 	running: "running…",
 	notBegun: "not started",
-	longer: (ratio: number) => `nodes need ${times(ratio)} times longer`,
+	longer: (ratio: number) => `nodes need ${formatRatio(ratio)} times longer`,
 	wrong: "wrong result",
 } as const;

@@ -1,4 +1,4 @@
-/** Texts of the drawing of a deadlock in lessons. */
+/** UI strings for the deadlock lesson drawing. */
 
 export const lessonDeadlockStrings = {
 	label: "Who waits for whom",

@@ -1,4 +1,4 @@
-/** Node captions and chat texts of lesson drawings. */
+/** UI strings for the node captions and the chat drawing in lessons. */
 import { formatThousands } from "../../../shared/units.ts";
 
 export const lessonElectionStrings = {
@@ -8,7 +8,7 @@ export const lessonElectionStrings = {
 } as const;
 
 export const lessonMembershipStrings = {
-	consideredCrashed: (by: number) => `“crashed”, ${by === 1 ? "says 1 node" : `say ${by} nodes`}`,
+	consideredCrashed: (observerCount: number) => `“crashed”, ${observerCount === 1 ? "says 1 node" : `say ${observerCount} nodes`}`,
 } as const;
 
 export const lessonGossipStrings = { knows: "knows it" } as const;

@@ -1,4 +1,4 @@
-/** Texts of the drawing of many drives in lessons. */
+/** UI strings for the drives lesson drawing. */
 export const lessonDrivesStrings = {
 	label: "Racks with drives, in several regions",
 	region: (name: string) => name.slice(0, 1).toUpperCase() + name.slice(1),

@@ -1,4 +1,4 @@
-/** Texts of the drawing of a file and its copies in lessons. */
+/** UI strings for the file replication lesson drawing. */
 import { plural } from "../words.ts";
 
 export const lessonFilesStrings = {

@@ -1,4 +1,4 @@
-/** Texts of the drawing of a store without a leader in lessons. */
+/** UI strings for the quorum store captions in lessons. */
 import { plural } from "../words.ts";
 
 export const lessonLeaderlessStrings = {

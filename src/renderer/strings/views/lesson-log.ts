@@ -1,4 +1,4 @@
-/** Texts of the drawing of a replicated log in lessons. */
+/** UI strings for the replicated log lesson drawing. */
 import { plural } from "../words.ts";
 
 export const lessonLogStrings = {

@@ -1,9 +1,9 @@
-/** Texts of the drawing of many web servers in a lesson. */
+/** UI strings for the web server grid in lessons. */
 import { formatCount } from "../../../shared/units.ts";
 
 export const lessonServersStrings = {
 	title: "Web servers",
-	working: (up: number, all: number) => (up === all ? formatCount(all, "server") : `${up} of ${formatCount(all, "server")} running`),
+	working: (upCount: number, total: number) => (upCount === total ? formatCount(total, "server") : `${upCount} of ${formatCount(total, "server")} running`),
 	load: (percent: number) => `on average ${percent}% busy`,
 	busy: (percent: number) => `${percent}% busy`,
 } as const;

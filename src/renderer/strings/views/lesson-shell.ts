@@ -1,4 +1,4 @@
-/** Texts of the command line in lessons. */
+/** UI strings for the shell lesson drawing. */
 export const lessonShellStrings = {
 	terminal: (laptop: string) => `Command line of ${laptop}`,
 	lines: "Commands and answers",

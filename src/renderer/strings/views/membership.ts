@@ -1,4 +1,4 @@
-/** Texts of the membership view. */
+/** UI strings for the membership view. */
 import { plural } from "../words.ts";
 
 export const membershipStrings = {
@@ -9,12 +9,13 @@ export const membershipStrings = {
 	truth: "truth",
 	self: "itself",
 	states: { alive: "alive", suspected: "suspected", dead: "dead" } as { readonly [state: string]: string },
-	opinion: (observer: string, subject: string, state: string, starts: number, incarnation: number) =>
-		`${observer} considers ${subject} ${state}${starts > 0 ? `; last heard of: start ${starts}, incarnation ${incarnation}` : "; never heard of it"}`,
+	opinion: (observer: string, subject: string, state: string, startCount: number, incarnation: number) =>
+		`${observer} considers ${subject} ${state}${startCount > 0 ? `; last heard of: start ${startCount}, incarnation ${incarnation}` : "; never heard of it"}`,
 	wrong: (text: string) => `${text}; it is up`,
 	allAgree: "All running nodes consider each other alive",
 	suspected: (count: number) => plural(count, "suspicion"),
 	falselyDead: (names: readonly string[]) => `Considered dead, but up: ${names.join(", ")}`,
-	undetected: (name: string, observer: number) => `${name} is down, but ${observer === 1 ? "1 node considers" : `${observer} nodes consider`} it alive`,
+	undetected: (name: string, observerCount: number) =>
+		`${name} is down, but ${observerCount === 1 ? "1 node considers" : `${observerCount} nodes consider`} it alive`,
 	legend: { alive: "alive", suspected: "suspected", dead: "considered dead", wrong: "considered dead, but up" },
 } as const;

@@ -1,4 +1,4 @@
-/** Texts of the mutual exclusion view. */
+/** UI strings for the mutual exclusion view. */
 import { plural } from "../words.ts";
 
 export const mutexStrings = {
@@ -23,7 +23,7 @@ export const mutexStrings = {
 	token: "waits for the token",
 	hasToken: "has the token",
 	itself: "no other node",
-	given: (given: number, asked: number) => `${given} of ${asked}`,
+	given: (granted: number, requested: number) => `${granted} of ${requested}`,
 	consents: {
 		given: (name: string) => `${name} agreed`,
 		refused: (name: string) => `${name} voted for another node`,

@@ -1,4 +1,4 @@
-/** Texts of the view of two servers that share a database. */
+/** UI strings for the view of two servers that share a database. */
 import { plural } from "../words.ts";
 
 export const pairStrings = {
@@ -15,7 +15,7 @@ export const pairStrings = {
 	nobodyServes: "No server is active",
 	intact: (count: number) => `${plural(count, "record")}, none overwritten`,
 	corrupt: (count: number) => `${plural(count, "record")} ${count === 1 ? "was" : "were"} overwritten`,
-	fenced: (by: string, token: number, newest: number) => `write of ${by} refused: token ${token} is older than ${newest}`,
+	fenced: (server: string, token: number, newestToken: number) => `write of ${server} refused: token ${token} is older than ${newestToken}`,
 	conflicts: "Overwritten records",
 	records: "Newest records in the database",
 	columns: { record: "Record", by: (server: string) => `by ${server}`, outcome: "State" },

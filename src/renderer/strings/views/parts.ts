@@ -1,4 +1,4 @@
-/** Texts that several views share. */
+/** UI strings shared by several views. */
 import { drawingLabels } from "../../../shared/drawing/labels.ts";
 import { plural } from "../words.ts";
 
@@ -7,7 +7,7 @@ export const viewStrings = {
 	waitingHint: "Play or step the run. Programs publish data while they run.",
 	status: drawingLabels.nodeStates,
 	node: "Node",
-	/** How the data in this view relates to the selected event. */
+	/** Summarises which facts in the view are in the selected event's causal past or future (its cone). */
 	cone: {
 		self: "selected event",
 		past: (count: number) => plural(count, "cause"),
@@ -20,13 +20,13 @@ export const viewStrings = {
 	},
 } as const;
 
-/** Texts that compare a measured number with the expected one. */
+/** UI strings for `FormulaComparison`. */
 export const comparisonStrings = {
 	measured: "measured",
 	expected: "expected:",
 	none: "none yet",
 	noNumber: "no fixed number",
-	range: (least: string, most: string) => `${least} to ${most}`,
+	range: (min: string, max: string) => `${min} to ${max}`,
 	within: "as expected",
 	beyond: "more than expected",
 	below: "fewer than expected",

@@ -1,4 +1,4 @@
-/** Texts of the Raft view. */
+/** UI strings for the Raft view. */
 import { plural } from "../words.ts";
 
 export const raftStrings = {
@@ -34,5 +34,5 @@ export const raftStrings = {
 	logOf: (name: string) => `Log of ${name}`,
 	noLeader: "No leader",
 	leads: (name: string, term: number) => `${name} is the leader in term ${term}`,
-	servers: (count: number, all: number) => `${count} of ${plural(all, "server")} up`,
+	servers: (count: number, total: number) => `${count} of ${plural(total, "server")} up`,
 } as const;

@@ -1,4 +1,4 @@
-/** Texts of the view of a search engine. */
+/** UI strings for the search view. */
 import { formatCount } from "../../../shared/units.ts";
 
 export const searchStrings = {

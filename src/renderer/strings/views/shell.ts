@@ -1,4 +1,4 @@
-/** Texts of the terminal view. */
+/** UI strings for the terminal view. */
 import { plural } from "../words.ts";
 
 export const shellStrings = {

@@ -1,4 +1,4 @@
-/** Texts of the view of distributed snapshots in a bank. */
+/** UI strings for the snapshot view, which shows a bank. */
 export const snapshotStrings = {
 	title: "Bank",
 	description: "Bank branches send each other money. Each snapshot must find the correct total.",
@@ -15,7 +15,7 @@ export const snapshotStrings = {
 	right: "correct",
 	missing: (money: string) => `${money} missing`,
 	surplus: (money: string) => `${money} too much`,
-	open: (parts: number, of: number) => `${parts} of ${of} parts`,
+	open: (parts: number, total: number) => `${parts} of ${total} parts`,
 	markers: (snapshot: number) => `Markers of snapshot ${snapshot}`,
 	formula: "N (N − 1)",
 } as const;

@@ -1,10 +1,10 @@
-/** Texts of the video streaming view. */
+/** UI strings for the video streaming view. */
 import { plural } from "../words.ts";
 
-const seconds = (us: number): string => `${(Math.round(us / 100_000) / 10).toFixed(1)} s`;
-const clock = (us: number): string => {
-	const whole = Math.floor(us / 1_000_000);
-	return `${Math.floor(whole / 60)}:${String(whole % 60).padStart(2, "0")}`;
+const formatSeconds = (us: number): string => `${(Math.round(us / 100_000) / 10).toFixed(1)} s`;
+const formatPosition = (us: number): string => {
+	const wholeSeconds = Math.floor(us / 1_000_000);
+	return `${Math.floor(wholeSeconds / 60)}:${String(wholeSeconds % 60).padStart(2, "0")}`;
 };
 const millis = (us: number): string => (us < 10_000 ? `${(us / 1_000).toFixed(1)} ms` : `${Math.round(us / 1_000)} ms`);
 
@@ -17,14 +17,14 @@ export const streamingStrings = {
 		ready: "ready",
 		down: "all servers crashed",
 		screens: { starting: "No film yet", playing: "The film plays", stopped: "No picture", finished: "The end" },
-		position: clock,
-		withoutPicture: (us: number) => `${seconds(us)} without picture`,
-		buffer: (us: number) => `Buffer: ${seconds(us)}`,
+		position: formatPosition,
+		withoutPicture: (us: number) => `${formatSeconds(us)} without picture`,
+		buffer: (us: number) => `Buffer: ${formatSeconds(us)}`,
 		empty: "Buffer: empty",
 		line: "The film, and where it came from",
 		now: "now",
-		gap: (us: number) => `no picture for ${seconds(us)}`,
-		part: (city: string, isSeen: boolean) => `${isSeen ? "seen" : "loaded"}, from ${city}`,
+		gap: (us: number) => `no picture for ${formatSeconds(us)}`,
+		part: (city: string, isPlayed: boolean) => `${isPlayed ? "seen" : "loaded"}, from ${city}`,
 	},
 	title: "Streaming",
 	description: "Shows which server sent each segment of the film, and the route it took.",
@@ -34,18 +34,18 @@ export const streamingStrings = {
 	noPlayer: "No player has started",
 	noPlayerHint: "Other viewers already fill the caches below.",
 	filmOf: (player: string, film: string) => `“${film}” on ${player}, by segment`,
-	position: (atUs: number, lengthUs: number) => `${clock(atUs)} of ${clock(lengthUs)}`,
+	position: (atUs: number, lengthUs: number) => `${formatPosition(atUs)} of ${formatPosition(lengthUs)}`,
 	neverStalled: "no stalls",
-	stalled: (us: number, stalls: number) => `${plural(stalls, "stall")}, ${seconds(us)} in total`,
+	stalled: (us: number, stalls: number) => `${plural(stalls, "stall")}, ${formatSeconds(us)} in total`,
 	from: (server: string) => `from ${server}`,
 	buffer: "Buffer",
-	bufferText: (us: number) => `${seconds(us)} ahead`,
+	bufferText: (us: number) => `${formatSeconds(us)} ahead`,
 	strip: "Segments of the film and their servers",
 	stripSummary: (servers: readonly string[]) => (servers.length === 0 ? "no segments yet" : `segments from ${servers.join(", ")}`),
 	servedBy: (server: string, segments: number) => `${server}: ${plural(segments, "segment")}`,
 	notLoaded: "not loaded",
 	waiting: "loaded, not played yet",
-	stallAt: (us: number) => `stalled for ${seconds(us)} here`,
+	stallAt: (us: number) => `stalled for ${formatSeconds(us)} here`,
 	bitRate: (kilobits: number, rendition: number) => `${kilobits} kbit/s${rendition > 0 ? ", lower quality" : ""}`,
 	source: (from: string, kilobits: number, rendition: number) =>
 		`from ${from}${kilobits > 0 ? `, ${kilobits} kbit/s` : ""}${rendition > 0 ? ", lower quality" : ""}`,
@@ -54,12 +54,13 @@ export const streamingStrings = {
 	hops: "Route of the latest segments",
 	segment: (number: number) => `segment ${number}`,
 	route: (segment: number) => `Nodes on the route of segment ${segment}`,
+	/** By the hop's action. `road` is network time; `joined` is a request coalesced with a pending fetch. */
 	hop: { road: "network", passed: "forwarded", hit: "cache hit", miss: "cache miss", joined: "waited", read: "disk read" } as {
 		readonly [did: string]: string;
 	},
 	latencyParts: { road: "network", here: "edge", origin: "origin" },
 	did: { hit: "cache hit", miss: "cache miss", joined: "waited" } as { readonly [did: string]: string },
-	tries: (tries: number) => plural(tries, "attempt"),
+	tries: (count: number) => plural(count, "attempt"),
 	millis,
 	caches: "Caches",
 	cacheColumns: { edge: "Edge", hits: "Hits", counts: "Hit · waited · miss", room: "Full" },

@@ -1,4 +1,4 @@
-/** Texts of the view of tickets. */
+/** UI strings for the tickets view. */
 export const ticketsStrings = {
 	title: "Tickets",
 	description: "The latest tickets of each client. A ticket that was given more than once is red.",

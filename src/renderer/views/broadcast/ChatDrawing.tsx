@@ -21,8 +21,8 @@ export function ChatDrawing({ run }: Pick<DrawingProps, "run">): ReactElement {
 	}, [run, facts, nodes]);
 	return (
 		<ul className="chat-drawing" aria-label={labels.label}>
-			{receivers.map((reader) => (
-				<Phone key={reader.node} receiver={reader} />
+			{receivers.map((receiver) => (
+				<Phone key={receiver.node} receiver={receiver} />
 			))}
 		</ul>
 	);

@@ -44,26 +44,30 @@ function BroadcastView(props: ViewProps): ReactElement {
 }
 
 function StatusSummary({ model: { receivers, delivered, expectedDeliveries } }: { readonly model: BroadcastModel }): ReactElement {
-	const tooEarly = receivers.reduce((sum, receiver) => sum + receiver.tooEarly, 0);
+	const violationCount = receivers.reduce((sum, receiver) => sum + receiver.tooEarly, 0);
 	return (
 		<StatusLine>
-			{tooEarly > 0 ? <Badge tone="bad" icon="warning" text={labels.tooEarly(tooEarly)} /> : <Badge tone="good" icon="check" text={labels.inOrder} />}
+			{violationCount > 0 ? (
+				<Badge tone="bad" icon="warning" text={labels.tooEarly(violationCount)} />
+			) : (
+				<Badge tone="good" icon="check" text={labels.inOrder} />
+			)}
 			<span className="soft">{labels.counts(delivered, expectedDeliveries)}</span>
 		</StatusLine>
 	);
 }
 
 const Column = memoRow(function Column({ receiver: { name, status, deliveries } }: { readonly receiver: Receiver }): ReactElement {
-	const shown = deliveries.slice(-deliveriesMax);
-	const hidden = deliveries.length - shown.length;
+	const visible = deliveries.slice(-deliveriesMax);
+	const hiddenCount = deliveries.length - visible.length;
 	return (
 		<section className="broadcast-column" aria-label={name}>
 			<h4>
 				{name} {status !== "up" && <StatusBadge status={status} />}
 			</h4>
-			<p className="soft">{deliveries.length === 0 ? labels.nothing : hidden > 0 ? labels.earlier(hidden) : " "}</p>
+			<p className="soft">{deliveries.length === 0 ? labels.nothing : hiddenCount > 0 ? labels.earlier(hiddenCount) : " "}</p>
 			<ol>
-				{shown.map((delivery) => (
+				{visible.map((delivery) => (
 					<li key={delivery.id}>
 						<Message delivery={delivery} />
 					</li>

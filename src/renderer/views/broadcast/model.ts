@@ -41,26 +41,28 @@ const answerPrefix = "re: ";
 
 export function readBroadcast(props: ModelInput): BroadcastModel {
 	const members = membersOf(props, "broadcast");
-	const memberIndexOf = new Map(members.map(({ node }, memberIndex) => [node, memberIndex]));
+	const memberIndexByNode = new Map(members.map(({ node }, memberIndex) => [node, memberIndex]));
 	const posted = entriesOf(props, messagePosted);
 	const delivered = entriesOf(props, messageDelivered);
 	const posts = new Map(posted.map((entry) => [entry.key, entry]));
 	const checked = checkCausalOrder(posted, delivered);
 	const describe = (key: string): Pick<Delivery, "sender" | "senderIndex" | "text" | "isAnswer"> => {
 		const post = posts.get(key);
-		const senderIndex = memberIndexOf.get(post?.node ?? -1) ?? 0;
+		const senderIndex = memberIndexByNode.get(post?.node ?? -1) ?? 0;
 		const text = textIn(post?.value, "text");
 		return { sender: members[senderIndex]?.name ?? "", senderIndex, text, isAnswer: text.startsWith(answerPrefix) };
 	};
 	const receivers = members.map((member): Receiver => {
-		const own = checked.filter(({ entry }) => entry.node === member.node);
-		const deliveries = own.map(({ entry, missing }) => ({
-			id: entry.key,
-			...describe(entry.key),
-			isOwn: posts.get(entry.key)?.node === entry.node,
-			tooEarlyFor: missing === null ? null : describe(missing),
-			index: entry.index,
-		}));
+		const memberDeliveries = checked.filter(({ entry }) => entry.node === member.node);
+		const deliveries = memberDeliveries.map(
+			({ entry, missing }): Delivery => ({
+				id: entry.key,
+				...describe(entry.key),
+				isOwn: posts.get(entry.key)?.node === entry.node,
+				tooEarlyFor: missing === null ? null : describe(missing),
+				index: entry.index,
+			}),
+		);
 		return { ...member, deliveries, tooEarly: deliveries.filter(({ tooEarlyFor }) => tooEarlyFor !== null).length };
 	});
 	return { receivers, posted: posted.length, delivered: delivered.length, expectedDeliveries: posted.length * Math.max(0, members.length - 1) };

@@ -65,7 +65,7 @@ interface CartsProps {
 }
 
 function Carts({ carts, run, isActive }: CartsProps): ReactElement {
-	const selected = useStore(run.store, ({ selection }) => (selection?.kind === "event" ? selection.index : null));
+	const selectedEvent = useStore(run.store, ({ selection }) => (selection?.kind === "event" ? selection.index : null));
 	return (
 		<ul className="shop-carts" aria-label={labels.carts}>
 			{carts.map((cart) => (
@@ -74,7 +74,7 @@ function Carts({ carts, run, isActive }: CartsProps): ReactElement {
 						<button
 							type="button"
 							className="shop-cart"
-							aria-pressed={selected === cart.index}
+							aria-pressed={selectedEvent === cart.index}
 							onClick={() => void run.select({ kind: "event", index: cart.index })}
 						>
 							<CartRow cart={cart} />

@@ -1,6 +1,6 @@
 /**
- * Carts view: where carts are stored (a shelf per server, or the database) and each shopper's items. Confirmed items that later
- * disappeared are crossed out.
+ * Carts view: where carts are stored (in each server's memory or in the database) and each shopper's items. Confirmed items that
+ * later disappeared are crossed out.
  */
 
 import type { ReactElement } from "react";
@@ -40,10 +40,10 @@ function CartsView(props: ViewProps): ReactElement {
 			</StatusLine>
 			<Section title={labels.shelves} aside={<span className="soft">{labels.shelvesHint}</span>}>
 				<ul className="carts-shelves">
-					{servers.map((shelf) => (
-						<ServerShelf key={shelf.node} shelf={shelf} />
+					{servers.map((storage) => (
+						<ServerCarts key={storage.node} shelf={storage} />
 					))}
-					{database !== null && <DatabaseShelf carts={database} />}
+					{database !== null && <DatabaseCarts carts={database} />}
 				</ul>
 			</Section>
 			<Section title={labels.shoppers} aside={<Legend items={legend} />}>
@@ -58,7 +58,7 @@ function CartsView(props: ViewProps): ReactElement {
 	);
 }
 
-const ServerShelf = memoRow(function ServerShelf({ shelf: { name, status, where, carts, gone, index } }: { readonly shelf: Shelf }): ReactElement {
+const ServerCarts = memoRow(function ServerCarts({ shelf: { name, status, where, carts, gone, index } }: { readonly shelf: Shelf }): ReactElement {
 	const isEmpty = carts.length === 0;
 	return (
 		<li className={`carts-shelf ${status === "up" ? "" : "is-down"}`}>
@@ -80,7 +80,7 @@ const ServerShelf = memoRow(function ServerShelf({ shelf: { name, status, where,
 	);
 });
 
-const DatabaseShelf = memoRow(function DatabaseShelf({ carts }: { readonly carts: readonly StoredCart[] }): ReactElement {
+const DatabaseCarts = memoRow(function DatabaseCarts({ carts }: { readonly carts: readonly StoredCart[] }): ReactElement {
 	return (
 		<li className="carts-shelf is-database">
 			<p className="carts-shelf-head">

@@ -32,12 +32,12 @@ describe("shop model", () => {
 	};
 	const fact = (node: number, name: (typeof cartFacts)[number], value: FactEntry["value"], key = ""): FactEntry => entry(plan.names, node, name, value, key);
 
-	test("shows a cart on its current server with its losses, and as gone on the crashed one", () => {
-		const shelves = [fact(0, cartShelf, { where: "memory" }), fact(1, cartShelf, { where: "memory" })];
+	test("shows a cart on its current server with its losses, and as lost on the crashed one", () => {
+		const storageFacts = [fact(0, cartShelf, { where: "memory" }), fact(1, cartShelf, { where: "memory" })];
 		const before = fact(1, cartKept, { items: ["lamp", "kite"] }, "shoppers-4");
 		const after = fact(0, cartKept, { items: ["globe"] }, "shoppers-4");
 		const answer = fact(3, cartAnswered, { items: ["globe"], lost: ["lamp", "kite"], by: "web-1" }, "shoppers-4");
-		const model = buildShopModel({ plan, facts: [...shelves, before, after, answer], view: viewOf(["up", "down", "up", "up"]) });
+		const model = buildShopModel({ plan, facts: [...storageFacts, before, after, answer], view: viewOf(["up", "down", "up", "up"]) });
 		expect(model).toMatchObject({ database: null, affectedCustomers: 1, lostItems: 2 });
 		expect(model.servers.map(({ name, status, carts }) => ({ name, status, carts }))).toEqual([
 			{ name: "web-1", status: "up", carts: [{ number: "4", items: 1, lost: 2, isGone: false, index: answer.index }] },

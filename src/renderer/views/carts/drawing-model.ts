@@ -31,7 +31,7 @@ interface ShopInput {
 }
 
 /** `shoppers-4` becomes `4`. */
-const numberOf = (cart: string): string => cart.slice(cart.lastIndexOf("-") + 1);
+const cartNumber = (cart: string): string => cart.slice(cart.lastIndexOf("-") + 1);
 
 export function buildShopModel({ plan, facts, view }: ShopInput): ShopModel {
 	const webServers = nodesRunning("cart-server", plan, view);
@@ -42,22 +42,22 @@ export function buildShopModel({ plan, facts, view }: ShopInput): ShopModel {
 		nameOf: ({ name }) => plan.names[name] ?? "",
 	});
 	const answers = new Map(rows.map((row) => [row.cart, row]));
-	const cartOf = (
+	const toCartModel = (
 		{ cart, itemCount, index }: { readonly cart: string; readonly itemCount: number; readonly index: number },
 		serverName: string | null,
 	): CartModel => {
 		const answer = answers.get(cart);
 		const isFromThisServer = answer !== undefined && (serverName === null || answer.by === serverName);
-		return { number: numberOf(cart), items: itemCount, lost: isFromThisServer ? answer.lost.length : 0, isGone: false, index: answer?.index ?? index };
+		return { number: cartNumber(cart), items: itemCount, lost: isFromThisServer ? answer.lost.length : 0, isGone: false, index: answer?.index ?? index };
 	};
 	const rowsWithLoss = rows.filter(({ lost }) => lost.length > 0);
 	return {
 		servers: webServers.map((server) => {
-			const shelf = servers.find(({ node }) => node === server.node);
-			const gone = (shelf?.gone ?? []).map((cart) => ({ ...cartOf(cart, server.name), lost: 0, isGone: true }));
-			return { ...server, carts: [...(shelf?.carts ?? []).map((cart) => cartOf(cart, server.name)), ...gone] };
+			const storage = servers.find(({ node }) => node === server.node);
+			const lostCarts = (storage?.gone ?? []).map((cart): CartModel => ({ ...toCartModel(cart, server.name), lost: 0, isGone: true }));
+			return { ...server, carts: [...(storage?.carts ?? []).map((cart) => toCartModel(cart, server.name)), ...lostCarts] };
 		}),
-		database: database === null ? null : { nodes: nodesRunning("store", plan, view), carts: database.map((cart) => cartOf(cart, null)) },
+		database: database === null ? null : { nodes: nodesRunning("store", plan, view), carts: database.map((cart) => toCartModel(cart, null)) },
 		lostItems: rowsWithLoss.reduce((sum, { lost }) => sum + lost.length, 0),
 		affectedCustomers: rowsWithLoss.length,
 	};

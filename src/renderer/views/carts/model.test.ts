@@ -5,9 +5,9 @@ import { cartAnswered, cartKept, cartShelf } from "../../../os/carts/fact-names.
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 import { cartFacts, readCarts } from "./model.ts";
 
-const idle = { services: ["cart-server"] };
+const cartServer = { services: ["cart-server"] };
 const plan = {
-	...tinyPlan({ nodes: { "web-1": idle, "web-2": idle, shoppers: idle }, links: [] }, new Map([["cart-server", {} as never]])),
+	...tinyPlan({ nodes: { "web-1": cartServer, "web-2": cartServer, shoppers: cartServer }, links: [] }, new Map([["cart-server", {} as never]])),
 	names: [...cartFacts],
 };
 let index = 0;
@@ -34,13 +34,13 @@ test("a server's memory holds the carts stored since its last start, and none wh
 });
 
 test("in database mode the last write wins and servers hold no carts", () => {
-	const shelves = [fact(0, cartShelf, { where: "database" }), fact(1, cartShelf, { where: "database" })];
+	const storageFacts = [fact(0, cartShelf, { where: "database" }), fact(1, cartShelf, { where: "database" })];
 	const latest = [
 		fact(0, cartKept, { items: ["a"] }, "s-10"),
 		fact(1, cartKept, { items: ["a", "b"] }, "s-10"),
 		fact(1, cartKept, { items: [] }, "s-2"),
 	] as const;
-	const { servers, database } = read([...shelves, ...latest]);
+	const { servers, database } = read([...storageFacts, ...latest]);
 	expect(database).toEqual([
 		{ cart: "s-2", itemCount: 0, index: latest[2].index },
 		{ cart: "s-10", itemCount: 2, index: latest[1].index },

@@ -24,12 +24,13 @@ export interface StoredCart {
 	readonly index: number;
 }
 
+/** The carts that one server stores. */
 export interface Shelf {
 	readonly node: number;
 	readonly name: string;
 	readonly status: ReturnType<ViewProps["statusOf"]>;
 	readonly where: "memory" | "database";
-	/** Index of the event that published `where`. */
+	/** Index of the event that published `location`. */
 	readonly index: number;
 	readonly carts: readonly StoredCart[];
 	/** Carts lost in a crash or restart. */
@@ -48,44 +49,48 @@ type StoredEntry = TypedEntry<typeof cartKept>;
 
 export function readCarts(props: ModelInput): CartsModel {
 	const { plan, statusOf } = props;
-	const shelves = entriesOf(props, cartShelf);
+	const storageFacts = entriesOf(props, cartShelf);
 	const stored = entriesOf(props, cartKept);
-	const servers = shelves
-		.map((shelf) => shelfOf(shelf, stored, { name: plan.nodes[shelf.node]?.name ?? "", status: statusOf(shelf.node) }))
+	const servers = storageFacts
+		.map((storageFact) => readServerStorage(storageFact, stored, { name: plan.nodes[storageFact.node]?.name ?? "", status: statusOf(storageFact.node) }))
 		.sort((a, b) => a.node - b.node);
-	return { rows: rowsOf(entriesOf(props, cartAnswered)), servers, database: servers.some(({ where }) => where === "database") ? latestOf(stored) : null };
+	return {
+		rows: readCartRows(entriesOf(props, cartAnswered)),
+		servers,
+		database: servers.some(({ where }) => where === "database") ? latestCarts(stored) : null,
+	};
 }
 
-function shelfOf(
-	shelf: TypedEntry<typeof cartShelf>,
+function readServerStorage(
+	storageFact: TypedEntry<typeof cartShelf>,
 	stored: readonly StoredEntry[],
 	{ name, status }: { readonly name: string; readonly status: Shelf["status"] },
 ): Shelf {
-	const where = textIn(shelf.value, "where") === "memory" ? "memory" : "database";
-	const own = where === "memory" ? stored.filter(({ node }) => node === shelf.node) : [];
-	const isInMemory = ({ index }: FactEntry): boolean => index > shelf.index && (status === "up" || status === "paused");
+	const where = textIn(storageFact.value, "where") === "memory" ? "memory" : "database";
+	const storedHere = where === "memory" ? stored.filter(({ node }) => node === storageFact.node) : [];
+	const isInMemory = ({ index }: FactEntry): boolean => index > storageFact.index && (status === "up" || status === "paused");
 	return {
-		node: shelf.node,
+		node: storageFact.node,
 		name,
 		status,
 		where,
-		index: shelf.index,
-		carts: own.filter(isInMemory).map(toStoredCart).sort(byCart),
-		gone: own
+		index: storageFact.index,
+		carts: storedHere.filter(isInMemory).map(toStoredCart).sort(byCart),
+		gone: storedHere
 			.filter((entry) => !isInMemory(entry))
 			.map(toStoredCart)
 			.sort(byCart),
 	};
 }
 
-function rowsOf(answered: readonly TypedEntry<typeof cartAnswered>[]): readonly CartRow[] {
+function readCartRows(answered: readonly TypedEntry<typeof cartAnswered>[]): readonly CartRow[] {
 	return answered
-		.map(({ key, value, index }) => ({ cart: key, items: textsIn(value, "items"), lost: textsIn(value, "lost"), by: textIn(value, "by"), index }))
+		.map(({ key, value, index }): CartRow => ({ cart: key, items: textsIn(value, "items"), lost: textsIn(value, "lost"), by: textIn(value, "by"), index }))
 		.sort(byCart);
 }
 
 /** The last write of each cart. Relies on entries being oldest first. */
-function latestOf(stored: readonly StoredEntry[]): readonly StoredCart[] {
+function latestCarts(stored: readonly StoredEntry[]): readonly StoredCart[] {
 	return [...new Map(stored.map((entry) => [entry.key, toStoredCart(entry)])).values()].sort(byCart);
 }
 

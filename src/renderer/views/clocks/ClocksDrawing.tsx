@@ -19,10 +19,10 @@ const tickUs = 100_000;
 export function ClocksDrawing(props: DrawingProps): ReactElement {
 	// Clock synchronisation is drawn as a cluster, because the links to the time server matter.
 	const hasTimeSync = props.run.plan.nodes.some(({ services }) => services.some(({ service }) => service === "time-sync"));
-	return hasTimeSync ? <CaptionedDrawing {...props} source={clockCaptions} /> : <ClocksWithTexts {...props} />;
+	return hasTimeSync ? <CaptionedDrawing {...props} source={clockCaptions} /> : <ClocksWithWrites {...props} />;
 }
 
-function ClocksWithTexts({ run, hide }: DrawingProps): ReactElement {
+function ClocksWithWrites({ run, hide }: DrawingProps): ReactElement {
 	const facts = useRunFacts(run, clocksModelFacts);
 	const { clocks, texts } = useMemo(() => {
 		const { plan } = run;
@@ -38,8 +38,8 @@ function ClocksWithTexts({ run, hide }: DrawingProps): ReactElement {
 			</ul>
 			<ol className="clocks-texts" aria-label={labels.texts}>
 				{texts.length === 0 && <li className="soft">{labels.none}</li>}
-				{texts.map((text) => (
-					<WriteRow key={text.index} {...text} />
+				{texts.map((write) => (
+					<WriteRow key={write.index} {...write} />
 				))}
 			</ol>
 		</div>

@@ -11,7 +11,7 @@ import "./clocks.css";
 import { Badge, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
 import { FactLink, highlightClass, useHighlight } from "../parts/FactLink.tsx";
-import { Grid } from "../parts/Grid.tsx";
+import { Grid, type GridRow } from "../parts/Grid.tsx";
 import type { SourceEvents } from "../parts/highlight.ts";
 import { Legend, type LegendItem } from "../parts/Legend.tsx";
 import { Section } from "../parts/Section.tsx";
@@ -55,7 +55,7 @@ interface SyncedClocksProps {
 }
 
 function SyncedClocks({ clocks, atUs }: SyncedClocksProps): ReactElement {
-	const turnUs = turnUsFor(clocks.flatMap(({ wallErrorUs, errorUs }) => [wallErrorUs ?? 0, errorUs ?? 0]));
+	const periodUs = turnUsFor(clocks.flatMap(({ wallErrorUs, errorUs }) => [wallErrorUs ?? 0, errorUs ?? 0]));
 	const outOfBound = clocks.filter((clock) => !isWithinBound(clock));
 	const isAnySynced = clocks.some(({ isServer, errorUs }) => !isServer && errorUs !== null);
 	return (
@@ -65,36 +65,38 @@ function SyncedClocks({ clocks, atUs }: SyncedClocksProps): ReactElement {
 				{isAnySynced && outOfBound.length === 0 && <Badge tone="good" icon="check" text={labels.allWithinBound} />}
 				{outOfBound.length > 0 && <Badge tone="bad" icon="cross" text={labels.outOfBoundNodes(outOfBound.map(({ name }) => name))} />}
 			</StatusLine>
-			<Section title={labels.faces} aside={<span className="soft">{labels.turn(shortDuration(turnUs))}</span>}>
+			<Section title={labels.faces} aside={<span className="soft">{labels.turn(shortDuration(periodUs))}</span>}>
 				<ul className="clocks-faces">
 					{clocks.slice(0, facesMax).map((clock) => (
 						<LabelledClock key={clock.node} name={clock.name} by={clock.index}>
-							<ClockFace atUs={atUs} turnUs={turnUs} wallErrorUs={clock.wallErrorUs} otherErrorUs={clock.isServer ? null : clock.errorUs} />
+							<ClockFace atUs={atUs} turnUs={periodUs} wallErrorUs={clock.wallErrorUs} otherErrorUs={clock.isServer ? null : clock.errorUs} />
 							{clock.isAlive ? <Reading clock={clock} atUs={atUs} /> : <StatusBadge status={clock.status} />}
 						</LabelledClock>
 					))}
 				</ul>
-				<Legend items={legendOf(labels.legend.set)} />
+				<Legend items={buildLegend(labels.legend.set)} />
 			</Section>
 			<Section title={labels.bounds} aside={<span className="soft">{labels.boundFormula}</span>}>
 				<Grid
 					label={labels.bounds}
 					head=""
 					columns={[
-						{ id: "verdict", title: labels.columns.result },
-						{ id: "off", title: labels.columns.error, isNumber: true },
+						{ id: "result", title: labels.columns.result },
+						{ id: "offset", title: labels.columns.error, isNumber: true },
 						{ id: "bound", title: labels.columns.bound, isNumber: true },
-						{ id: "why", title: labels.columns.calculation, isNumber: true },
+						{ id: "calculation", title: labels.columns.calculation, isNumber: true },
 					]}
 					rows={clocks
 						.filter(({ isServer }) => !isServer)
-						.map((clock) => ({
-							id: clock.name,
-							title: clock.name,
-							cells: boundCells(clock),
-							...(isWithinBound(clock) ? {} : { look: "bad" as const }),
-							by: clock.index,
-						}))}
+						.map(
+							(clock): GridRow => ({
+								id: clock.name,
+								title: clock.name,
+								cells: boundCells(clock),
+								...(isWithinBound(clock) ? {} : { look: "bad" as const }),
+								by: clock.index,
+							}),
+						)}
 				/>
 			</Section>
 		</>
@@ -104,10 +106,10 @@ function SyncedClocks({ clocks, atUs }: SyncedClocksProps): ReactElement {
 function boundCells(clock: SyncedClock): { readonly [column: string]: ReactElement | string } {
 	const { fromServerUs, boundUs, roundTripUs, minDelayUs } = clock;
 	return {
-		off: fromServerUs === null ? "" : shortDuration(Math.abs(fromServerUs)),
+		offset: fromServerUs === null ? "" : shortDuration(Math.abs(fromServerUs)),
 		bound: boundUs === null ? labels.unknown : `± ${shortDuration(boundUs)}`,
-		why: boundUs === null ? "" : labels.calculation(shortDuration(roundTripUs), shortDuration(minDelayUs)),
-		verdict:
+		calculation: boundUs === null ? "" : labels.calculation(shortDuration(roundTripUs), shortDuration(minDelayUs)),
+		result:
 			boundUs === null ? (
 				""
 			) : isWithinBound(clock) ? (
@@ -142,26 +144,27 @@ interface LogicalClocksProps {
 }
 
 function LogicalClocks({ clocks, notes, atUs }: LogicalClocksProps): ReactElement {
-	const lost = notes.filter(({ lostTo }) => lostTo.length > 0);
-	const turnUs = turnUsFor(clocks.flatMap(({ last }) => (last === null ? [] : [last.wallUs - last.atUs, last.hybridUs - last.atUs])));
+	const lostWrites = notes.filter(({ lostTo }) => lostTo.length > 0);
+	const periodUs = turnUsFor(clocks.flatMap(({ last }) => (last === null ? [] : [last.wallUs - last.atUs, last.hybridUs - last.atUs])));
 	// The latest lost writes stay visible regardless of later writes.
-	const shown = notes.length <= writesMax ? notes : notes.filter((note, position) => position >= notes.length - writesMax || lost.slice(-3).includes(note));
+	const visibleWrites =
+		notes.length <= writesMax ? notes : notes.filter((note, position) => position >= notes.length - writesMax || lostWrites.slice(-3).includes(note));
 	return (
 		<>
 			<StatusLine>
-				{lost.length > 0 ? (
-					<Badge tone="bad" icon="cross" text={labels.lostCount(lost.length)} />
+				{lostWrites.length > 0 ? (
+					<Badge tone="bad" icon="cross" text={labels.lostCount(lostWrites.length)} />
 				) : (
 					<Badge tone="good" icon="check" text={labels.nothingLost} />
 				)}
 			</StatusLine>
-			<Section title={labels.faces} aside={<span className="soft">{labels.turn(shortDuration(turnUs))}</span>}>
+			<Section title={labels.faces} aside={<span className="soft">{labels.turn(shortDuration(periodUs))}</span>}>
 				<ul className="clocks-faces">
 					{clocks.slice(0, facesMax).map(({ node, name, status, isAlive, last }) => (
 						<LabelledClock key={node} name={name} by={last?.index ?? -1}>
 							<ClockFace
 								atUs={atUs}
-								turnUs={turnUs}
+								turnUs={periodUs}
 								wallErrorUs={last === null ? null : last.wallUs - last.atUs}
 								otherErrorUs={last === null ? null : last.hybridUs - last.atUs}
 								count={last?.lamport ?? 0}
@@ -177,28 +180,33 @@ function LogicalClocks({ clocks, notes, atUs }: LogicalClocksProps): ReactElemen
 						</LabelledClock>
 					))}
 				</ul>
-				<Legend items={[...legendOf(labels.legend.hybrid), { id: "count", sign: counterIcon, text: labels.legend.lamport }]} />
+				<Legend items={[...buildLegend(labels.legend.hybrid), { id: "count", sign: counterIcon, text: labels.legend.lamport }]} />
 			</Section>
-			<Section title={labels.writes} aside={<span className="soft">{notes.length > shown.length ? labels.earlier(notes.length - shown.length) : ""}</span>}>
+			<Section
+				title={labels.writes}
+				aside={<span className="soft">{notes.length > visibleWrites.length ? labels.earlier(notes.length - visibleWrites.length) : ""}</span>}
+			>
 				<div className="clocks-writes">
 					<Grid
 						label={labels.writes}
 						head={labels.write}
 						columns={[
-							{ id: "fate", title: labels.writeColumns.result },
+							{ id: "result", title: labels.writeColumns.result },
 							{ id: "true", title: labels.writeColumns.true, isNumber: true },
 							{ id: "wall", title: labels.writeColumns.wall, isNumber: true },
 							{ id: "lamport", title: labels.writeColumns.lamport, isNumber: true },
 							{ id: "hybrid", title: labels.writeColumns.hybrid, isNumber: true },
 							{ id: "vector", title: labels.writeColumns.vector, isNumber: true },
 						]}
-						rows={shown.toReversed().map((note) => ({
-							id: note.id,
-							title: note.text.startsWith(note.by) ? note.text : labels.writeOf(note.by, note.text),
-							cells: writeCells(note),
-							by: [note.index, ...note.lostIndexes],
-							...(note.lostTo.length > 0 ? { look: "bad" as const } : {}),
-						}))}
+						rows={visibleWrites.toReversed().map(
+							(note): GridRow => ({
+								id: note.id,
+								title: note.text.startsWith(note.by) ? note.text : labels.writeOf(note.by, note.text),
+								cells: writeCells(note),
+								by: [note.index, ...note.lostIndexes],
+								...(note.lostTo.length > 0 ? { look: "bad" as const } : {}),
+							}),
+						)}
 					/>
 				</div>
 			</Section>
@@ -216,7 +224,7 @@ function writeCells({ atUs, wallUs, lamport, hybridUs, hybridCount, vector, lost
 		lamport: String(lamport),
 		hybrid: labels.hybridTime(shortTime(hybridUs), hybridCount),
 		vector: vector.join(" "),
-		fate: lostTo.length === 0 ? <Badge tone="good" icon="check" text={labels.fine} /> : <Badge tone="bad" icon="cross" text={labels.lost(lostTo)} />,
+		result: lostTo.length === 0 ? <Badge tone="good" icon="check" text={labels.fine} /> : <Badge tone="bad" icon="cross" text={labels.lost(lostTo)} />,
 	};
 }
 
@@ -303,7 +311,7 @@ const counterIcon = (
 	</svg>
 );
 
-function legendOf(secondClockLabel: string): readonly LegendItem[] {
+function buildLegend(secondClockLabel: string): readonly LegendItem[] {
 	return [
 		{ id: "true", sign: hands.true, text: labels.legend.true },
 		{ id: "wall", sign: hands.wall, text: labels.legend.wall },

@@ -31,7 +31,7 @@ export interface ClocksModel {
 }
 
 const service = "logical-clocks";
-const textsMax = 5;
+const writesMax = 5;
 
 interface ClocksInput {
 	readonly plan: Plan;
@@ -43,25 +43,27 @@ export function buildClocksModel({ plan, facts, isHidden }: ClocksInput): Clocks
 	const members = plan.nodes.flatMap(({ name, services }, node) => (services.some((used) => used.service === service) && !isHidden(name) ? [node] : []));
 	const props = { facts: facts.filter(({ node }) => members.includes(node)), nameOf: ({ name }: FactEntry) => plan.names[name] ?? "" };
 	const writes = entriesOf(props, noteWritten);
-	const lost = new Set(entriesOf(props, noteKept).map(({ value }) => String(listIn(value, "loser"))));
+	const discardedIds = new Set(entriesOf(props, noteKept).map(({ value }) => String(listIn(value, "loser"))));
 	const config = plan.nodes.flatMap(({ services }) => services).find((used) => used.service === service)?.config;
 	const isLamport = textIn(config, "stamp") === "lamport";
 	return {
 		clocks: members.map((node) => {
 			// Prefer the last write, which reflects clock changes since the start.
-			const last = writes.findLast((write) => write.node === node);
-			const errorUs = last === undefined ? (plan.nodes[node]?.clock.offsetUs ?? 0) : numberIn(last.value, "wallUs") - last.atUs;
+			const lastWrite = writes.findLast((write) => write.node === node);
+			const errorUs = lastWrite === undefined ? (plan.nodes[node]?.clock.offsetUs ?? 0) : numberIn(lastWrite.value, "wallUs") - lastWrite.atUs;
 			return { node, name: plan.nodes[node]?.name ?? "", errorUs };
 		}),
 		texts: [...writes]
 			.sort((a, b) => a.index - b.index)
-			.slice(-textsMax)
-			.map(({ node, index, value }) => ({
-				index,
-				text: textIn(value, "text"),
-				by: plan.nodes[node]?.name ?? "",
-				stamp: isLamport ? { number: numberIn(value, "lamport") } : { time: timeOfDay(numberIn(value, "wallUs")) },
-				isKept: !lost.has(String(listIn(value, "id"))),
-			})),
+			.slice(-writesMax)
+			.map(
+				({ node, index, value }): WrittenText => ({
+					index,
+					text: textIn(value, "text"),
+					by: plan.nodes[node]?.name ?? "",
+					stamp: isLamport ? { number: numberIn(value, "lamport") } : { time: timeOfDay(numberIn(value, "wallUs")) },
+					isKept: !discardedIds.has(String(listIn(value, "id"))),
+				}),
+			),
 	};
 }

@@ -7,7 +7,7 @@ import { clockFacts, handDegrees, isWithinBound, readLogicalClocks, readNotes, r
 const syncProps = factTableBuilder({ a: ["time-sync"], b: ["time-sync"], c: ["time-sync"] });
 const logicalProps = factTableBuilder({ a: ["logical-clocks"], b: ["logical-clocks"] });
 
-test("errors are relative to simulation time, and offsets to the server", () => {
+test("clock errors are relative to simulation time; offsets are relative to the time server", () => {
 	const props = syncProps([
 		["a", "time.served", 1_000_300, 1_000_000],
 		["b", "time.set", { timeUs: 2_000_700, boundUs: 500, correctionUs: -400_000, roundTripUs: 11_000, minDelayUs: 5_000 }, 2_000_000],
@@ -59,7 +59,7 @@ test("the dial period keeps the largest error below a third of a turn", () => {
 	expect([handDegrees(2_500_000, 10_000_000), handDegrees(-2_500_000, 10_000_000)]).toEqual([90, 270]);
 });
 
-test("runs begin at noon", () => {
+test("the time of day starts at noon", () => {
 	expect([timeOfDay(0), timeOfDay(61_002_000), timeOfDay(-1_000)]).toEqual(["12:00:00.000", "12:01:01.002", "11:59:59.999"]);
 });
 

@@ -35,11 +35,11 @@ export function readSyncedClocks(props: ModelInput): readonly SyncedClock[] {
 	const served = latestByNode(entriesOf(props, timeServed));
 	const members = membersOf(props, "time-sync");
 	const reference = members[0] === undefined ? undefined : (served.get(members[0].node) ?? synced.get(members[0].node));
-	const serverErrorUs = reference === undefined ? null : errorOf(reference);
-	return members.map((member, position) => {
+	const serverErrorUs = reference === undefined ? null : clockErrorUs(reference);
+	return members.map((member, position): SyncedClock => {
 		const isServer = position === 0;
 		const entry = synced.get(member.node) ?? (isServer ? reference : undefined);
-		const errorUs = entry === undefined ? null : errorOf(entry);
+		const errorUs = entry === undefined ? null : clockErrorUs(entry);
 		const boundUs = numberIn(entry?.value, "boundUs", -1);
 		return {
 			...member,
@@ -55,7 +55,7 @@ export function readSyncedClocks(props: ModelInput): readonly SyncedClock[] {
 	});
 }
 
-function errorOf({ value, atUs }: TypedEntry<typeof clockSet> | TypedEntry<typeof timeServed>): number {
+function clockErrorUs({ value, atUs }: TypedEntry<typeof clockSet> | TypedEntry<typeof timeServed>): number {
 	return (typeof value === "number" ? value : numberIn(value, "timeUs", atUs)) - atUs;
 }
 
@@ -85,13 +85,16 @@ export interface WrittenNote {
 /** Oldest first, by simulation time. */
 export function readNotes(props: ModelInput): readonly WrittenNote[] {
 	const entries = entriesOf(props, noteWritten);
-	const writes = new Map(entries.flatMap((entry) => (idOf(entry) === null ? [] : [[String(idOf(entry)), entry] as const])));
-	const lostFor = new Map<string, Map<string, number>>();
+	const writes = new Map(entries.flatMap((entry) => (readWriteId(entry) === null ? [] : [[String(readWriteId(entry)), entry] as const])));
+	const winnersByLoser = new Map<string, Map<string, number>>();
 	for (const resolution of entriesOf(props, noteKept)) {
-		const [winner, loser] = [writes.get(String(idFrom(listIn(resolution.value, "winner")))), writes.get(String(idFrom(listIn(resolution.value, "loser"))))];
+		const [winner, loser] = [
+			writes.get(String(toWriteId(listIn(resolution.value, "winner")))),
+			writes.get(String(toWriteId(listIn(resolution.value, "loser")))),
+		];
 		if (winner === undefined || loser === undefined || !happenedBefore(winner, loser)) continue;
-		const id = String(idOf(loser));
-		lostFor.set(id, (lostFor.get(id) ?? new Map()).set(textIn(winner.value, "text"), resolution.index));
+		const id = String(readWriteId(loser));
+		winnersByLoser.set(id, (winnersByLoser.get(id) ?? new Map()).set(textIn(winner.value, "text"), resolution.index));
 	}
 	return [...writes].map(([id, { node, value, atUs, index }]): WrittenNote => {
 		const [hybridUs = 0, hybridCount = 0] = numbersIn(value, "hybrid");
@@ -105,27 +108,27 @@ export function readNotes(props: ModelInput): readonly WrittenNote[] {
 			hybridUs,
 			hybridCount,
 			vector: numbersIn(value, "vector"),
-			lostTo: [...(lostFor.get(id)?.keys() ?? [])],
+			lostTo: [...(winnersByLoser.get(id)?.keys() ?? [])],
 			index,
-			lostIndexes: [...(lostFor.get(id)?.values() ?? [])],
+			lostIndexes: [...(winnersByLoser.get(id)?.values() ?? [])],
 		};
 	});
 }
 
 type NoteEntry = TypedEntry<typeof noteWritten>;
 
-function idOf({ value }: NoteEntry): WriteId | null {
-	return idFrom(listIn(value, "id"));
+function readWriteId({ value }: NoteEntry): WriteId | null {
+	return toWriteId(listIn(value, "id"));
 }
 
-function idFrom([writer, sequence]: readonly PlainValue[]): WriteId | null {
+function toWriteId([writer, sequence]: readonly PlainValue[]): WriteId | null {
 	return typeof writer === "number" && typeof sequence === "number" ? [writer, sequence] : null;
 }
 
 /** Whether `a` happened before `b`, by vector clock. */
 function happenedBefore(a: NoteEntry, b: NoteEntry): boolean {
-	const [writer = 0, sequence = 0] = idOf(a) ?? [];
-	return String(idOf(a)) !== String(idOf(b)) && (numbersIn(b.value, "vector")[writer] ?? 0) >= sequence;
+	const [writer = 0, sequence = 0] = readWriteId(a) ?? [];
+	return String(readWriteId(a)) !== String(readWriteId(b)) && (numbersIn(b.value, "vector")[writer] ?? 0) >= sequence;
 }
 
 /** A writer's clocks as of its last write. */
@@ -135,20 +138,20 @@ export interface LogicalClock extends Member {
 }
 
 export function readLogicalClocks(props: ModelInput, notes: readonly WrittenNote[]): readonly LogicalClock[] {
-	return membersOf(props, "logical-clocks").map((member) => ({ ...member, last: notes.findLast(({ by }) => by === member.name) ?? null }));
+	return membersOf(props, "logical-clocks").map((member): LogicalClock => ({ ...member, last: notes.findLast(({ by }) => by === member.name) ?? null }));
 }
 
-const turnsUs = [10_000, 100_000, 1_000_000, 10_000_000, 60_000_000, 3_600_000_000] as const;
+const dialPeriodsUs = [10_000, 100_000, 1_000_000, 10_000_000, 60_000_000, 3_600_000_000] as const;
 
 /** Dial period: the shortest one that keeps the largest error within a third of a turn. */
 export function turnUsFor(errorsUs: readonly number[]): number {
 	const largest = errorsUs.reduce((max, errorUs) => Math.max(max, Math.abs(errorUs)), 0);
-	return turnsUs.find((turnUs) => largest <= turnUs / 3) ?? 43_200_000_000;
+	return dialPeriodsUs.find((periodUs) => largest <= periodUs / 3) ?? 43_200_000_000;
 }
 
 /** Degrees clockwise from the top. */
-export function handDegrees(timeUs: number, turnUs: number): number {
-	const degrees = ((timeUs % turnUs) / turnUs) * 360;
+export function handDegrees(timeUs: number, periodUs: number): number {
+	const degrees = ((timeUs % periodUs) / periodUs) * 360;
 	return Math.round((degrees < 0 ? degrees + 360 : degrees) * 10) / 10;
 }
 

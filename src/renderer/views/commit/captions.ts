@@ -26,19 +26,19 @@ function coordinatorCaption(cell: CommitCell | undefined): Caption | null {
 	return cell === undefined || cell.state === "none" ? null : { text: labels.asks, tone: "plain" };
 }
 
-function participantCaption(cell: CommitCell | undefined, part: string): Caption {
+function participantCaption(cell: CommitCell | undefined, item: string): Caption {
 	switch (cell?.state) {
 		case "commit":
-			return { text: labels.done.commit(part), tone: "good" };
+			return { text: labels.done.commit(item), tone: "good" };
 		case "abort":
-			return { text: labels.done.abort(part), tone: "bad" };
+			return { text: labels.done.abort(item), tone: "bad" };
 		case "votedNo":
-			return { text: labels.no(part), tone: "plain" };
+			return { text: labels.no(item), tone: "plain" };
 		case "votedYes":
 		case "precommitted":
-			if (cell.inDoubtUs !== null && cell.inDoubtUs >= longWaitUs) return { text: labels.waits(part, timeText(cell.inDoubtUs)), tone: "bad" };
-			return { text: labels.yes(part), tone: "plain" };
+			if (cell.inDoubtUs !== null && cell.inDoubtUs >= longWaitUs) return { text: labels.waits(item, timeText(cell.inDoubtUs)), tone: "bad" };
+			return { text: labels.yes(item), tone: "plain" };
 		default:
-			return { text: part, tone: "plain" };
+			return { text: item, tone: "plain" };
 	}
 }

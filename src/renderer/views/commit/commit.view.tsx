@@ -21,7 +21,7 @@ const membersMax = 12;
 function CommitView(props: ViewProps): ReactElement {
 	const model = readCommit(props);
 	if (model.transactions.length === 0) return <EmptyView />;
-	const done = model.transactions.find(({ messages }) => messages !== null);
+	const lastCompleted = model.transactions.find(({ messages }) => messages !== null);
 	return (
 		<div className="view">
 			<StatusSummary model={model} />
@@ -30,13 +30,13 @@ function CommitView(props: ViewProps): ReactElement {
 					<Table model={model} />
 				</div>
 			</Section>
-			{done !== undefined && (
+			{lastCompleted !== undefined && (
 				<FormulaComparison
-					title={labels.messages(done.number)}
-					by={done.doneIndex}
-					measured={done.messages}
+					title={labels.messages(lastCompleted.number)}
+					by={lastCompleted.doneIndex}
+					measured={lastCompleted.messages}
 					formula={labels.formulas[model.protocol] ?? ""}
-					expected={done.expected}
+					expected={lastCompleted.expected}
 				/>
 			)}
 		</div>
@@ -56,13 +56,13 @@ function StatusSummary({ model }: { readonly model: CommitModel }): ReactElement
 }
 
 function Table({ model: { members, transactions } }: { readonly model: CommitModel }): ReactElement {
-	const shown = members.slice(0, membersMax);
+	const visibleMembers = members.slice(0, membersMax);
 	return (
 		<table className="commit-table" aria-label={labels.transactions}>
 			<thead>
 				<tr>
 					<th scope="col">{labels.transaction}</th>
-					{shown.map(({ node, name, status }) => (
+					{visibleMembers.map(({ node, name, status }) => (
 						<th key={node} scope="col">
 							{name}
 							{status !== "up" && <StatusBadge status={status} />}
@@ -74,7 +74,7 @@ function Table({ model: { members, transactions } }: { readonly model: CommitMod
 				{transactions.slice(0, transactionsMax).map(({ number, cells, isTorn }) => (
 					<tr key={number} className={isTorn ? "is-torn" : ""}>
 						<th scope="row">{labels.number(number)}</th>
-						{shown.map(({ node }, memberIndex) => (
+						{visibleMembers.map(({ node }, memberIndex) => (
 							<td key={node}>
 								<Cell {...toCellProps(cells[memberIndex])} />
 							</td>

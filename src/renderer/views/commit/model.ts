@@ -30,7 +30,7 @@ export interface Transaction {
 	/** Null until all members have acknowledged. */
 	readonly messages: number | null;
 	readonly expected: number;
-	/** Index of the event that published `messages`, or -1. */
+	/** Index of the event that published `messageCount`, or -1. */
 	readonly doneIndex: number;
 }
 
@@ -51,7 +51,7 @@ interface Row {
 	readonly votedAtUs: Map<number, number>;
 }
 
-interface Step {
+interface Transition {
 	readonly state: CommitState;
 	readonly node: number;
 	readonly transaction: number;
@@ -59,51 +59,53 @@ interface Step {
 	readonly index: number;
 }
 
-type StepEntry = TypedEntry<typeof transactionBegun | typeof transactionVoted | typeof transactionPrecommitted | typeof transactionDecided>;
+type TransitionEntry = TypedEntry<typeof transactionBegun | typeof transactionVoted | typeof transactionPrecommitted | typeof transactionDecided>;
 
 const emptyCell: CommitCell = { state: "none", inDoubtUs: null, isBlocked: false, index: -1 };
-const decided: ReadonlySet<CommitState> = new Set(["commit", "abort"]);
-const inDoubt: ReadonlySet<CommitState> = new Set(["votedYes", "precommitted"]);
+const decidedStates: ReadonlySet<CommitState> = new Set(["commit", "abort"]);
+const inDoubtStates: ReadonlySet<CommitState> = new Set(["votedYes", "precommitted"]);
 
 export function readCommit(props: ModelInput): CommitModel {
 	const members = membersOf(props, "commit");
-	const memberIndexOf = new Map(members.map(({ node }, memberIndex) => [node, memberIndex]));
+	const memberIndexByNode = new Map(members.map(({ node }, memberIndex) => [node, memberIndex]));
 	const rows = new Map<number, Row>();
-	const rowOf = (number: number): Row => {
-		const row = rows.get(number) ?? { cells: members.map(() => emptyCell), messages: null, expected: 0, doneIndex: -1, votedAtUs: new Map() };
+	const getOrCreateRow = (number: number): Row => {
+		const row: Row = rows.get(number) ?? { cells: members.map(() => emptyCell), messages: null, expected: 0, doneIndex: -1, votedAtUs: new Map() };
 		rows.set(number, row);
 		return row;
 	};
-	for (const { state, node, transaction, atUs, index } of stepsOf(props)) {
-		const memberIndex = memberIndexOf.get(node);
+	for (const { state, node, transaction, atUs, index } of readTransitions(props)) {
+		const memberIndex = memberIndexByNode.get(node);
 		if (memberIndex === undefined || transaction < 0) continue;
-		const { cells, votedAtUs } = rowOf(transaction);
+		const { cells, votedAtUs } = getOrCreateRow(transaction);
 		if (state === "votedYes" || state === "votedNo") votedAtUs.set(memberIndex, atUs);
 		// A decision is final.
-		if (!decided.has(cells[memberIndex]?.state ?? "none")) cells[memberIndex] = { state, inDoubtUs: null, isBlocked: false, index };
+		if (!decidedStates.has(cells[memberIndex]?.state ?? "none")) cells[memberIndex] = { state, inDoubtUs: null, isBlocked: false, index };
 	}
 	for (const { node, value, index } of entriesOf(props, transactionDone)) {
 		const transaction = numberIn(value, "transaction", -1);
-		if (!memberIndexOf.has(node) || transaction < 0) continue;
-		const row = rowOf(transaction);
+		if (!memberIndexByNode.has(node) || transaction < 0) continue;
+		const row = getOrCreateRow(transaction);
 		row.messages = numberIn(value, "messages");
 		row.expected = numberIn(value, "expected");
 		row.doneIndex = index;
 	}
 	const isCoordinatorDown = members[0] !== undefined && !members[0].isAlive;
-	const transactions = [...rows].map(([number, { cells, votedAtUs, ...row }]) => ({
-		...row,
-		number,
-		cells: cells.map((cell, memberIndex) => withDoubt(cell, { sinceUs: votedAtUs.get(memberIndex), atUs: props.atUs, isCoordinatorDown })),
-		isTorn: cells.some(({ state }) => state === "commit") && cells.some(({ state }) => state === "abort"),
-	}));
+	const transactions = [...rows].map(
+		([number, { cells, votedAtUs, ...row }]): Transaction => ({
+			...row,
+			number,
+			cells: cells.map((cell, memberIndex) => markInDoubt(cell, { sinceUs: votedAtUs.get(memberIndex), atUs: props.atUs, isCoordinatorDown })),
+			isTorn: cells.some(({ state }) => state === "commit") && cells.some(({ state }) => state === "abort"),
+		}),
+	);
 	const begun = entriesOf(props, transactionBegun).at(-1);
 	return { members, protocol: textIn(begun?.value, "protocol"), transactions: transactions.sort((a, b) => b.number - a.number) };
 }
 
 /** State transitions of all members, oldest first. */
-function stepsOf(props: ModelInput): readonly Step[] {
-	const step = (state: CommitState, { node, atUs, index, value }: StepEntry): Step => ({
+function readTransitions(props: ModelInput): readonly Transition[] {
+	const toTransition = (state: CommitState, { node, atUs, index, value }: TransitionEntry): Transition => ({
 		state,
 		node,
 		atUs,
@@ -111,18 +113,18 @@ function stepsOf(props: ModelInput): readonly Step[] {
 		transaction: numberIn(value, "transaction", -1),
 	});
 	return [
-		...entriesOf(props, transactionBegun).map((entry) => step("asking", entry)),
-		...entriesOf(props, transactionVoted).map((entry) => step(flagIn(entry.value, "yes") ? "votedYes" : "votedNo", entry)),
-		...entriesOf(props, transactionPrecommitted).map((entry) => step("precommitted", entry)),
-		...entriesOf(props, transactionDecided).map((entry) => step(textIn(entry.value, "outcome") === "commit" ? "commit" : "abort", entry)),
+		...entriesOf(props, transactionBegun).map((entry) => toTransition("asking", entry)),
+		...entriesOf(props, transactionVoted).map((entry) => toTransition(flagIn(entry.value, "yes") ? "votedYes" : "votedNo", entry)),
+		...entriesOf(props, transactionPrecommitted).map((entry) => toTransition("precommitted", entry)),
+		...entriesOf(props, transactionDecided).map((entry) => toTransition(textIn(entry.value, "outcome") === "commit" ? "commit" : "abort", entry)),
 	].sort((a, b) => a.index - b.index);
 }
 
-function withDoubt(
+function markInDoubt(
 	cell: CommitCell,
 	{ sinceUs, atUs, isCoordinatorDown }: { readonly sinceUs: number | undefined; readonly atUs: number; readonly isCoordinatorDown: boolean },
 ): CommitCell {
-	if (!inDoubt.has(cell.state)) return cell;
+	if (!inDoubtStates.has(cell.state)) return cell;
 	return { ...cell, inDoubtUs: Math.max(0, atUs - (sinceUs ?? atUs)), isBlocked: isCoordinatorDown };
 }
 
@@ -131,6 +133,7 @@ export function commitSummary({ transactions }: CommitModel): {
 	readonly blocked: number;
 	/** Longest blocking time. */
 	readonly blockedUs: number;
+	/** Numbers of the transactions that violate atomicity. */
 	readonly torn: readonly number[];
 	readonly committed: number;
 	readonly aborted: number;

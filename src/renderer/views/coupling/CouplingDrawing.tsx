@@ -15,34 +15,34 @@ export function CouplingDrawing({ run }: Pick<DrawingProps, "run">): ReactElemen
 	return (
 		<div className="coupling-drawing">
 			<ul className="coupling-teams" aria-label={labels.teams}>
-				{(["box", "many"] as const).map((team) => (
-					<li key={team} className={`team-${team}`}>
-						<strong>{labels.team[team](workers[team])}</strong>
-						{team === "box" ? <SharedMemory workers={workers.box} /> : <SeparateMemories workers={workers.many} />}
+				{(["box", "many"] as const).map((architecture) => (
+					<li key={architecture} className={`team-${architecture}`}>
+						<strong>{labels.team[architecture](workers[architecture])}</strong>
+						{architecture === "box" ? <SharedMemory workers={workers.box} /> : <SeparateMemories workers={workers.many} />}
 					</li>
 				))}
 			</ul>
 			<dl className="coupling-works" aria-label={labels.times}>
 				{workloads.map((workload) => (
-					<Work key={workload.work} {...workload} />
+					<Workload key={workload.work} {...workload} />
 				))}
 			</dl>
 		</div>
 	);
 }
 
-function Work({ work, rows, slowdown }: WorkTimes): ReactElement {
+function Workload({ work, rows, slowdown }: WorkTimes): ReactElement {
 	return (
 		<div className="coupling-work">
 			<dt>
 				{labels.work[work]} {slowdown !== null && <span className="tone-bad">{labels.longer(slowdown)}</span>}
 			</dt>
-			{rows.map(({ team, state, tookUs, ratio, touches }) => (
-				<dd key={team} className={`team-${team}`}>
-					<span>{labels.row[team]}</span>
+			{rows.map(({ architecture, state, tookUs, ratio, touches }) => (
+				<dd key={architecture} className={`team-${architecture}`}>
+					<span>{labels.row[architecture]}</span>
 					<span className="coupling-bar" style={{ "--ratio": ratio } as CSSProperties} aria-hidden="true" />
 					<strong className="number">{state === "notBegun" ? labels.notBegun : state === "working" ? labels.running : shortTime(tookUs)}</strong>
-					<span className="soft">{state === "wrong" ? labels.wrong : team === "many" && state === "right" ? labels.messages(touches) : ""}</span>
+					<span className="soft">{state === "wrong" ? labels.wrong : architecture === "many" && state === "right" ? labels.messages(touches) : ""}</span>
 				</dd>
 			))}
 		</div>
@@ -54,12 +54,11 @@ function shortTime(us: number): string {
 	return us >= 1_000_000 ? timeText(us, 2) : `${Number((us / 1_000).toPrecision(us < 10_000 ? 1 : 3))} ms`;
 }
 
-/** More workers are not drawn. */
-const drawnMax = 10;
+const drawnWorkersMax = 10;
 const [width, height] = [300, 104];
 
 const workerXs = (workers: number): readonly number[] => {
-	const count = Math.min(drawnMax, Math.max(1, workers));
+	const count = Math.min(drawnWorkersMax, Math.max(1, workers));
 	return Array.from({ length: count }, (_, index) => ((index + 0.5) / count) * width);
 };
 

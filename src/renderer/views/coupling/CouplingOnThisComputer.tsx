@@ -52,7 +52,7 @@ function Progress({ job: { done, total }, onCancel }: { readonly job: JobView; r
 	);
 }
 
-function groupOf(id: string, head: string, ns: readonly [shared: number, sent: number], isCorrect: boolean): LogGroup {
+function buildGroup(id: string, head: string, ns: readonly [shared: number, sent: number], isCorrect: boolean): LogGroup {
 	const { box = "", many = "" } = couplingStrings.world;
 	return {
 		id,
@@ -79,9 +79,9 @@ function Results({ report: { threads, cores, counter, sum, matrix, death } }: { 
 				scale={scale}
 				axis={couplingStrings.axis}
 				groups={[
-					groupOf("touch", labels.access, [atomic.nanosecondsEach, roundTrip.nanosecondsEach], true),
-					groupOf("sum", labels.sum(sum.items), [sum.sharedMs * 1e6, sum.sentMs * 1e6], sum.isRight),
-					groupOf("matrix", labels.matrix(matrix.order), [matrix.sharedMs * 1e6, matrix.sentMs * 1e6], matrix.isRight),
+					buildGroup("touch", labels.access, [atomic.nanosecondsEach, roundTrip.nanosecondsEach], true),
+					buildGroup("sum", labels.sum(sum.items), [sum.sharedMs * 1e6, sum.sentMs * 1e6], sum.isRight),
+					buildGroup("matrix", labels.matrix(matrix.order), [matrix.sharedMs * 1e6, matrix.sentMs * 1e6], matrix.isRight),
 				]}
 			/>
 			<Section title={labels.race} aside={<span className="soft number">{labels.hardware(threads, cores)}</span>}>

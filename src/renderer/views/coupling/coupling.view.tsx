@@ -32,7 +32,7 @@ function CouplingView({ facts, nameOf }: ViewProps): ReactElement {
 				<>
 					<StatusSummary cells={cells.map(([, cell]) => cell)} />
 					<Section title={labels.inRun}>
-						<LogBars label={labels.inRun} scale={scale} axis={labels.axis} groups={workloads.map((work) => groupOf(work, cells))} />
+						<LogBars label={labels.inRun} scale={scale} axis={labels.axis} groups={workloads.map((workload) => buildGroup(workload, cells))} />
 					</Section>
 				</>
 			)}
@@ -42,37 +42,39 @@ function CouplingView({ facts, nameOf }: ViewProps): ReactElement {
 }
 
 function StatusSummary({ cells }: { readonly cells: readonly WorkCell[] }): ReactElement {
-	const wrong = cells.filter(({ state }) => state === "wrong").length;
-	const right = cells.filter(({ state }) => state === "right").length;
+	const wrongCount = cells.filter(({ state }) => state === "wrong").length;
+	const correctCount = cells.filter(({ state }) => state === "right").length;
 	return (
 		<StatusLine>
-			{wrong > 0 && <Badge tone="bad" icon="cross" text={labels.someWrong(wrong)} />}
-			{wrong === 0 && right > 0 && <Badge tone="good" icon="check" text={labels.allRight(right, cells.length)} />}
-			{wrong + right === 0 && <Badge tone="quiet" icon="wait" text={labels.noneYet} />}
+			{wrongCount > 0 && <Badge tone="bad" icon="cross" text={labels.someWrong(wrongCount)} />}
+			{wrongCount === 0 && correctCount > 0 && <Badge tone="good" icon="check" text={labels.allRight(correctCount, cells.length)} />}
+			{wrongCount + correctCount === 0 && <Badge tone="quiet" icon="wait" text={labels.noneYet} />}
 		</StatusLine>
 	);
 }
 
 const isDone = ({ state }: WorkCell): boolean => state === "right" || state === "wrong";
 
-function groupOf(work: string, cells: Cells): LogGroup {
-	const workloadCells = cells.filter(([, cell]) => cell.work === work);
-	const [box, many] = workloadCells.map(([, cell]) => (isDone(cell) ? cell.tookUs : 0));
+function buildGroup(workload: string, cells: Cells): LogGroup {
+	const workloadCells = cells.filter(([, cell]) => cell.work === workload);
+	const [sharedMemoryUs, messagePassingUs] = workloadCells.map(([, cell]) => (isDone(cell) ? cell.tookUs : 0));
 	return {
-		id: work,
+		id: workload,
 		head: (
 			<>
-				{labels.work[work] ?? work}
-				{box !== undefined && many !== undefined && box > 0 && many > 0 && (
-					<span className="soft">{many >= box ? labels.slower(many / box) : labels.faster(box / many)}</span>
+				{labels.work[workload] ?? workload}
+				{sharedMemoryUs !== undefined && messagePassingUs !== undefined && sharedMemoryUs > 0 && messagePassingUs > 0 && (
+					<span className="soft">
+						{messagePassingUs >= sharedMemoryUs ? labels.slower(messagePassingUs / sharedMemoryUs) : labels.faster(sharedMemoryUs / messagePassingUs)}
+					</span>
 				)}
 			</>
 		),
-		rows: workloadCells.map(([world, cell]) => rowOf(world, cell)),
+		rows: workloadCells.map(([world, cell]) => buildRow(world, cell)),
 	};
 }
 
-function rowOf(world: string, cell: WorkCell): LogRow {
+function buildRow(world: string, cell: WorkCell): LogRow {
 	return {
 		id: world,
 		name: labels.world[world] ?? world,
@@ -84,14 +86,14 @@ function rowOf(world: string, cell: WorkCell): LogRow {
 			<>
 				{cell.state === "right" && <span className="soft">{labels.touches[world]?.(cell.touches)}</span>}
 				<FactLink by={cell.index} className="view-link">
-					<WorkState cell={cell} />
+					<WorkloadBadge cell={cell} />
 				</FactLink>
 			</>
 		),
 	};
 }
 
-function WorkState({ cell: { state, got, expected } }: { readonly cell: WorkCell }): ReactElement {
+function WorkloadBadge({ cell: { state, got, expected } }: { readonly cell: WorkCell }): ReactElement {
 	switch (state) {
 		case "notBegun":
 			return <Badge tone="quiet" icon="empty" text={labels.notBegun} />;

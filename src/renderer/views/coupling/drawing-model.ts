@@ -11,13 +11,13 @@ export type Team = "box" | "many";
 export interface WorkTimes {
 	readonly work: string;
 	/** `ratio` is the bar length, 0..1. */
-	readonly rows: readonly (WorkCell & { readonly team: Team; readonly ratio: number })[];
+	readonly rows: readonly (WorkCell & { readonly architecture: Team; readonly ratio: number })[];
 	/** Message-passing time divided by shared-memory time; null if unknown or below `slowdownMin`. */
 	readonly slowdown: number | null;
 }
 
 export interface CouplingModel {
-	readonly workers: { readonly [team in Team]: number };
+	readonly workers: { readonly [architecture in Team]: number };
 	/** Started workloads, and always the first. */
 	readonly workloads: readonly WorkTimes[];
 }
@@ -33,11 +33,11 @@ const isDone = ({ state }: WorkCell): boolean => state === "right" || state === 
 export function buildCouplingModel({ plan, facts }: { readonly plan: Plan; readonly facts: readonly FactEntry[] }): CouplingModel {
 	const nameOf = ({ name }: FactEntry): string => plan.names[name] ?? "";
 	const nodesRunning = (service: string) => plan.nodes.filter(({ services }) => services.some((used) => used.service === service));
-	const cells = (["box", "many"] as const).flatMap((team) => workCells(facts, nameOf, team).map((cell) => ({ ...cell, team })));
-	const shown = cells.filter(({ work }) => shownWorkloads.includes(work));
-	const scaleUs = Math.max(scaleUsMin, ...shown.filter(isDone).map(({ tookUs }) => tookUs));
+	const cells = (["box", "many"] as const).flatMap((architecture) => workCells(facts, nameOf, architecture).map((cell) => ({ ...cell, architecture })));
+	const visibleCells = cells.filter(({ work }) => shownWorkloads.includes(work));
+	const scaleUs = Math.max(scaleUsMin, ...visibleCells.filter(isDone).map(({ tookUs }) => tookUs));
 	const workloads = shownWorkloads.map((work): WorkTimes => {
-		const rows = shown.filter((cell) => cell.work === work).map((cell) => ({ ...cell, ratio: isDone(cell) ? cell.tookUs / scaleUs : 0 }));
+		const rows = visibleCells.filter((cell) => cell.work === work).map((cell) => ({ ...cell, ratio: isDone(cell) ? cell.tookUs / scaleUs : 0 }));
 		const [box, many] = rows;
 		const slowdown = box !== undefined && many !== undefined && isDone(box) && isDone(many) && box.tookUs > 0 ? many.tookUs / box.tookUs : 0;
 		return { work, rows, slowdown: slowdown >= slowdownMin ? slowdown : null };

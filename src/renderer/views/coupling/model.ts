@@ -8,12 +8,14 @@ export const couplingFacts = [workBegun, workDone];
 export const worlds = ["box", "many"] as const;
 export const workloads = ["counter", "sum", "matrix"] as const;
 
+/** One workload on one architecture. */
 export interface WorkCell {
 	readonly work: string;
 	readonly state: "notBegun" | "working" | "right" | "wrong";
 	readonly got: number;
 	readonly expected: number;
 	readonly tookUs: number;
+	/** Accesses to shared data: memory accesses or messages. */
 	readonly touches: number;
 	/** Index of the source event, or -1. */
 	readonly index: number;
@@ -21,7 +23,7 @@ export interface WorkCell {
 
 /** A workload restarted after its result counts as working again. */
 export function workCells(facts: readonly FactEntry[], nameOf: (entry: FactEntry) => string, world: string): readonly WorkCell[] {
-	return workloads.map((work) => {
+	return workloads.map((work): WorkCell => {
 		const begun = entriesOf({ facts, nameOf }, workBegun).findLast(({ value }) => textIn(value, "world") === world && textIn(value, "work") === work);
 		const result = entriesOf({ facts, nameOf }, workDone).findLast(({ value }) => textIn(value, "world") === world && textIn(value, "work") === work);
 		const isDone = result !== undefined && (begun === undefined || result.index > begun.index);

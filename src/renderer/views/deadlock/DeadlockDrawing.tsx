@@ -17,24 +17,24 @@ export function DeadlockDrawing({ run }: DrawingProps): ReactElement {
 	const { plan } = run;
 	const facts = useRunFacts(run, deadlockFacts);
 	const nodes = useStore(run.store, ({ shown }) => shown?.view.nodes);
-	const waiters = useMemo(
+	const members = useMemo(
 		() => waitersOf({ plan, facts, statusOf: (node) => nodes?.[node]?.status ?? "down", nameOf: ({ name }) => plan.names[name] ?? "" }),
 		[plan, facts, nodes],
 	);
 	const layout = useMemo(() => (size === null ? null : layoutCluster(plan, size, () => false, false, true)), [plan, size]);
-	const placementOf = (member: number): PlacedNode | undefined => layout?.nodes.find(({ vertex }) => vertex === waiters[member]?.node);
+	const placementOf = (memberIndex: number): PlacedNode | undefined => layout?.nodes.find(({ vertex }) => vertex === members[memberIndex]?.node);
 	const isAtStart = facts.length === 0;
 	return (
 		<div ref={containerRef} className="lesson-figure">
 			{size !== null && layout !== null && (
 				<svg viewBox={`0 0 ${size.width} ${size.height}`} className="lesson-drawing" role="img" aria-label={labels.label}>
-					{waiters.map(({ name, waitsFor, isInCycle }, member) => {
-						const [from, to] = [placementOf(member), waitsFor === null ? undefined : placementOf(waitsFor)];
+					{members.map(({ name, waitsFor, isInCycle }, memberIndex) => {
+						const [from, to] = [placementOf(memberIndex), waitsFor === null ? undefined : placementOf(waitsFor)];
 						return from === undefined || to === undefined ? null : <Arrow key={name} from={from} to={to} isInCycle={isInCycle} />;
 					})}
-					{waiters.map(({ name, waitsFor, isInCycle }, member) => {
-						const placement = placementOf(member);
-						const caption = isAtStart ? "" : waitsFor === null ? labels.works : labels.waits(waiters[waitsFor]?.name ?? "");
+					{members.map(({ name, waitsFor, isInCycle }, memberIndex) => {
+						const placement = placementOf(memberIndex);
+						const caption = isAtStart ? "" : waitsFor === null ? labels.works : labels.waits(members[waitsFor]?.name ?? "");
 						return placement === undefined ? null : <Member key={name} placement={placement} name={name} caption={caption} isInCycle={isInCycle} />;
 					})}
 				</svg>

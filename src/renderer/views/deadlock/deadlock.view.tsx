@@ -19,11 +19,11 @@ const detectionsMax = 4;
 const graphNodesMax = 16;
 
 function DeadlockView(props: ViewProps): ReactElement {
-	const waiters = waitersOf(props);
+	const members = waitersOf(props);
 	const detections = detectedCycles(props);
-	if (waiters.every(({ indexes }) => indexes.length === 0)) return <EmptyView />;
-	const cycles = findCycles(waiters.map(({ waitsFor }) => waitsFor));
-	const nameOf = (memberIndex: number): string => waiters[memberIndex]?.name ?? "";
+	if (members.every(({ indexes }) => indexes.length === 0)) return <EmptyView />;
+	const cycles = findCycles(members.map(({ waitsFor }) => waitsFor));
+	const nameOf = (memberIndex: number): string => members[memberIndex]?.name ?? "";
 	return (
 		<div className="view">
 			<StatusLine>
@@ -31,15 +31,15 @@ function DeadlockView(props: ViewProps): ReactElement {
 				{cycles.map((cycle) => (
 					<Badge key={cycle[0]} tone="bad" icon="lock" text={labels.cycle(cycle.map(nameOf))} />
 				))}
-				<span className="soft">{labels.waiting(waiters.filter(({ wants }) => wants !== null).length)}</span>
+				<span className="soft">{labels.waiting(members.filter(({ wants }) => wants !== null).length)}</span>
 			</StatusLine>
-			{waiters.length <= graphNodesMax && (
+			{members.length <= graphNodesMax && (
 				<Section title={labels.graph}>
-					<Graph waiters={waiters} />
+					<Graph waiters={members} />
 				</Section>
 			)}
 			<Section title={labels.members}>
-				<Members waiters={waiters} atUs={props.atUs} />
+				<Members waiters={members} atUs={props.atUs} />
 			</Section>
 			<Section title={labels.found} aside={<span className="soft">{labels.foundCount(detections.count)}</span>}>
 				{detections.cycles.length === 0 ? <p className="soft">{labels.nothingFound}</p> : <Detections cycles={detections.cycles.slice(0, detectionsMax)} />}
@@ -121,7 +121,7 @@ function Detections({ cycles }: { readonly cycles: readonly DetectedCycle[] }): 
 				{ id: "at", title: labels.foundColumns.at, isNumber: true },
 				{ id: "length", title: labels.foundColumns.length, isNumber: true },
 				{ id: "probes", title: labels.foundColumns.probes, isNumber: true },
-				{ id: "book", title: labels.foundColumns.expected, isNumber: true },
+				{ id: "expected", title: labels.foundColumns.expected, isNumber: true },
 			]}
 			rows={cycles.map(({ by, length, probes, expected, atUs, index }) => ({
 				id: by,
@@ -130,7 +130,7 @@ function Detections({ cycles }: { readonly cycles: readonly DetectedCycle[] }): 
 					at: shortDuration(atUs),
 					length: length === 0 ? labels.timeoutOnly : length,
 					probes: length === 0 ? "" : probes,
-					book: length === 0 ? "" : expected,
+					expected: length === 0 ? "" : expected,
 				},
 				by: index,
 			}))}
@@ -150,23 +150,23 @@ function Members({ waiters, atUs }: { readonly waiters: readonly Waiter[]; reado
 				{ id: "held", title: labels.columns.held },
 				{ id: "state", title: labels.columns.state },
 			]}
-			rows={waiters.map((waiter) => ({
-				id: waiter.name,
-				title: waiter.name,
+			rows={waiters.map((member) => ({
+				id: member.name,
+				title: member.name,
 				cells: {
-					holds: waiter.holds.map(nameOf).join(", "),
-					wants: nameOf(waiter.wants),
-					held: waiter.wants === null ? "" : waiter.waitsFor === null ? labels.free : nameOf(waiter.waitsFor),
-					state: <StateBadge waiter={waiter} waited={waiter.wants === null ? "" : shortDuration(Math.max(0, atUs - waiter.sinceUs))} />,
+					holds: member.holds.map(nameOf).join(", "),
+					wants: nameOf(member.wants),
+					held: member.wants === null ? "" : member.waitsFor === null ? labels.free : nameOf(member.waitsFor),
+					state: <StateBadge waiter={member} waited={member.wants === null ? "" : shortDuration(Math.max(0, atUs - member.sinceUs))} />,
 				},
-				...(waiter.isInCycle ? { look: "bad" as const } : waiter.isAlive ? {} : { look: "dim" as const }),
-				by: waiter.indexes,
+				...(member.isInCycle ? { look: "bad" as const } : member.isAlive ? {} : { look: "dim" as const }),
+				by: member.indexes,
 			}))}
 		/>
 	);
 }
 
-/** @param waited preformatted, so that the row re-renders only when the text changes */
+/** @param waitText preformatted, so that the row re-renders only when the text changes */
 function StateBadge({ waiter: { status, wants, isInCycle }, waited }: { readonly waiter: Waiter; readonly waited: string }): ReactElement {
 	if (status !== "up") return <StatusBadge status={status} />;
 	if (isInCycle) return <Badge tone="bad" icon="lock" text={labels.stuck(waited)} />;

@@ -8,6 +8,7 @@ export const deadlockFacts = [resourceHeld, resourceWanted, deadlockFound];
 
 type ModelInput = Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf">;
 
+/** A node in the wait-for graph, whether or not it is waiting. */
 export interface Waiter extends Member {
 	/** Held resources, identified by their owner's member index. */
 	readonly holds: readonly number[];
@@ -25,14 +26,14 @@ export interface Waiter extends Member {
 /** In member order: members identify each other by this index. */
 export function waitersOf(props: ModelInput): readonly Waiter[] {
 	const members = membersOf(props, "deadlock");
-	const held = latestByNode(entriesOf(props, resourceHeld));
-	const wants = latestByNode(entriesOf(props, resourceWanted));
+	const holderFacts = latestByNode(entriesOf(props, resourceHeld));
+	const requestFacts = latestByNode(entriesOf(props, resourceWanted));
 	const indexOrNull = (memberIndex: number): number | null => (members[memberIndex] === undefined ? null : memberIndex);
-	const holders = members.map(({ node }) => indexOrNull(numberIn(held.get(node)?.value, "holder", -1)));
+	const holders = members.map(({ node }) => indexOrNull(numberIn(holderFacts.get(node)?.value, "holder", -1)));
 	const edges = members.map(({ node }, memberIndex) => {
-		const wanted = indexOrNull(numberIn(wants.get(node)?.value, "resource", -1));
-		const holder = wanted === null ? null : (holders[wanted] ?? null);
-		return { wanted, waitsFor: holder === memberIndex ? null : holder };
+		const requested = indexOrNull(numberIn(requestFacts.get(node)?.value, "resource", -1));
+		const holder = requested === null ? null : (holders[requested] ?? null);
+		return { wanted: requested, waitsFor: holder === memberIndex ? null : holder };
 	});
 	const inCycle = new Set(findCycles(edges.map(({ waitsFor }) => waitsFor)).flat());
 	return members.map(
@@ -42,8 +43,8 @@ export function waitersOf(props: ModelInput): readonly Waiter[] {
 			wants: edges[memberIndex]?.wanted ?? null,
 			waitsFor: edges[memberIndex]?.waitsFor ?? null,
 			isInCycle: inCycle.has(memberIndex),
-			sinceUs: wants.get(member.node)?.atUs ?? 0,
-			indexes: [wants.get(member.node), held.get(member.node)].flatMap((entry) => entry?.index ?? []),
+			sinceUs: requestFacts.get(member.node)?.atUs ?? 0,
+			indexes: [requestFacts.get(member.node), holderFacts.get(member.node)].flatMap((entry) => entry?.index ?? []),
 		}),
 	);
 }
@@ -73,7 +74,9 @@ export interface DetectedCycle {
 	readonly by: string;
 	/** Cycle length; 0 if the deadlock was only suspected after a timeout. */
 	readonly length: number;
+	/** Probe messages sent to detect the cycle. */
 	readonly probes: number;
+	/** The probe count that theory predicts. */
 	readonly expected: number;
 	readonly atUs: number;
 	readonly index: number;
@@ -82,13 +85,15 @@ export interface DetectedCycle {
 /** Each member's last detection, latest first, and the total number of detections. */
 export function detectedCycles(props: ModelInput): { readonly cycles: readonly DetectedCycle[]; readonly count: number } {
 	const entries = entriesOf(props, deadlockFound);
-	const rings = entries.map(({ node, value, atUs, index }) => ({
-		by: props.plan.nodes[node]?.name ?? "",
-		length: numberIn(value, "length"),
-		probes: numberIn(value, "hops"),
-		expected: numberIn(value, "expected"),
-		atUs,
-		index,
-	}));
-	return { cycles: rings.toReversed(), count: entries.reduce((sum, { value }) => sum + numberIn(value, "count"), 0) };
+	const cycles = entries.map(
+		({ node, value, atUs, index }): DetectedCycle => ({
+			by: props.plan.nodes[node]?.name ?? "",
+			length: numberIn(value, "length"),
+			probes: numberIn(value, "hops"),
+			expected: numberIn(value, "expected"),
+			atUs,
+			index,
+		}),
+	);
+	return { cycles: cycles.toReversed(), count: entries.reduce((sum, { value }) => sum + numberIn(value, "count"), 0) };
 }

@@ -46,42 +46,42 @@ function NodesAndLinks({ run, highlight, hide, isActive, captions = noCaptions }
 	const containerRef = useRef<HTMLDivElement>(null);
 	const size = useUnits(containerRef);
 	const { plan } = run;
-	const shown = useStore(run.store, (state) => state.shown);
-	const roles = useStore(run.store, (state) => state.nodeRoles);
+	const displayed = useStore(run.store, (state) => state.shown);
+	const nodeRoles = useStore(run.store, (state) => state.nodeRoles);
 	const selection = useStore(run.store, (state) => state.selection);
-	const isMoving = useStore(run.store, isPlaying) && !prefersReducedMotion();
+	const isAnimated = useStore(run.store, isPlaying) && !prefersReducedMotion();
 	const traffic = useTraffic(run);
-	const wasBusy = useRef(false);
-	wasBusy.current ||= shown?.view.nodes.some(({ utilisationRatio }) => utilisationRatio >= busyRatio) ?? false;
-	const hasBars = wasBusy.current;
+	const hasBeenBusy = useRef(false);
+	hasBeenBusy.current ||= displayed?.view.nodes.some(({ utilisationRatio }) => utilisationRatio >= busyRatio) ?? false;
+	const hasLoadBars = hasBeenBusy.current;
 	const hasCaptions = captions !== noCaptions;
 	const layout = useMemo(() => {
 		const hidden = new Set(hide.flatMap((pattern) => planIndexOf(plan).nodesMatching(pattern)).map((node) => plan.nodes[node]?.name));
-		return size === null ? null : layoutCluster(plan, size, (name) => hidden.has(name), hasBars, hasCaptions);
-	}, [plan, size, hide, hasBars, hasCaptions]);
+		return size === null ? null : layoutCluster(plan, size, (name) => hidden.has(name), hasLoadBars, hasCaptions);
+	}, [plan, size, hide, hasLoadBars, hasCaptions]);
 	const highlighted = useMemo(() => new Set(highlight.flatMap((pattern) => planIndexOf(plan).nodesMatching(pattern))), [plan, highlight]);
 	const names = planIndexOf(plan).vertexNames;
 	/** Label width, including the state, load bar, caption or rate. */
 	const labelWidth = ({ vertex, label }: PlacedNode): number => {
-		const name = widthOf(names[vertex] ?? "", nameFont);
+		const nameWidth = widthOf(names[vertex] ?? "", nameFont);
 		const captionWidth = widthOf(captions.lines.get(vertex)?.text ?? "", captionFont);
 		return label === "right" || label === "left"
-			? Math.max(name + labelWidths.state, captionWidth, hasBars ? labelWidths.bar : 0)
-			: Math.max(name, captionWidth, labelWidths.rate);
+			? Math.max(nameWidth + labelWidths.state, captionWidth, hasLoadBars ? labelWidths.bar : 0)
+			: Math.max(nameWidth, captionWidth, labelWidths.rate);
 	};
 	const isLinkHighlighted = (a: number, b: number): boolean =>
 		highlight.some((text) => text === `${names[a]} ${names[b]}` || text === `${names[b]} ${names[a]}`);
-	const partition = shown?.view.partition ?? null;
+	const partition = displayed?.view.partition ?? null;
 	const faultyLinks = (layout?.links ?? []).flatMap((placement) => {
-		const view = shown?.view.links[placement.link];
-		const stateText = view === undefined ? undefined : linkStateLabels[linkStateOf(view)];
+		const linkView = displayed?.view.links[placement.link];
+		const stateText = linkView === undefined ? undefined : linkStateLabels[linkStateOf(linkView)];
 		return stateText === undefined ? [] : [{ placement, stateText }];
 	});
-	const isAtStart = shown === null || shown.view.virtualUs === 0;
-	const stateOf = (node: number): NodeState => {
-		const view = shown?.view.nodes[node];
-		if (view === undefined || isAtStart) return "up";
-		return nodeStateOf(view, { isLeader: (captions.leaders ?? roles.leaders).has(node), isSuspected: roles.suspectedBy.has(node) });
+	const isAtStart = displayed === null || displayed.view.virtualUs === 0;
+	const getNodeState = (node: number): NodeState => {
+		const nodeView = displayed?.view.nodes[node];
+		if (nodeView === undefined || isAtStart) return "up";
+		return nodeStateOf(nodeView, { isLeader: (captions.leaders ?? nodeRoles.leaders).has(node), isSuspected: nodeRoles.suspectedBy.has(node) });
 	};
 	return (
 		<div ref={containerRef} className="lesson-figure">
@@ -106,15 +106,15 @@ function NodesAndLinks({ run, highlight, hide, isActive, captions = noCaptions }
 					{faultyLinks.length <= labelledLinksMax &&
 						faultyLinks.map(({ placement, stateText }) => <LinkLabel key={placement.link} placement={placement} stateText={stateText} />)}
 					{(layout.links.length <= animatedLinksMax ? layout.links : []).map((placement) => (
-						<LinkMessages key={placement.link} placement={placement} nodes={layout.nodes} plan={run.plan} traffic={traffic} isMoving={isMoving} />
+						<LinkMessages key={placement.link} placement={placement} nodes={layout.nodes} plan={run.plan} traffic={traffic} isMoving={isAnimated} />
 					))}
 					{layout.nodes.map((placement) => (
 						<ClusterNode
 							key={placement.vertex}
 							placement={placement}
 							run={run}
-							state={stateOf(placement.vertex)}
-							hasBar={hasBars && !isAtStart}
+							state={getNodeState(placement.vertex)}
+							hasBar={hasLoadBars && !isAtStart}
 							isHighlighted={highlighted.has(placement.vertex)}
 							isSelected={selection?.kind === "node" && selection.node === placement.vertex}
 							isActive={isActive}
@@ -157,13 +157,13 @@ function Partition({ parts, nodes, labelWidth }: PartitionProps): ReactElement {
 }
 
 /** Props that make an SVG element select `selection` on click, Enter or Space. */
-function selectableProps(run: RunController, selection: Selection, isSelected: boolean, label: string): object {
+function selectableProps(run: RunController, selection: Selection, isSelected: boolean, ariaLabel: string): object {
 	const select = (): void => void run.select(selection);
 	return {
 		role: "button",
 		tabIndex: 0,
 		"aria-pressed": isSelected,
-		"aria-label": label,
+		"aria-label": ariaLabel,
 		onClick: select,
 		onKeyDown: (event: KeyboardEvent) => {
 			if (event.key !== "Enter" && event.key !== " ") return;
@@ -188,19 +188,19 @@ const labelledLinksMax = 3;
 
 function LinkLine({ placement: { link, from, to }, ends, run, isHighlighted, isSelected, isActive }: LinkLineProps): ReactElement {
 	const state = useStore(run.store, ({ shown }) => {
-		const view = shown?.view.links[link];
-		return view === undefined ? "up" : linkStateOf(view);
+		const linkView = shown?.view.links[link];
+		return linkView === undefined ? "up" : linkStateOf(linkView);
 	});
-	const d = `M${from.x} ${from.y}L${to.x} ${to.y}`;
+	const linePath = `M${from.x} ${from.y}L${to.x} ${to.y}`;
 	const middle = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 };
-	const label = labels.link(...ends, strings.linkStates[state]);
+	const ariaLabel = labels.link(...ends, strings.linkStates[state]);
 	return (
-		<g className="spot" {...(isActive ? {} : { role: "img", "aria-label": label })}>
-			{isHighlighted && <path className="link-halo" d={d} />}
-			<path className={`link is-${state}`} d={d} />
-			{isSelected && <path className="link-chosen" d={d} />}
+		<g className="spot" {...(isActive ? {} : { role: "img", "aria-label": ariaLabel })}>
+			{isHighlighted && <path className="link-halo" d={linePath} />}
+			<path className={`link is-${state}`} d={linePath} />
+			{isSelected && <path className="link-chosen" d={linePath} />}
 			{linkStateLabels[state] !== undefined && <path className="link-cross" d={`M${middle.x - 11} ${middle.y - 11}l22 22m0 -22l-22 22`} />}
-			{isActive && <path className="link-hit" d={d} {...selectableProps(run, { kind: "link", link }, isSelected, label)} />}
+			{isActive && <path className="link-hit" d={linePath} {...selectableProps(run, { kind: "link", link }, isSelected, ariaLabel)} />}
 		</g>
 	);
 }
@@ -224,7 +224,7 @@ interface LinkMessagesProps {
 	readonly isMoving: boolean;
 }
 
-/** Above this count, several icons are drawn. */
+/** Above this message count, a link shows several icons per direction and kind. */
 const heavyTrafficCount = 12;
 /** Link length needed for one request and one reply icon. */
 const iconSpacing = 64;
@@ -238,16 +238,17 @@ function LinkMessages({ placement, nodes, plan, traffic, isMoving }: LinkMessage
 	const { a, b } = plan.links[placement.link] as (typeof plan.links)[number];
 	const radiusOf = (vertex: number): number => nodes.find((node) => node.vertex === vertex)?.radius ?? 0;
 	const length = Math.hypot(placement.to.x - placement.from.x, placement.to.y - placement.from.y) || 1;
-	const [first, last] = [(radiusOf(a) + 16) / length, 1 - (radiusOf(b) + 16) / length];
-	const pointAt = (ratio: number): Point => pointAlong([placement.from, placement.to], first + ratio * (last - first));
+	/** The part of the link between the two node icons, as fractions of its length. */
+	const [startRatio, endRatio] = [(radiusOf(a) + 16) / length, 1 - (radiusOf(b) + 16) / length];
+	const pointAt = (ratio: number): Point => pointAlong([placement.from, placement.to], startRatio + ratio * (endRatio - startRatio));
 	const icons = traffic
 		.filter(({ link }) => link === placement.link)
 		.flatMap(({ form, backward, count }) => {
-			const shown = count > heavyTrafficCount ? Math.min(3, Math.max(1, Math.floor((length * (last - first)) / iconSpacing))) : 1;
-			const offset = form === "request" ? 0.3 : form === "answer" ? 0.72 : 0.86;
+			const iconCount = count > heavyTrafficCount ? Math.min(3, Math.max(1, Math.floor((length * (endRatio - startRatio)) / iconSpacing))) : 1;
+			const stagger = form === "request" ? 0.3 : form === "answer" ? 0.72 : 0.86;
 			const [from, to] = backward ? [pointAt(1), pointAt(0)] : [pointAt(0), pointAt(1)];
-			return Array.from({ length: shown }, (_, index) => {
-				const ratio = (index + offset) / shown;
+			return Array.from({ length: iconCount }, (_, index) => {
+				const ratio = (index + stagger) / iconCount;
 				return {
 					key: `${form} ${backward} ${index}`,
 					form,
@@ -302,58 +303,69 @@ function ClusterNode({ placement, run, state, hasBar, isHighlighted, isSelected,
 	const { vertex, x, y, radius, shape, label } = placement;
 	const node = run.plan.nodes[vertex];
 	const name = node?.name ?? run.plan.switches[vertex - run.plan.nodes.length]?.name ?? "";
-	const view = useStore(run.store, ({ shown }) => shown?.view.nodes[vertex]);
+	const nodeView = useStore(run.store, ({ shown }) => shown?.view.nodes[vertex]);
 	const isServer = shape !== "circle" && shape !== "diamond" && label === "right";
-	const load = isServer && hasBar && state !== "down" && view !== undefined ? view.utilisationRatio : null;
+	const loadRatio = isServer && hasBar && state !== "down" && nodeView !== undefined ? nodeView.utilisationRatio : null;
 	const stateText = state === "up" || state === "leader" ? "" : strings.nodeStates[state];
-	const rate = shape === "circle" && view !== undefined && view.messagesOutPerSecond >= 10 ? labels.perSecond(formatThousands(view.messagesOutPerSecond)) : "";
-	const loadText = load === null ? "" : `${Math.round(load * 100)}%`;
+	const rateText =
+		shape === "circle" && nodeView !== undefined && nodeView.messagesOutPerSecond >= 10 ? labels.perSecond(formatThousands(nodeView.messagesOutPerSecond)) : "";
+	const loadText = loadRatio === null ? "" : `${Math.round(loadRatio * 100)}%`;
 	const hasCaption = caption !== undefined && stateText === "";
 	const ariaLabel = `${labels.node(name, strings.nodeStates[state], loadText)}${hasCaption ? `, ${caption.text}` : ""}`;
 	const isSmall = radius < smallRadius;
-	const edge = radius * (shape === "diamond" ? 1.18 : 1);
-	const labelAt = {
-		right: { x: x + radius + 18, y: y + ((load !== null && !isSmall) || hasCaption ? -8 : 7), anchor: "start" },
+	/** Distance from the centre to the outline; a diamond's corners extend beyond its radius. */
+	const halfExtent = radius * (shape === "diamond" ? 1.18 : 1);
+	const labelPosition = {
+		right: { x: x + radius + 18, y: y + ((loadRatio !== null && !isSmall) || hasCaption ? -8 : 7), anchor: "start" },
 		left: { x: x - radius - 14, y: y + (hasCaption ? -8 : 7), anchor: "end" },
-		below: { x, y: y + edge + 26, anchor: "middle" },
-		above: { x, y: y - edge - (stateText === "" && rate === "" && !hasCaption ? 14 : 34), anchor: "middle" },
+		below: { x, y: y + halfExtent + 26, anchor: "middle" },
+		above: { x, y: y - halfExtent - (stateText === "" && rateText === "" && !hasCaption ? 14 : 34), anchor: "middle" },
 	}[label] as Point & { readonly anchor: "start" | "end" | "middle" };
-	const isBeside = label === "right" || label === "left";
-	const labelExtent = isBeside ? labelHitWidth : 0;
+	const isLabelBeside = label === "right" || label === "left";
+	const extraHitWidth = isLabelBeside ? labelHitWidth : 0;
 	const hitArea = {
-		x: x - edge - 8 - (label === "left" ? labelExtent : 0),
-		y: y - edge - 8 - (label === "above" ? labelHitHeight : 0),
-		width: 2 * edge + 16 + labelExtent,
-		height: 2 * edge + 16 + (isBeside ? 0 : labelHitHeight),
+		x: x - halfExtent - 8 - (label === "left" ? extraHitWidth : 0),
+		y: y - halfExtent - 8 - (label === "above" ? labelHitHeight : 0),
+		width: 2 * halfExtent + 16 + extraHitWidth,
+		height: 2 * halfExtent + 16 + (isLabelBeside ? 0 : labelHitHeight),
 	};
 	return (
 		<g className="spot" {...(isActive ? {} : { role: "img", "aria-label": ariaLabel })}>
 			{(isHighlighted || isSelected) && (
-				<rect className={isSelected ? "ring" : "halo"} x={x - edge - 8} y={y - edge - 8} width={2 * edge + 16} height={2 * edge + 16} rx={12} />
+				<rect
+					className={isSelected ? "ring" : "halo"}
+					x={x - halfExtent - 8}
+					y={y - halfExtent - 8}
+					width={2 * halfExtent + 16}
+					height={2 * halfExtent + 16}
+					rx={12}
+				/>
 			)}
-			<rect className="focus-ring" x={x - edge - 8} y={y - edge - 8} width={2 * edge + 16} height={2 * edge + 16} rx={12} />
+			<rect className="focus-ring" x={x - halfExtent - 8} y={y - halfExtent - 8} width={2 * halfExtent + 16} height={2 * halfExtent + 16} rx={12} />
 			<g opacity={isDimmed ? dimmedOpacity : 1}>
 				<NodeIcon x={x} y={y} radius={radius} shape={shape} nodeRole={node?.role ?? "switch"} state={state} />
 			</g>
-			<text className="name" x={labelAt.x} y={labelAt.y} textAnchor={labelAt.anchor}>
+			<text className="name" x={labelPosition.x} y={labelPosition.y} textAnchor={labelPosition.anchor}>
 				{name}
-				{stateText !== "" && isBeside && (
+				{stateText !== "" && isLabelBeside && (
 					<tspan className="fact is-bad" dx={12}>
 						{stateText}
 					</tspan>
 				)}
 			</text>
-			{!isBeside && (stateText !== "" || rate !== "") && (
-				<text className={stateText === "" ? "fact" : "fact is-bad"} x={labelAt.x} y={labelAt.y + 22} textAnchor={labelAt.anchor}>
-					{stateText === "" ? rate : stateText}
+			{!isLabelBeside && (stateText !== "" || rateText !== "") && (
+				<text className={stateText === "" ? "fact" : "fact is-bad"} x={labelPosition.x} y={labelPosition.y + 22} textAnchor={labelPosition.anchor}>
+					{stateText === "" ? rateText : stateText}
 				</text>
 			)}
 			{hasCaption && (
-				<text className={`fact is-${caption.tone}`} x={labelAt.x} y={labelAt.y + 23} textAnchor={labelAt.anchor}>
+				<text className={`fact is-${caption.tone}`} x={labelPosition.x} y={labelPosition.y + 23} textAnchor={labelPosition.anchor}>
 					{caption.text}
 				</text>
 			)}
-			{load !== null && <LoadBar x={isSmall ? labelAt.x + 72 : labelAt.x} y={isSmall ? y - 7 : y + 9} width={isSmall ? 64 : 96} ratio={load} text={loadText} />}
+			{loadRatio !== null && (
+				<LoadBar x={isSmall ? labelPosition.x + 72 : labelPosition.x} y={isSmall ? y - 7 : y + 9} width={isSmall ? 64 : 96} ratio={loadRatio} text={loadText} />
+			)}
 			{isActive && <rect className="spot-hit" {...hitArea} {...selectableProps(run, { kind: "node", node: vertex }, isSelected, ariaLabel)} />}
 		</g>
 	);

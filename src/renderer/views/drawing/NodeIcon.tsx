@@ -27,8 +27,8 @@ export function NodeIcon({ x, y, radius, shape, nodeRole, state }: NodeIconProps
 	const RoleIcon = /witness|vote/.test(nodeRole) ? Vote : nodeRole === "laptop" ? Laptop : roleIcons[shape];
 	const size = radius * 1.08;
 	const badgeRadius = Math.max(8, radius * 0.32);
-	const corner = shape === "circle" || shape === "diamond" ? 0.72 : 0.9;
-	const [badgeX, badgeY] = [x + radius * corner, y - radius * corner];
+	const badgeOffsetRatio = shape === "circle" || shape === "diamond" ? 0.72 : 0.9;
+	const [badgeX, badgeY] = [x + radius * badgeOffsetRatio, y - radius * badgeOffsetRatio];
 	return (
 		<g className={`face tone-${tone}`}>
 			<path className={state === "down" || state === "booting" ? "face-outline is-down" : "face-outline"} d={nodeOutlinePath(shape, { x, y }, radius)} />

@@ -52,14 +52,14 @@ test("a row of nodes with non-adjacent links is laid out on a circle, labels out
 });
 
 /** Gap between the bounding squares of two nodes. */
-const gapOf = (a: PlacedNode, b: PlacedNode): number => Math.max(Math.abs(a.x - b.x), Math.abs(a.y - b.y)) - a.radius - b.radius;
-const gapsOf = (nodes: readonly PlacedNode[]): readonly number[] => nodes.flatMap((a, index) => nodes.slice(index + 1).map((b) => gapOf(a, b)));
+const gapBetween = (a: PlacedNode, b: PlacedNode): number => Math.max(Math.abs(a.x - b.x), Math.abs(a.y - b.y)) - a.radius - b.radius;
+const pairwiseGaps = (nodes: readonly PlacedNode[]): readonly number[] => nodes.flatMap((a, index) => nodes.slice(index + 1).map((b) => gapBetween(a, b)));
 
 test.each([5, 7, 8, 10])("%i nodes on a circle do not touch", (count) => {
 	const members = Array.from({ length: count }, (_, n) => node(`node-${n}`, "member", n / count, 0.5));
 	const links = members.flatMap((_, a) => members.flatMap((_, b) => (a < b ? [{ a, b }] : [])));
 	const { nodes } = layoutCluster({ ...plan, nodes: members, links } as unknown as Plan, { width: 760, height: 400 }, () => false, false);
-	expect(Math.min(...gapsOf(nodes))).toBeGreaterThan(10);
+	expect(Math.min(...pairwiseGaps(nodes))).toBeGreaterThan(10);
 });
 
 test("nodes on a single switch are laid out in rows without the switch, leaving two text lines below each", () => {
@@ -68,7 +68,7 @@ test("nodes on a single switch are laid out in rows without the switch, leaving 
 	const size = { width: 860, height: 400 };
 	const { nodes, links } = layoutCluster(star, size, () => false, false);
 	expect([nodes.length, links.length]).toEqual([16, 0]);
-	expect(Math.min(...gapsOf(nodes))).toBeGreaterThan(30);
+	expect(Math.min(...pairwiseGaps(nodes))).toBeGreaterThan(30);
 	for (const { y, radius } of nodes) expect(y + radius + 50).toBeLessThanOrEqual(size.height);
 });
 

@@ -14,6 +14,7 @@ import { planIndexOf } from "../../../shared/plan-index.ts";
 export type LabelSide = "right" | "left" | "below" | "above";
 
 export interface PlacedNode extends Point {
+	/** Index into the plan's nodes, followed by its switches. */
 	readonly vertex: number;
 	readonly radius: number;
 	readonly shape: NodeShape;
@@ -81,25 +82,26 @@ export function layoutCluster(plan: Plan, { width, height }: Size, isHidden: (na
 		return layoutRows(plan, vertices.filter(isNode), { width, height });
 	}
 	const positions = initialPositions(plan, vertices);
-	if (isCrossedRow(plan, vertices, positions)) return layoutCircle(plan, vertices, { width, height });
-	const columnOf = (index: number): readonly number[] =>
+	if (hasOverlappingLinks(plan, vertices, positions)) return layoutCircle(plan, vertices, { width, height });
+	const nodesInColumn = (index: number): readonly number[] =>
 		positions.flatMap((position, other) => (Math.abs(position.x - (positions[index]?.x ?? 0)) < columnRatio ? [other] : []));
-	const [first, last] = [Math.min(...positions.map(({ x }) => x)), Math.max(...positions.map(({ x }) => x))];
-	const sideOf = (index: number): LabelSide => {
+	const [leftmostX, rightmostX] = [Math.min(...positions.map(({ x }) => x)), Math.max(...positions.map(({ x }) => x))];
+	const chooseLabelSide = (index: number): LabelSide => {
 		const position = positions[index] as Point;
-		const column = columnOf(index);
+		const column = nodesInColumn(index);
 		if (column.length < 2) return "below";
-		if (last - position.x < columnRatio) return "right";
-		if (position.x - first < columnRatio) return "left";
+		if (rightmostX - position.x < columnRatio) return "right";
+		if (position.x - leftmostX < columnRatio) return "left";
 		return column.every((other) => (positions[other] as Point).y >= position.y) ? "above" : "below";
 	};
-	const sides = positions.map((_, index) => sideOf(index));
-	const tallest = Math.max(...positions.map((_, index) => columnOf(index).length));
+	const sides = positions.map((_, index) => chooseLabelSide(index));
+	const columnSizeMax = Math.max(...positions.map((_, index) => nodesInColumn(index).length));
 	const hasLabelOn = (side: LabelSide): boolean => sides.includes(side);
 	const defaultRadius = Math.min(radii.max, height / 5, width / 14);
-	const isSmall = (height / tallest) * radiusRatio < smallRadius;
-	const top = hasLabelOn("above") ? labelSpace.twoLines + defaultRadius : Math.min(defaultRadius + 10, height / (2 * tallest));
-	const bottom = height - (tallest > 1 && !hasLabelOn("above") ? Math.min(defaultRadius + 10, height / (2 * tallest)) : labelSpace.twoLines + defaultRadius);
+	const isSmall = (height / columnSizeMax) * radiusRatio < smallRadius;
+	const top = hasLabelOn("above") ? labelSpace.twoLines + defaultRadius : Math.min(defaultRadius + 10, height / (2 * columnSizeMax));
+	const bottom =
+		height - (columnSizeMax > 1 && !hasLabelOn("above") ? Math.min(defaultRadius + 10, height / (2 * columnSizeMax)) : labelSpace.twoLines + defaultRadius);
 	const nameWidth = hasCaptions ? labelSpace.withCaption : labelSpace.name;
 	const left = hasLabelOn("left") ? nameWidth + defaultRadius : Math.max(defaultRadius, labelSpace.name / 2) + 12;
 	const right =
@@ -120,7 +122,7 @@ export function layoutCluster(plan: Plan, { width, height }: Size, isHidden: (na
 		),
 	];
 	const nodes = vertices.map((vertex, index): PlacedNode => {
-		const neighbours = columnOf(index).filter((other) => other !== index);
+		const neighbours = nodesInColumn(index).filter((other) => other !== index);
 		const gap = Math.min(...neighbours.map((other) => Math.abs((ys[other] as number) - (ys[index] as number))), height);
 		const radius = Math.max(radii.min, Math.min(defaultRadius, neighbours.length === 0 ? radii.max : gap * radiusRatio));
 		const shape = shapeForRole(plan.nodes[vertex]?.role ?? "switch");
@@ -131,16 +133,16 @@ export function layoutCluster(plan: Plan, { width, height }: Size, isHidden: (na
 
 /** Bounding box of a node's two-line label. @param width width of the longer line */
 export function labelBox({ x, y, radius, shape, label }: PlacedNode, width: number): Box {
-	const edge = radius * (shape === "diamond" ? 1.18 : 1);
+	const halfExtent = radius * (shape === "diamond" ? 1.18 : 1);
 	switch (label) {
 		case "right":
 			return { left: x + radius, right: x + radius + 18 + width, top: y - 24, bottom: y + 24 };
 		case "left":
 			return { left: x - radius - 14 - width, right: x - radius, top: y - 24, bottom: y + 24 };
 		case "below":
-			return { left: x - width / 2, right: x + width / 2, top: y + edge, bottom: y + edge + 50 };
+			return { left: x - width / 2, right: x + width / 2, top: y + halfExtent, bottom: y + halfExtent + 50 };
 		case "above":
-			return { left: x - width / 2, right: x + width / 2, top: y - edge - 50, bottom: y - edge };
+			return { left: x - width / 2, right: x + width / 2, top: y - halfExtent - 50, bottom: y - halfExtent };
 	}
 }
 
@@ -153,7 +155,7 @@ function linksBetween(plan: Plan, nodes: readonly PlacedNode[]): readonly Placed
 }
 
 /** Whether the nodes are collinear and a link skips a node, so that it would overlap other links and nodes. */
-function isCrossedRow(plan: Plan, vertices: readonly number[], positions: readonly Point[]): boolean {
+function hasOverlappingLinks(plan: Plan, vertices: readonly number[], positions: readonly Point[]): boolean {
 	const [first] = positions;
 	if (first === undefined || vertices.length < 3) return false;
 	const isRow = positions.every(({ y }) => Math.abs(y - first.y) < 1e-6) || positions.every(({ x }) => Math.abs(x - first.x) < 1e-6);
@@ -169,17 +171,17 @@ function layoutCircle(plan: Plan, vertices: readonly number[], { width, height }
 		return vertices.map((vertex, index): PlacedNode => {
 			const angle = (2 * Math.PI * index) / vertices.length - Math.PI / 2;
 			const [right, down] = [Math.cos(angle), Math.sin(angle)];
-			const label = right > 0.2 ? "right" : right < -0.2 ? "left" : down < 0 ? "above" : "below";
+			const labelSide = right > 0.2 ? "right" : right < -0.2 ? "left" : down < 0 ? "above" : "below";
 			const shape = shapeForRole(plan.nodes[vertex]?.role ?? "switch");
-			return { vertex, x: width / 2 + right * semiAxes.x, y: (bottom + labelSpace.twoLines) / 2 + down * semiAxes.y, radius, shape, label };
+			return { vertex, x: width / 2 + right * semiAxes.x, y: (bottom + labelSpace.twoLines) / 2 + down * semiAxes.y, radius, shape, label: labelSide };
 		});
 	};
-	const largest = Math.max(radii.min, Math.min(radii.max, height / 9));
-	const gaps = placeNodes(largest).map(({ x, y }, index, all) => {
+	const radiusMax = Math.max(radii.min, Math.min(radii.max, height / 9));
+	const gaps = placeNodes(radiusMax).map(({ x, y }, index, all) => {
 		const next = all[(index + 1) % all.length] as Point;
 		return Math.max(Math.abs(next.x - x), Math.abs(next.y - y));
 	});
-	const nodes = placeNodes(Math.max(radii.min, Math.min(largest, Math.min(...gaps) * radiusRatio)));
+	const nodes = placeNodes(Math.max(radii.min, Math.min(radiusMax, Math.min(...gaps) * radiusRatio)));
 	return { nodes, links: linksBetween(plan, nodes) };
 }
 
@@ -191,13 +193,14 @@ function isJoinedBySwitch(plan: Plan, vertices: readonly number[]): boolean {
 
 /** A grid of nodes as large as possible, each with a name and caption below. */
 function layoutRows(plan: Plan, vertices: readonly number[], { width, height }: Size): ClusterLayout {
-	const radiusWith = (columns: number): number => Math.min(width / columns / 3.2, (height / Math.ceil(vertices.length / columns) - labelSpace.twoLines) / 2.3);
+	const radiusForColumns = (columns: number): number =>
+		Math.min(width / columns / 3.2, (height / Math.ceil(vertices.length / columns) - labelSpace.twoLines) / 2.3);
 	// Prefer slightly smaller nodes to a partly empty last row.
 	const filledRatio = (columns: number): number => vertices.length / (columns * Math.ceil(vertices.length / columns));
-	const score = (columns: number): number => radiusWith(columns) * filledRatio(columns);
+	const score = (columns: number): number => radiusForColumns(columns) * filledRatio(columns);
 	const columns = vertices.map((_, index) => index + 1).reduce((best, count) => (score(count) > score(best) ? count : best), 1);
 	const rows = Math.ceil(vertices.length / columns);
-	const radius = Math.max(radii.min, Math.min(radii.max, radiusWith(columns)));
+	const radius = Math.max(radii.min, Math.min(radii.max, radiusForColumns(columns)));
 	const nodes = vertices.map((vertex, index): PlacedNode => {
 		const [row, column] = [Math.floor(index / columns), index % columns];
 		const y = ((row + 0.5) * height) / rows - labelSpace.twoLines / 2;

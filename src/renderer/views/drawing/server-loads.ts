@@ -21,16 +21,16 @@ export interface ServerLoads {
 }
 
 export function loadsOf(plan: Plan, nodes: readonly Pick<NodeView, "status" | "utilisationRatio">[]): ServerLoads {
-	const servers = plan.nodes.flatMap((planned, node) => {
+	const servers = plan.nodes.flatMap((plannedNode, node) => {
 		const view = nodes[node];
-		return view !== undefined && isWebServer(planned) ? [{ name: planned.name, status: view.status, utilisationRatio: view.utilisationRatio }] : [];
+		return view !== undefined && isWebServer(plannedNode) ? [{ name: plannedNode.name, status: view.status, utilisationRatio: view.utilisationRatio }] : [];
 	});
-	const up = servers.filter(({ status }) => status === "up" || status === "paused");
-	const load = up.reduce((sum, { utilisationRatio }) => sum + utilisationRatio, 0) / Math.max(1, up.length);
+	const liveServers = servers.filter(({ status }) => status === "up" || status === "paused");
+	const meanLoad = liveServers.reduce((sum, { utilisationRatio }) => sum + utilisationRatio, 0) / Math.max(1, liveServers.length);
 	return {
-		up: up.length,
-		loadPercent: Math.round(load * 100),
-		cells: servers.map(({ name, status, utilisationRatio: ratio }) => {
+		up: liveServers.length,
+		loadPercent: Math.round(meanLoad * 100),
+		cells: servers.map(({ name, status, utilisationRatio: ratio }): ServerCell => {
 			if (status === "down" || status === "booting") return { name, tone: "bad", fill: 0, sign: "down", text: strings.nodeStates[status] };
 			return { name, tone: loadTone(ratio), fill: ratio, sign: null, text: labels.busy(Math.round(ratio * 100)) };
 		}),

@@ -6,8 +6,10 @@ import { planIndexOf } from "../../../shared/plan-index.ts";
 export interface TrafficMessage {
 	readonly from: number;
 	readonly to: number;
+	/** Index into `plan.names`. */
 	readonly name: number;
 	readonly isReply: boolean;
+	/** Delivery outcome from the event log, e.g. "delivered" or "lost". */
 	readonly fate: string;
 }
 
@@ -30,15 +32,15 @@ export function trafficOf(plan: Plan, messages: readonly TrafficMessage[]): read
 	const { linkBetween } = planIndexOf(plan);
 	const counts = new Map<string, LinkTraffic>();
 	for (const { from, to, name, isReply, fate } of messages) {
-		const form = fate === "lost" ? "lost" : isReply || replyNamePattern.test(plan.names[name] ?? "") ? "answer" : "request";
+		const kind = fate === "lost" ? "lost" : isReply || replyNamePattern.test(plan.names[name] ?? "") ? "answer" : "request";
 		const route = routes.between(from, to);
 		for (const [index, vertex] of route.slice(1).entries()) {
 			const previous = route[index] as number;
 			const link = linkBetween(previous, vertex);
 			if (link === undefined) continue;
-			const backward = plan.links[link]?.b === previous;
-			const key = `${link} ${backward} ${form}`;
-			counts.set(key, { link, backward, form, count: (counts.get(key)?.count ?? 0) + 1 });
+			const isBackward = plan.links[link]?.b === previous;
+			const key = `${link} ${isBackward} ${kind}`;
+			counts.set(key, { link, backward: isBackward, form: kind, count: (counts.get(key)?.count ?? 0) + 1 });
 		}
 	}
 	return [...counts.values()];

@@ -2,9 +2,9 @@
 import { type RefObject, useEffect, useState } from "react";
 import type { Size } from "./cluster-layout.ts";
 
-/** Up to this size a unit is 1/16 rem; beyond it units grow, up to `growthMax`. */
+/** Up to this size a unit is 1/16 rem; larger containers zoom the drawing, up to `zoomMax`. */
 const baseSize: Size = { width: 760, height: 400 };
-const growthMax = 1.5;
+const zoomMax = 1.5;
 
 export function useUnits(containerRef: RefObject<Element | null>): Size | null {
 	const [size, setSize] = useState<Size | null>(null);
@@ -13,9 +13,9 @@ export function useUnits(containerRef: RefObject<Element | null>): Size | null {
 		if (element === null) return;
 		const measure = (): void => {
 			const { width, height } = element.getBoundingClientRect();
-			const unit = Number.parseFloat(getComputedStyle(document.documentElement).fontSize) / 16;
-			const growth = Math.min(growthMax, Math.max(1, Math.min(width / unit / baseSize.width, height / unit / baseSize.height)));
-			if (width > 0 && height > 0) setSize({ width: Math.round(width / unit / growth), height: Math.round(height / unit / growth) });
+			const pxPerUnit = Number.parseFloat(getComputedStyle(document.documentElement).fontSize) / 16;
+			const zoom = Math.min(zoomMax, Math.max(1, Math.min(width / pxPerUnit / baseSize.width, height / pxPerUnit / baseSize.height)));
+			if (width > 0 && height > 0) setSize({ width: Math.round(width / pxPerUnit / zoom), height: Math.round(height / pxPerUnit / zoom) });
 		};
 		const observer = new ResizeObserver(measure);
 		observer.observe(element);

@@ -36,7 +36,7 @@ export function buildDriveRacks({ plan, facts, view }: DriveRacksInput): DriveRa
 		const config = services.find(({ service }) => service === "drives")?.config;
 		const location = { region: plan.regions[region] ?? "", name: textIn(config, "rack", name) };
 		const key = `${location.region} ${location.name}`;
-		const rack = racks.get(key) ?? { ...location, nodes: [], drives: 0, working: 0 };
+		const rack: RackModel = racks.get(key) ?? { ...location, nodes: [], drives: 0, working: 0 };
 		racks.set(key, {
 			...rack,
 			nodes: [...rack.nodes, name],

@@ -24,7 +24,7 @@ function DrivesView({ plan, atUs, facts, nameOf }: ViewProps): ReactElement {
 	const days = Math.max(1, Math.round(plan.untilUs / dayUs));
 	const latest = year?.days.at(-1);
 	if (year === null || latest === undefined) return <EmptyView />;
-	const movedTotalGigabytes = year.days.reduce((sum, { movedGigabytes }) => sum + movedGigabytes, 0);
+	const totalRepairGigabytes = year.days.reduce((sum, { movedGigabytes }) => sum + movedGigabytes, 0);
 	return (
 		<div className="view">
 			<StatusLine>
@@ -51,7 +51,7 @@ function DrivesView({ plan, atUs, facts, nameOf }: ViewProps): ReactElement {
 					{ key: labels.replaced, value: latest.replaced },
 					{ key: labels.silent, value: latest.silent },
 					{ key: labels.stripes, value: year.stripes },
-					{ key: labels.moved, value: labels.terabytes(movedTotalGigabytes) },
+					{ key: labels.moved, value: labels.terabytes(totalRepairGigabytes) },
 				]}
 			/>
 			<Curves year={year} days={days} />

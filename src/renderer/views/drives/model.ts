@@ -29,7 +29,9 @@ export interface DriveYear {
 	readonly drives: number;
 	readonly stripes: number;
 	readonly units: number;
+	/** Units needed to read a stripe. */
 	readonly needed: number;
+	/** Number of fixed drive sets that stripes are placed on; 0 for random placement. */
 	readonly sets: number;
 	/** Index of the event that published the stripe layout, or -1. */
 	readonly layoutIndex: number;
@@ -45,8 +47,8 @@ export function readDriveYear(facts: readonly FactEntry[], nameOf: (entry: FactE
 	const latest = samples.at(-1)?.value;
 	if (latest === undefined) return null;
 	const layout = entriesOf(props, stripesPlaced).at(-1);
-	const found = entriesOf(props, stripesFound).at(-1);
-	const losses = entriesOf(props, stripesLost).map(({ index, value }) => ({ index, why: textIn(value, "why"), count: numberIn(value, "count") }));
+	const recovery = entriesOf(props, stripesFound).at(-1);
+	const losses = entriesOf(props, stripesLost).map(({ index, value }): DriveLoss => ({ index, why: textIn(value, "why"), count: numberIn(value, "count") }));
 	return {
 		drives: numberIn(latest, "drives"),
 		stripes: numberIn(latest, "stripes"),
@@ -54,17 +56,19 @@ export function readDriveYear(facts: readonly FactEntry[], nameOf: (entry: FactE
 		needed: numberIn(layout?.value, "needed"),
 		sets: numberIn(layout?.value, "sets"),
 		layoutIndex: layout?.index ?? -1,
-		days: samples.map(({ value, index }) => ({
-			day: numberIn(value, "day"),
-			dead: numberIn(value, "dead"),
-			replaced: numberIn(value, "replaced"),
-			silent: numberIn(value, "silent"),
-			missing: numberIn(value, "missing"),
-			lost: numberIn(value, "lost"),
-			movedGigabytes: numberIn(value, "movedGigabytes"),
-			index,
-		})),
-		recovered: found === undefined ? null : { count: numberIn(found.value, "count"), index: found.index },
+		days: samples.map(
+			({ value, index }): DriveDay => ({
+				day: numberIn(value, "day"),
+				dead: numberIn(value, "dead"),
+				replaced: numberIn(value, "replaced"),
+				silent: numberIn(value, "silent"),
+				missing: numberIn(value, "missing"),
+				lost: numberIn(value, "lost"),
+				movedGigabytes: numberIn(value, "movedGigabytes"),
+				index,
+			}),
+		),
+		recovered: recovery === undefined ? null : { count: numberIn(recovery.value, "count"), index: recovery.index },
 		losses: losses.sort((a, b) => b.count - a.count),
 	};
 }

@@ -6,12 +6,12 @@ import { electionFacts, electorsOf } from "./model.ts";
 export const electionCaptions: CaptionSource = {
 	factNames: electionFacts,
 	read(props) {
-		const electors = electorsOf(props).filter(({ isAlive, index }) => isAlive && index >= 0);
-		const leaders = new Set(electors.flatMap(({ node, isLeader }) => (isLeader ? [node] : [])));
+		const members = electorsOf(props).filter(({ isAlive, index }) => isAlive && index >= 0);
+		const leaders = new Set(members.flatMap(({ node, isLeader }) => (isLeader ? [node] : [])));
 		return {
 			leaders,
 			lines: new Map(
-				electors.map(({ node, leader, isLeader, isElecting }): [number, Caption] => {
+				members.map(({ node, leader, isLeader, isElecting }): [number, Caption] => {
 					if (isElecting || leader === "") return [node, { text: labels.electing, tone: "plain" }];
 					return [node, isLeader ? { text: labels.leads, tone: leaders.size > 1 ? "bad" : "good" } : { text: labels.follows(leader), tone: "plain" }];
 				}),

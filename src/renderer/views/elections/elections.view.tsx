@@ -15,15 +15,15 @@ import { type Elector, electionFacts, electorsOf, leadersOf, type Round, roundsO
 const roundsMax = 5;
 
 function ElectionsView(props: ViewProps): ReactElement {
-	const electors = electorsOf(props);
+	const members = electorsOf(props);
 	const rounds = roundsOf(props);
 	const [latest] = rounds;
-	if (latest === undefined && electors.every(({ index }) => index < 0)) return <EmptyView />;
+	if (latest === undefined && members.every(({ index }) => index < 0)) return <EmptyView />;
 	return (
 		<div className="view">
-			<StatusSummary electors={electors} latest={latest} />
+			<StatusSummary electors={members} latest={latest} />
 			<Section title={labels.opinions}>
-				<Opinions electors={electors} />
+				<MemberTable electors={members} />
 			</Section>
 			{latest !== undefined && (
 				<Section title={labels.rounds}>
@@ -43,26 +43,26 @@ function ElectionsView(props: ViewProps): ReactElement {
 }
 
 function StatusSummary({ electors, latest }: { readonly electors: readonly Elector[]; readonly latest: Round | undefined }): ReactElement {
-	const up = electors.filter(({ isAlive }) => isAlive);
-	const electing = up.filter(({ isElecting }) => isElecting).length;
-	const leaderNames = up.filter(({ isLeader }) => isLeader).map(({ name }) => name);
-	const [followed] = leadersOf(electors);
-	const isLeaderDown = followed !== undefined && electors.some(({ name, status }) => name === followed.name && status === "down");
+	const liveMembers = electors.filter(({ isAlive }) => isAlive);
+	const electingCount = liveMembers.filter(({ isElecting }) => isElecting).length;
+	const leaderNames = liveMembers.filter(({ isLeader }) => isLeader).map(({ name }) => name);
+	const [topLeader] = leadersOf(electors);
+	const isLeaderDown = topLeader !== undefined && electors.some(({ name, status }) => name === topLeader.name && status === "down");
 	return (
 		<StatusLine>
 			{latest !== undefined && latest.winners.length > 1 && <Badge tone="bad" icon="warning" text={labels.bothWon(latest.winners, latest.round)} />}
 			{leaderNames.length > 1 && <Badge tone="bad" icon="warning" text={labels.multipleLeaders(leaderNames)} />}
-			{leaderNames.length <= 1 && followed !== undefined && !isLeaderDown && (
-				<Badge tone="accent" icon="crown" text={labels.leads(followed.name, followed.followers, up.length)} />
+			{leaderNames.length <= 1 && topLeader !== undefined && !isLeaderDown && (
+				<Badge tone="accent" icon="crown" text={labels.leads(topLeader.name, topLeader.followers, liveMembers.length)} />
 			)}
-			{isLeaderDown && <Badge tone="warning" icon="warning" text={labels.deadLeader(followed.name)} />}
-			{followed === undefined && <Badge tone="warning" icon="question" text={labels.noLeader} />}
-			{electing > 0 && <Badge tone="warning" icon="vote" text={labels.electing(electing)} />}
+			{isLeaderDown && <Badge tone="warning" icon="warning" text={labels.deadLeader(topLeader.name)} />}
+			{topLeader === undefined && <Badge tone="warning" icon="question" text={labels.noLeader} />}
+			{electingCount > 0 && <Badge tone="warning" icon="vote" text={labels.electing(electingCount)} />}
 		</StatusLine>
 	);
 }
 
-function Opinions({ electors }: { readonly electors: readonly Elector[] }): ReactElement {
+function MemberTable({ electors }: { readonly electors: readonly Elector[] }): ReactElement {
 	return (
 		<Grid
 			label={labels.opinions}
@@ -72,16 +72,16 @@ function Opinions({ electors }: { readonly electors: readonly Elector[] }): Reac
 				{ id: "leader", title: labels.columns.leader },
 				{ id: "round", title: labels.columns.round, isNumber: true },
 			]}
-			rows={electors.map((elector) => ({
-				id: elector.name,
-				title: elector.name,
+			rows={electors.map((member) => ({
+				id: member.name,
+				title: member.name,
 				cells: {
-					state: <StateBadge elector={elector} />,
-					leader: elector.leader === "" ? labels.noOne : elector.leader,
-					round: elector.index < 0 ? "" : elector.round,
+					state: <StateBadge elector={member} />,
+					leader: member.leader === "" ? labels.noOne : member.leader,
+					round: member.index < 0 ? "" : member.round,
 				},
-				...(elector.isLeader ? { look: "lit" as const } : elector.isAlive ? {} : { look: "dim" as const }),
-				by: elector.index,
+				...(member.isLeader ? { look: "lit" as const } : member.isAlive ? {} : { look: "dim" as const }),
+				by: member.index,
 			}))}
 		/>
 	);
@@ -103,7 +103,7 @@ function Rounds({ rounds }: { readonly rounds: readonly Round[] }): ReactElement
 			columns={[
 				{ id: "winner", title: labels.roundColumns.winner, isWide: true },
 				{ id: "messages", title: labels.roundColumns.messages, isNumber: true },
-				{ id: "book", title: labels.roundColumns.expected, isNumber: true },
+				{ id: "expected", title: labels.roundColumns.expected, isNumber: true },
 				{ id: "most", title: labels.roundColumns.worstCase, isNumber: true },
 			]}
 			rows={rounds.map(({ round, winners, messages, expected, most, indexes }) => ({
@@ -112,7 +112,7 @@ function Rounds({ rounds }: { readonly rounds: readonly Round[] }): ReactElement
 				cells: {
 					winner: winners.length > 1 ? <Badge tone="bad" icon="warning" text={labels.twoWinners(winners)} /> : (winners[0] ?? labels.noWinner),
 					messages,
-					book: Math.round(expected * 10) / 10,
+					expected: Math.round(expected * 10) / 10,
 					most,
 				},
 				...(winners.length > 1 ? { look: "bad" as const } : {}),

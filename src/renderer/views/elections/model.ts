@@ -37,9 +37,9 @@ export function electorsOf(props: ModelInput): readonly Elector[] {
 }
 
 /** Leaders with at least one live follower, most followers first. */
-export function leadersOf(electors: readonly Elector[]): readonly { readonly name: string; readonly followers: number }[] {
+export function leadersOf(members: readonly Elector[]): readonly { readonly name: string; readonly followers: number }[] {
 	const followers = new Map<string, number>();
-	for (const { leader } of electors) if (leader !== "") followers.set(leader, (followers.get(leader) ?? 0) + 1);
+	for (const { leader } of members) if (leader !== "") followers.set(leader, (followers.get(leader) ?? 0) + 1);
 	return [...followers].map(([name, count]) => ({ name, followers: count })).sort((a, b) => b.followers - a.followers);
 }
 
@@ -59,14 +59,14 @@ export interface Round {
 /** Highest round first. */
 export function roundsOf(props: ModelInput): readonly Round[] {
 	const rounds = new Map<number, Round>();
-	// A member's own claim of victory counts, even if the others know it by another name.
+	// A member's own claim of victory counts, even if the others report a different leader.
 	const wins = entriesOf(props, electionWon).map(({ node, value, index }) => ({ round: value, index, name: props.plan.nodes[node]?.name ?? "" }));
 	for (const { value, index } of entriesOf(props, electionSettled)) {
 		const round = numberIn(value, "round");
 		const leader = textIn(value, "leader");
 		const previous = rounds.get(round);
-		const won = wins.filter((win) => win.round === round);
-		const winners = previous?.winners ?? won.map(({ name }) => name);
+		const roundWins = wins.filter((win) => win.round === round);
+		const winners = previous?.winners ?? roundWins.map(({ name }) => name);
 		rounds.set(round, {
 			round,
 			algorithm: textIn(value, "algorithm"),
@@ -74,7 +74,7 @@ export function roundsOf(props: ModelInput): readonly Round[] {
 			expected: numberIn(value, "expected"),
 			most: numberIn(value, "most"),
 			winners: leader === "" || winners.includes(leader) ? winners : [...winners, leader],
-			indexes: [...(previous?.indexes ?? won.map((win) => win.index)), index],
+			indexes: [...(previous?.indexes ?? roundWins.map((win) => win.index)), index],
 		});
 	}
 	return [...rounds.values()].sort((a, b) => b.round - a.round);

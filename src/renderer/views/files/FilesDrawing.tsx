@@ -29,11 +29,11 @@ export function FilesDrawing({ run, isActive, acceptsCommands, command }: Drawin
 			{user !== null && <User user={user} canAct={canAct} command={command} />}
 			<div className="places-regions">
 				{regions.map((region) => {
-					const copies = region.servers.filter(({ hasCopy }) => hasCopy).length;
+					const replicaCount = region.servers.filter(({ hasCopy }) => hasCopy).length;
 					return (
-						<article key={region.name} className={copies === 0 ? "place is-empty" : "place"}>
+						<article key={region.name} className={replicaCount === 0 ? "place is-empty" : "place"}>
 							<p className="place-head">
-								<strong className="place-name">{labels.region(region.name)}</strong> <span className="soft">{labels.copies(copies)}</span>
+								<strong className="place-name">{labels.region(region.name)}</strong> <span className="soft">{labels.copies(replicaCount)}</span>
 							</p>
 							<ul className="place-servers">
 								{region.servers.map(({ hasCopy, ...server }) => (
@@ -62,7 +62,7 @@ interface UserProps extends Pick<DrawingProps, "command"> {
 }
 
 function User({ user: { laptop, file, state, save }, canAct, command }: UserProps): ReactElement {
-	const ask = (line: string): void => command(`ask ${laptop} ${JSON.stringify(line)}`);
+	const runOnLaptop = (line: string): void => command(`ask ${laptop} ${JSON.stringify(line)}`);
 	const isBad = state === "lost" || state === "notSaved" || state === "unavailable";
 	const isGood = state === "saved" || state === "opened";
 	return (
@@ -72,11 +72,11 @@ function User({ user: { laptop, file, state, save }, canAct, command }: UserProp
 			{canAct && file !== "" && (
 				<>
 					{state === "lost" && (
-						<button type="button" className="button" onClick={() => ask(save)}>
+						<button type="button" className="button" onClick={() => runOnLaptop(save)}>
 							<Save aria-hidden="true" /> {labels.saveAgain}
 						</button>
 					)}
-					<button type="button" className="button" onClick={() => ask(`open ${file}`)}>
+					<button type="button" className="button" onClick={() => runOnLaptop(`open ${file}`)}>
 						<FolderOpen aria-hidden="true" /> {labels.open(file)}
 					</button>
 				</>

@@ -32,17 +32,17 @@ describe("file locations", () => {
 	};
 	const fact = (node: number, name: (typeof fileLocationFacts)[number], value: { readonly [field: string]: FactEntry["value"] }): FactEntry =>
 		entry(plan.names, node, name, value, String(value.key ?? ""));
-	const held = (node: number): FactEntry => fact(node, copyHeld, { key: "1-1/00/0", copy: 3, drive: 0, bytes: 9 });
+	const replicaFact = (node: number): FactEntry => fact(node, copyHeld, { key: "1-1/00/0", copy: 3, drive: 0, bytes: 9 });
 	const line = (key: string, text: string, answer: string | null, ok = true): FactEntry => fact(2, "shell.line", { key, line: text, answer, ok, span: 1 });
 	const up = viewOf(["up", "up", "up"]);
 
 	test("counts replicas only on running servers that still hold them", () => {
-		const copiesOf = (facts: readonly FactEntry[], view = up): readonly boolean[] =>
+		const replicaFlags = (facts: readonly FactEntry[], view = up): readonly boolean[] =>
 			buildFileLocations({ plan, facts, view }).regions.flatMap(({ servers }) => servers.map(({ hasCopy }) => hasCopy));
-		const both = [held(0), held(1)];
-		expect(copiesOf(both)).toEqual([true, true]);
-		expect(copiesOf(both, viewOf(["down", "up", "up"]))).toEqual([false, true]);
-		expect(copiesOf([...both, fact(0, copiesFound, { wiped: [true], copies: [] })])).toEqual([false, true]);
+		const both = [replicaFact(0), replicaFact(1)];
+		expect(replicaFlags(both)).toEqual([true, true]);
+		expect(replicaFlags(both, viewOf(["down", "up", "up"]))).toEqual([false, true]);
+		expect(replicaFlags([...both, fact(0, copiesFound, { wiped: [true], copies: [] })])).toEqual([false, true]);
 	});
 
 	test.each([

@@ -44,7 +44,7 @@ export function buildFileLocations({ plan, facts, view }: FileLocationsInput): F
 	const statusOf = (node: number): NodeModel["status"] => servers.find((server) => server.node === node)?.status ?? "up";
 	const regions = readFilesMap({ plan, facts, statusOf, nameOf }).regions.map(({ name, machines }) => ({
 		name,
-		servers: machines.map(({ node, name: server, status, drives }) => ({
+		servers: machines.map(({ node, name: server, status, drives }): RegionModel["servers"][number] => ({
 			node,
 			name: server,
 			status,
@@ -52,10 +52,10 @@ export function buildFileLocations({ plan, facts, view }: FileLocationsInput): F
 		})),
 	}));
 	const copies = regions.reduce((sum, region) => sum + region.servers.filter(({ hasCopy }) => hasCopy).length, 0);
-	return { regions, copies, user: userOf({ plan, facts, nameOf }) };
+	return { regions, copies, user: readUser({ plan, facts, nameOf }) };
 }
 
-function userOf({
+function readUser({
 	plan,
 	facts,
 	nameOf,
@@ -70,12 +70,12 @@ function userOf({
 	const save = fileCommands.findLast(({ line }) => line.startsWith("save "))?.line ?? "";
 	const last = fileCommands.at(-1);
 	const outcome = textIn(entriesOf({ facts, nameOf }, openingEnded).at(-1)?.value, "outcome");
-	const state = (): FileState => {
+	const getState = (): FileState => {
 		if (last === undefined) return "none";
 		const isSave = last.line.startsWith("save ");
 		if (last.answer === null) return isSave ? "saving" : "opening";
 		if (last.ok) return isSave ? "saved" : "opened";
 		return isSave ? "notSaved" : outcome === "lost" ? "lost" : "unavailable";
 	};
-	return { laptop: laptop.name, file: save.split(" ")[1] ?? "", state: state(), save };
+	return { laptop: laptop.name, file: save.split(" ")[1] ?? "", state: getState(), save };
 }

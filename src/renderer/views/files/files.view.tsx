@@ -31,7 +31,7 @@ import {
 /** Display limits; the rest is shown as a count. */
 const chipsMax = 40;
 const filesMax = 16;
-const movesMax = 4;
+const transfersMax = 4;
 
 function hueClass(hue: number): string {
 	return hue < 0 ? "" : `hue-${hue}`;
@@ -40,7 +40,7 @@ function hueClass(hue: number): string {
 function FilesView(props: ViewProps): ReactElement {
 	const map = readFilesMap(props);
 	if (map.regions.length === 0) return <EmptyView />;
-	const hidden = map.files.length - filesMax;
+	const hiddenCount = map.files.length - filesMax;
 	return (
 		<div className="view files">
 			<StatusSummary map={map} />
@@ -50,9 +50,9 @@ function FilesView(props: ViewProps): ReactElement {
 						<Region key={region.name} region={region} />
 					))}
 				</div>
-				{map.moves.length > 0 && <Moves map={map} />}
+				{map.moves.length > 0 && <Transfers map={map} />}
 			</Section>
-			<Section title={labels.files} aside={hidden > 0 && <span className="soft">{labels.more(hidden)}</span>}>
+			<Section title={labels.files} aside={hiddenCount > 0 && <span className="soft">{labels.more(hiddenCount)}</span>}>
 				{map.files.length === 0 && <p className="soft">{labels.noFiles}</p>}
 				<ul className="files-list">
 					{map.files.slice(0, filesMax).map((file) => (
@@ -117,8 +117,8 @@ const Machine = memoRow(function Machine({ machine }: { readonly machine: Machin
 					<span className="files-chips">
 						{drive.isDead && <Badge tone="bad" icon="cross" text={labels.dead} />}
 						{drive.copies.length === 0 && !drive.isDead && <span className="soft">{labels.empty}</span>}
-						{drive.copies.slice(0, chipsMax).map((copy) => (
-							<Chip key={copy.part} copy={copy} />
+						{drive.copies.slice(0, chipsMax).map((replica) => (
+							<Chip key={replica.part} copy={replica} />
 						))}
 						{drive.copies.length > chipsMax && `+${drive.copies.length - chipsMax}`}
 					</span>
@@ -126,7 +126,7 @@ const Machine = memoRow(function Machine({ machine }: { readonly machine: Machin
 			))}
 			{machine.moves.length > 0 && (
 				<span className="files-chips">
-					{machine.moves.slice(0, movesMax).map(({ part, hue, label, from, index }) => (
+					{machine.moves.slice(0, transfersMax).map(({ part, hue, label, from, index }) => (
 						<FactLink by={index} className={`files-chip is-coming ${hueClass(hue)}`} key={part}>
 							{labels.incoming(label, from[0] ?? "?")}
 						</FactLink>
@@ -151,10 +151,10 @@ function Chip({ copy }: { readonly copy: CopyChip }): ReactElement {
 	);
 }
 
-function Moves({ map }: { readonly map: FilesMap }): ReactElement {
+function Transfers({ map }: { readonly map: FilesMap }): ReactElement {
 	return (
 		<ul className="files-moves">
-			{map.moves.slice(0, movesMax).map(({ part, path, label, from, to, index }) => (
+			{map.moves.slice(0, transfersMax).map(({ part, path, label, from, to, index }) => (
 				<li key={`${part} ${to}`}>
 					<FactLink by={index} className="view-link">
 						{labels.move(path, label, from.join(", "), to)}

@@ -22,65 +22,65 @@ const fact = (node: number, name: (typeof filesFacts)[number], value: { readonly
 	atUs: 0,
 	value,
 });
-const mapOf = (facts: readonly FactEntry[], down = -1) =>
+const readMap = (facts: readonly FactEntry[], down = -1) =>
 	readFilesMap({ plan, facts, statusOf: (node) => (node === down ? "down" : "up"), nameOf: ({ name }) => plan.names[name] ?? "" });
-const held = (node: number, part: string) => fact(node, copyHeld, { key: part, copy: 3, drive: 0, bytes: 9 });
+const replicaFact = (node: number, part: string) => fact(node, copyHeld, { key: part, copy: 3, drive: 0, bytes: 9 });
 const health = (node: number, state: string, standing: number) =>
 	fact(node, blockStated, { key: "1-1/00", path: "a", needed: 1, wanted: 2, standing, state, shards: 1, why: [] });
 
 test("groups replicas by region and drive and colours them by file", () => {
-	const { regions, files } = mapOf([held(0, "1-1/00/0"), held(1, "1-1/00/0"), health(2, "whole", 2)]);
+	const { regions, files } = readMap([replicaFact(0, "1-1/00/0"), replicaFact(1, "1-1/00/0"), health(2, "whole", 2)]);
 	expect(regions.map(({ name }) => name)).toEqual(["texas", "tokyo"]);
 	expect(regions[0]?.machines[0]?.drives[0]?.copies).toMatchObject([{ part: "1-1/00/0", label: "A1", path: "a", hue: 0, isCorrupted: false }]);
 	expect(files).toMatchObject([{ path: "a", blocks: [{ state: "whole", available: 2, wanted: 2 }] }]);
 });
 
 test("omits replicas that a restart did not find", () => {
-	const copiesOf = (facts: readonly FactEntry[]) => mapOf(facts).regions[0]?.machines[0]?.drives[0]?.copies.map(({ part }) => part);
-	const before = held(0, "1-1/00/0");
-	expect(copiesOf([before, fact(0, copiesFound, { wiped: [true], copies: [] })])).toEqual([]);
-	expect(copiesOf([before, fact(0, copiesFound, { wiped: [false], copies: [["1-1/00/0", 3, 0]] })])).toEqual(["1-1/00/0"]);
+	const readReplicas = (facts: readonly FactEntry[]) => readMap(facts).regions[0]?.machines[0]?.drives[0]?.copies.map(({ part }) => part);
+	const before = replicaFact(0, "1-1/00/0");
+	expect(readReplicas([before, fact(0, copiesFound, { wiped: [true], copies: [] })])).toEqual([]);
+	expect(readReplicas([before, fact(0, copiesFound, { wiped: [false], copies: [["1-1/00/0", 3, 0]] })])).toEqual(["1-1/00/0"]);
 });
 
 test("a corrupted replica stays marked until it is replaced", () => {
 	const corrupted = fact(0, copyHarmed, { key: "1-1/00/0", copy: 3 });
-	expect(mapOf([held(0, "1-1/00/0"), corrupted]).regions[0]?.machines[0]?.drives[0]?.copies[0]?.isCorrupted).toBe(true);
+	expect(readMap([replicaFact(0, "1-1/00/0"), corrupted]).regions[0]?.machines[0]?.drives[0]?.copies[0]?.isCorrupted).toBe(true);
 	const replaced = fact(0, copyHeld, { key: "1-1/00/0", copy: 4, drive: 0, bytes: 9 });
-	expect(mapOf([corrupted, replaced]).regions[0]?.machines[0]?.drives[0]?.copies[0]?.isCorrupted).toBe(false);
+	expect(readMap([corrupted, replaced]).regions[0]?.machines[0]?.drives[0]?.copies[0]?.isCorrupted).toBe(false);
 });
 
 test("lists transfers with their sources, unless the target is down", () => {
-	const moving = fact(1, copyMoving, { key: "1-1/00/0", from: ["m1"], bytes: 9 });
-	expect(mapOf([moving, health(2, "thin", 1)]).moves).toMatchObject([{ to: "m2", from: ["m1"], label: "A1", path: "a" }]);
-	expect(mapOf([moving], 1).moves).toEqual([]);
+	const transfer = fact(1, copyMoving, { key: "1-1/00/0", from: ["m1"], bytes: 9 });
+	expect(readMap([transfer, health(2, "thin", 1)]).moves).toMatchObject([{ to: "m2", from: ["m1"], label: "A1", path: "a" }]);
+	expect(readMap([transfer], 1).moves).toEqual([]);
 });
 
 test("counts only unavailable replicas that the steward has not noticed", () => {
-	const facts = [held(0, "1-1/00/0"), held(1, "1-1/00/0")];
-	expect(mapOf([...facts, health(2, "whole", 2)]).unnoticed).toBe(0);
-	expect(mapOf([...facts, health(2, "whole", 2)], 1).unnoticed).toBe(1);
-	expect(mapOf([...facts, health(2, "thin", 1)], 1).unnoticed).toBe(0);
+	const facts = [replicaFact(0, "1-1/00/0"), replicaFact(1, "1-1/00/0")];
+	expect(readMap([...facts, health(2, "whole", 2)]).unnoticed).toBe(0);
+	expect(readMap([...facts, health(2, "whole", 2)], 1).unnoticed).toBe(1);
+	expect(readMap([...facts, health(2, "thin", 1)], 1).unnoticed).toBe(0);
 	// The replica has been recreated elsewhere, so none is missing.
-	expect(mapOf([...facts, held(0, "1-1/00/1"), health(2, "whole", 2)], 1).unnoticed).toBe(0);
+	expect(readMap([...facts, replicaFact(0, "1-1/00/1"), health(2, "whole", 2)], 1).unnoticed).toBe(0);
 });
 
 test("uses the steward that published last, and tolerates malformed facts", () => {
-	expect(mapOf([health(2, "thin", 1), health(0, "whole", 2)]).files[0]?.blocks).toMatchObject([{ state: "whole" }]);
+	expect(readMap([health(2, "thin", 1), health(0, "whole", 2)]).files[0]?.blocks).toMatchObject([{ state: "whole" }]);
 	const malformed: FactEntry[] = filesFacts.map((name) => fact(0, name, { key: "x", copies: 7, drives: "a", from: 3 }));
-	expect(() => mapOf(malformed)).not.toThrow();
+	expect(() => readMap(malformed)).not.toThrow();
 });
 
 test("distinguishes a failed drive from an empty one", () => {
 	const failed = fact(0, drivesStated, { drives: [{ used: 0, capacity: 9, isDead: true }] });
-	const [box] = mapOf([failed]).regions[0]?.machines ?? [];
+	const [box] = readMap([failed]).regions[0]?.machines ?? [];
 	expect([box?.drives[0]?.isDead, box?.indexes]).toEqual([true, [failed.index]]);
 	const empty = fact(0, drivesStated, { drives: [{ used: 0, capacity: 9 }] });
-	expect(mapOf([empty]).regions[0]?.machines[0]?.drives[0]?.isDead).toBe(false);
+	expect(readMap([empty]).regions[0]?.machines[0]?.drives[0]?.isDead).toBe(false);
 });
 
 test("a replica links to the event that stored it and, while corrupted, to the corrupting event", () => {
-	const [stored, corruption] = [held(0, "1-1/00/0"), fact(0, copyHarmed, { key: "1-1/00/0", copy: 3 })];
-	const indexesOf = (facts: readonly FactEntry[]) => mapOf(facts).regions[0]?.machines[0]?.drives[0]?.copies.map(({ indexes }) => indexes);
-	expect(indexesOf([stored, corruption])).toEqual([[stored.index, corruption.index]]);
-	expect(indexesOf([stored, { ...corruption, value: { key: "1-1/00/0", copy: 2 } }])).toEqual([[stored.index]]);
+	const [stored, corruption] = [replicaFact(0, "1-1/00/0"), fact(0, copyHarmed, { key: "1-1/00/0", copy: 3 })];
+	const readEventIndexes = (facts: readonly FactEntry[]) => readMap(facts).regions[0]?.machines[0]?.drives[0]?.copies.map(({ indexes }) => indexes);
+	expect(readEventIndexes([stored, corruption])).toEqual([[stored.index, corruption.index]]);
+	expect(readEventIndexes([stored, { ...corruption, value: { key: "1-1/00/0", copy: 2 } }])).toEqual([[stored.index]]);
 });

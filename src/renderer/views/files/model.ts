@@ -11,6 +11,7 @@ export const filesFacts = [copyHeld, copiesFound, copyHarmed, drivesStated, copy
 const hueCount = 6;
 
 export interface CopyChip {
+	/** Replica key: `file/block/shard`. */
 	readonly part: string;
 	/** File letter and block number, plus the shard for erasure-coded blocks. */
 	readonly label: string;
@@ -25,7 +26,6 @@ export interface CopyChip {
 
 export interface DriveBox {
 	readonly usedRatio: number;
-	/** The drive has failed permanently. */
 	readonly isDead: boolean;
 	readonly copies: readonly CopyChip[];
 }
@@ -60,6 +60,7 @@ export interface BlockRow {
 	readonly block: string;
 	readonly available: number;
 	readonly wanted: number;
+	/** As published: "whole" (fully replicated), "thin" (under-replicated) or "lost". */
 	readonly state: string;
 	readonly reasons: readonly string[];
 	readonly eventIndex: number;
@@ -77,11 +78,11 @@ export interface FilesMap {
 	readonly regions: readonly RegionBox[];
 	readonly files: readonly FileRow[];
 	readonly moves: readonly Move[];
-	/** Missing replicas of blocks that the steward still considers fully replicated. */
+	/** Missing replicas of blocks that the steward (the repair coordinator) still considers fully replicated. */
 	readonly unnoticed: number;
 }
 
-interface HeldCopy {
+interface StoredReplica {
 	readonly copy: number;
 	readonly drive: number;
 	readonly index: number;
@@ -92,9 +93,9 @@ type HealthEntry = TypedEntry<typeof blockStated>;
 
 export function readFilesMap(props: ModelInput): FilesMap {
 	const healthEntries = entriesOf(props, blockStated);
-	const files = filesOf(healthEntries);
+	const files = readFiles(healthEntries);
 	const fileByBlock = new Map(files.flatMap(({ hue, path, letter, blocks }) => blocks.map(({ block }) => [block, { hue, path, letter }] as const)));
-	const machines = machinesOf(props, healthEntries, fileByBlock);
+	const machines = readMachines(props, healthEntries, fileByBlock);
 	const regions = new Map<string, MachineBox[]>();
 	for (const machine of machines) {
 		const region = props.plan.regions[props.plan.nodes[machine.node]?.region ?? -1] ?? "";
@@ -104,26 +105,26 @@ export function readFilesMap(props: ModelInput): FilesMap {
 		regions: [...regions].map(([name, boxes]) => ({ name, machines: boxes })),
 		files,
 		moves: machines.flatMap(({ moves }) => moves),
-		unnoticed: countUnnoticed(machines, files),
+		unnoticed: countUndetectedLosses(machines, files),
 	};
 }
 
-/** Over all blocks reported as whole, sums the wanted replicas minus those on machines that are not down. */
-function countUnnoticed(machines: readonly MachineBox[], files: readonly FileRow[]): number {
+/** Over all blocks reported as fully replicated, sums the target replica count minus the replicas on machines that are not down. */
+function countUndetectedLosses(machines: readonly MachineBox[], files: readonly FileRow[]): number {
 	const available = new Map<string, number>();
 	for (const { part } of machines.filter(({ status }) => status !== "down").flatMap(({ drives }) => drives.flatMap(({ copies }) => copies)))
-		available.set(blockOf(part), (available.get(blockOf(part)) ?? 0) + 1);
-	const whole = files.flatMap(({ blocks }) => blocks.filter(({ state }) => state === "whole"));
-	return whole.reduce((sum, { block, wanted }) => sum + Math.max(0, wanted - (available.get(block) ?? 0)), 0);
+		available.set(blockIdOf(part), (available.get(blockIdOf(part)) ?? 0) + 1);
+	const fullyReplicated = files.flatMap(({ blocks }) => blocks.filter(({ state }) => state === "whole"));
+	return fullyReplicated.reduce((sum, { block, wanted }) => sum + Math.max(0, wanted - (available.get(block) ?? 0)), 0);
 }
 
-function letterOf(fileIndex: number): string {
+function fileLetter(fileIndex: number): string {
 	const letter = String.fromCharCode(65 + (fileIndex % 26));
 	return fileIndex < 26 ? letter : `${letter}${Math.floor(fileIndex / 26) + 1}`;
 }
 
 /** Uses only the steward that published last, because a replaced steward leaves stale facts. */
-function filesOf(healthEntries: readonly HealthEntry[]): readonly FileRow[] {
+function readFiles(healthEntries: readonly HealthEntry[]): readonly FileRow[] {
 	const last = healthEntries.reduce<HealthEntry | undefined>(
 		(latest, entry) => (latest === undefined || entry.index > latest.index ? entry : latest),
 		undefined,
@@ -145,18 +146,18 @@ function filesOf(healthEntries: readonly HealthEntry[]): readonly FileRow[] {
 	const paths = [...byPath.keys()].sort();
 	return paths.map((path, fileIndex) => ({
 		path,
-		letter: letterOf(fileIndex),
+		letter: fileLetter(fileIndex),
 		hue: fileIndex % hueCount,
 		blocks: (byPath.get(path) ?? []).sort((a, b) => (a.block < b.block ? -1 : 1)),
 	}));
 }
 
-function blockOf(part: string): string {
+function blockIdOf(part: string): string {
 	return part.slice(0, Math.max(0, part.lastIndexOf("/")));
 }
 
 /** `2`, or `2.7` for a shard of an erasure-coded block. */
-function labelOf(part: string, isCoded: boolean): string {
+function blockLabel(part: string, isCoded: boolean): string {
 	const [, block = "?", shard = "?"] = part.split("/");
 	const number = Number(block) + 1;
 	return isCoded ? `${number}.${shard}` : `${number}`;
@@ -164,7 +165,7 @@ function labelOf(part: string, isCoded: boolean): string {
 
 type FileByBlock = ReadonlyMap<string, { readonly hue: number; readonly path: string; readonly letter: string }>;
 
-function machinesOf(props: ModelInput, healthEntries: readonly HealthEntry[], fileByBlock: FileByBlock): readonly MachineBox[] {
+function readMachines(props: ModelInput, healthEntries: readonly HealthEntry[], fileByBlock: FileByBlock): readonly MachineBox[] {
 	const { plan, statusOf } = props;
 	const published = {
 		found: entriesOf(props, copiesFound),
@@ -173,24 +174,24 @@ function machinesOf(props: ModelInput, healthEntries: readonly HealthEntry[], fi
 		drives: entriesOf(props, drivesStated),
 		moving: entriesOf(props, copyMoving),
 	};
-	const coded = new Set(healthEntries.flatMap(({ key, value }) => (numberIn(value, "needed") > 1 ? [key] : [])));
+	const erasureCodedBlocks = new Set(healthEntries.flatMap(({ key, value }) => (numberIn(value, "needed") > 1 ? [key] : [])));
 	const appearanceOf = (part: string): { label: string; path: string; hue: number } => {
-		const { hue = -1, path = "", letter = "" } = fileByBlock.get(blockOf(part)) ?? {};
-		return { label: `${letter}${labelOf(part, coded.has(blockOf(part)))}`, path, hue };
+		const { hue = -1, path = "", letter = "" } = fileByBlock.get(blockIdOf(part)) ?? {};
+		return { label: `${letter}${blockLabel(part, erasureCodedBlocks.has(blockIdOf(part)))}`, path, hue };
 	};
 	return plan.nodes.flatMap(({ name, services, disk }, node): MachineBox[] => {
 		if (!services.some(({ service }) => service === "files-blocks")) return [];
 		const ofNode = <Entry extends FactEntry>(entries: readonly Entry[]): readonly Entry[] => entries.filter((entry) => entry.node === node);
 		const [inventory] = ofNode(published.found);
-		const held = heldCopies(ofNode(published.held), inventory);
+		const held = readStoredReplicas(ofNode(published.held), inventory);
 		const corrupted = new Map(ofNode(published.harmed).map(({ key, value, index }) => [key, { copy: numberIn(value, "copy"), index }]));
-		const [machine] = ofNode(published.drives);
-		const states = listIn(machine?.value, "drives");
+		const [drivesFact] = ofNode(published.drives);
+		const driveStates = listIn(drivesFact?.value, "drives");
 		const drives = Array.from({ length: disk.drives }, (_, drive): DriveBox => {
 			const copies = [...held].filter(([, copy]) => copy.drive === drive);
 			return {
-				isDead: flagIn(states[drive], "isDead"),
-				usedRatio: numberIn(states[drive], "used") / Math.max(1, numberIn(states[drive], "capacity", disk.capacityBytes)),
+				isDead: flagIn(driveStates[drive], "isDead"),
+				usedRatio: numberIn(driveStates[drive], "used") / Math.max(1, numberIn(driveStates[drive], "capacity", disk.capacityBytes)),
 				copies: copies
 					.map(([part, { copy, index }]): CopyChip => {
 						const corruption = corrupted.get(part);
@@ -201,22 +202,25 @@ function machinesOf(props: ModelInput, healthEntries: readonly HealthEntry[], fi
 			};
 		});
 		const status = statusOf(node);
-		const moving = status === "down" ? [] : ofNode(published.moving).filter(({ index }) => index > (inventory?.index ?? -1));
-		const moves = moving.map(({ key, value, index }) => ({ part: key, ...appearanceOf(key), from: textsIn(value, "from"), to: name, index }));
-		const indexes = [inventory, machine].flatMap((entry) => entry?.index ?? []);
+		const transferFacts = status === "down" ? [] : ofNode(published.moving).filter(({ index }) => index > (inventory?.index ?? -1));
+		const moves = transferFacts.map(({ key, value, index }): Move => ({ part: key, ...appearanceOf(key), from: textsIn(value, "from"), to: name, index }));
+		const indexes = [inventory, drivesFact].flatMap((entry) => entry?.index ?? []);
 		return [{ node, name, status, indexes, drives, moves }];
 	});
 }
 
 /** A machine's replicas: its inventory at the last boot plus those stored since. */
-function heldCopies(held: readonly TypedEntry<typeof copyHeld>[], inventory: TypedEntry<typeof copiesFound> | undefined): ReadonlyMap<string, HeldCopy> {
-	const copies = new Map<string, HeldCopy>();
+function readStoredReplicas(
+	held: readonly TypedEntry<typeof copyHeld>[],
+	inventory: TypedEntry<typeof copiesFound> | undefined,
+): ReadonlyMap<string, StoredReplica> {
+	const copies = new Map<string, StoredReplica>();
 	const sinceIndex = inventory?.index ?? -1;
 	for (const item of listIn(inventory?.value, "copies")) {
 		const [part, copy, drive] = Array.isArray(item) ? (item as readonly PlainValue[]) : [];
 		if (typeof part === "string" && typeof copy === "number" && typeof drive === "number") copies.set(part, { copy, drive, index: sinceIndex });
 	}
-	const heldSince = held.filter(({ index }) => index > sinceIndex);
-	for (const { key, value, index } of heldSince) copies.set(key, { copy: numberIn(value, "copy"), drive: numberIn(value, "drive"), index });
+	const storedSinceBoot = held.filter(({ index }) => index > sinceIndex);
+	for (const { key, value, index } of storedSinceBoot) copies.set(key, { copy: numberIn(value, "copy"), drive: numberIn(value, "drive"), index });
 	return copies;
 }

@@ -6,11 +6,11 @@ import { gossipFacts, rumourOf } from "./model.ts";
 export const gossipCaptions: CaptionSource = {
 	factNames: gossipFacts,
 	read(props) {
-		const listeners = (rumourOf(props)?.listeners ?? []).filter(({ isAlive }) => isAlive);
-		const informed = listeners.filter(({ round }) => round !== null);
+		const liveMembers = (rumourOf(props)?.listeners ?? []).filter(({ isAlive }) => isAlive);
+		const informed = liveMembers.filter(({ round }) => round !== null);
 		return {
 			lines: new Map(informed.map(({ node }): [number, Caption] => [node, { text: labels.knows, tone: "good" }])),
-			dimmed: new Set(listeners.flatMap(({ node, round }) => (round === null ? [node] : []))),
+			dimmed: new Set(liveMembers.flatMap(({ node, round }) => (round === null ? [node] : []))),
 		};
 	},
 };

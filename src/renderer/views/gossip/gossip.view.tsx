@@ -16,14 +16,14 @@ import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
 import { gossipFacts, type Listener, type Rumour, rumourOf } from "./model.ts";
 
-const listenersMax = 128;
+const membersMax = 128;
 const hueCount = 6;
 
 function GossipView(props: ViewProps): ReactElement {
 	const rumour = rumourOf(props);
 	if (rumour === null) return <EmptyView />;
 	const { listeners, allInformedRound, mode, round, pushRounds, expected } = rumour;
-	const informedCount = listeners.filter((listener) => listener.round !== null).length;
+	const informedCount = listeners.filter((member) => member.round !== null).length;
 	return (
 		<div className="view">
 			<StatusLine>
@@ -39,9 +39,9 @@ function GossipView(props: ViewProps): ReactElement {
 			<Curve rumour={rumour} />
 			<Section title={labels.who}>
 				<ul className="gossip-members">
-					{listeners.slice(0, listenersMax).map((listener) => (
-						<li key={listener.node}>
-							<Cell listener={listener} />
+					{listeners.slice(0, membersMax).map((member) => (
+						<li key={member.node}>
+							<Cell listener={member} />
 						</li>
 					))}
 				</ul>
@@ -61,13 +61,13 @@ function GossipView(props: ViewProps): ReactElement {
 }
 
 function Curve({ rumour: { informed, expected, listeners } }: { readonly rumour: Rumour }): ReactElement {
-	const count = Math.max(informed.length, expected.length);
-	const xs = Array.from({ length: count }, (_, round) => round);
-	const last = informed.length - 1;
+	const roundCount = Math.max(informed.length, expected.length);
+	const xs = Array.from({ length: roundCount }, (_, round) => round);
+	const lastRound = informed.length - 1;
 	return (
 		<MiniChart
 			label={labels.chart}
-			summary={labels.summary(informed[last] ?? 0, Math.round(expected[Math.min(last, expected.length - 1)] ?? 0), last)}
+			summary={labels.summary(informed[lastRound] ?? 0, Math.round(expected[Math.min(lastRound, expected.length - 1)] ?? 0), lastRound)}
 			xs={xs}
 			curves={[
 				{ name: labels.counted, values: xs.map((round) => informed[round] ?? null), colour: "accent", isFilled: true },

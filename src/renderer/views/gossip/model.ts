@@ -34,32 +34,32 @@ export interface Rumour {
 
 /** Null before the rumour starts. */
 export function rumourOf(props: ModelInput): Rumour | null {
-	const begun = entriesOf(props, spreadExpected)[0];
-	const roundUs = numberIn(begun?.value, "roundUs");
-	if (begun === undefined || roundUs <= 0) return null;
+	const prediction = entriesOf(props, spreadExpected)[0];
+	const roundUs = numberIn(prediction?.value, "roundUs");
+	if (prediction === undefined || roundUs <= 0) return null;
 	// Derived from elapsed time, because a member that booted late counts rounds from its own start.
-	const roundAt = (atUs: number): number => Math.max(0, Math.floor((atUs - begun.atUs) / roundUs));
+	const roundAt = (atUs: number): number => Math.max(0, Math.floor((atUs - prediction.atUs) / roundUs));
 	const learned = latestByNode(entriesOf(props, rumourLearned));
-	const members = membersOf(props, "gossip");
-	const listeners = members.map((member) => {
+	const nodes = membersOf(props, "gossip");
+	const listeners = nodes.map((member): Listener => {
 		const entry = learned.get(member.node);
 		return { ...member, round: entry === undefined ? null : roundAt(entry.atUs), index: entry?.index ?? -1 };
 	});
 	const rounds = listeners.flatMap(({ round }) => round ?? []);
-	const isAllInformed = rounds.length === members.length && members.length > 0;
-	const last = rounds.reduce((max, round) => Math.max(max, round), 0);
-	const expected = numbersIn(begun.value, "knowing");
+	const isAllInformed = rounds.length === nodes.length && nodes.length > 0;
+	const lastInformedRound = rounds.reduce((max, round) => Math.max(max, round), 0);
+	const expected = numbersIn(prediction.value, "knowing");
 	// Stop the curve once all members are informed.
 	const round = roundAt(props.atUs);
-	const lastShownRound = Math.min(round, Math.max(last, expected.length - 1));
+	const lastShownRound = Math.min(round, Math.max(lastInformedRound, expected.length - 1));
 	return {
-		mode: textIn(begun.value, "mode"),
+		mode: textIn(prediction.value, "mode"),
 		listeners,
 		round,
 		informed: Array.from({ length: lastShownRound + 1 }, (_, upTo) => rounds.filter((learnedRound) => learnedRound <= upTo).length),
 		expected,
-		pushRounds: numberIn(begun.value, "pushRounds"),
-		allInformedRound: isAllInformed ? last : null,
-		index: begun.index,
+		pushRounds: numberIn(prediction.value, "pushRounds"),
+		allInformedRound: isAllInformed ? lastInformedRound : null,
+		index: prediction.index,
 	};
 }

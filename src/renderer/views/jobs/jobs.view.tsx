@@ -158,7 +158,7 @@ const legend: readonly LegendItem[] = [
 	{ id: "flame", sign: <Flame className="tone-bad" size={16} strokeWidth={2.6} />, text: labels.legend.flame },
 ];
 
-/** The job's owner and its status, the checkpoint, the helper and the migration target. */
+/** The job's owner and its status, the checkpoint, the backup node and the migration target. */
 function Placement({ job: { owner, state, helper, saved, wanted }, status }: { readonly job: JobRow; readonly status: Status }): ReactElement {
 	if (owner === "") return <span className="soft">{labels.unassigned}</span>;
 	return (

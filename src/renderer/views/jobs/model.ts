@@ -36,6 +36,7 @@ export interface JobRow {
 	readonly saved: number | null;
 	/** Empty while unassigned. */
 	readonly owner: string;
+	/** A second machine that also runs the job because the owner is slow; empty if none. */
 	readonly helper: string;
 	/** Machine to which the job should migrate; empty if none. */
 	readonly wanted: string;
@@ -77,7 +78,7 @@ export function readJobs(props: ModelInput): readonly JobRow[] {
 			owner,
 			helper: textIn(value, "helper"),
 			wanted: textIn(value, "wanted"),
-			segments: segmentsOf(jobTakeovers, owner, done),
+			segments: buildSegments(jobTakeovers, owner, done),
 			takeovers: jobTakeovers,
 			answer: answer === undefined ? null : textIn(answer.value, "answer"),
 			answerIndex: answer?.index ?? -1,
@@ -103,8 +104,8 @@ export function takeoversOf(props: ModelInput): readonly Takeover[] {
 		.sort((a, b) => a.index - b.index);
 }
 
-/** Each segment ends at the checkpoint from which the next owner resumed; the last one ends at `done`. */
-function segmentsOf(takeovers: readonly Takeover[], owner: string, done: number): readonly Segment[] {
+/** Each segment ends at the checkpoint from which the next owner resumed; the last one ends at the current step. */
+function buildSegments(takeovers: readonly Takeover[], owner: string, done: number): readonly Segment[] {
 	let fromStep = 0;
 	const earlier = takeovers.map(({ from, step }) => {
 		const segment = { machine: from, fromStep, toStep: Math.max(fromStep, step) };

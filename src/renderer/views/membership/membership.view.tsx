@@ -1,6 +1,6 @@
 /**
- * Membership view: a matrix of each member's opinion of the others, below a row of actual statuses. Suspicions are dashed, deaths
- * boxed, and false positives filled.
+ * Membership view: a matrix of the state that each member records for the others, below a row of actual statuses. Suspected members
+ * are dashed, dead ones boxed, and false positives filled.
  */
 
 import type { ReactElement } from "react";

@@ -1,4 +1,4 @@
-/** View model for membership: each member's opinion of the others. Pure. */
+/** View model for membership: the state that each member (observer) records for each other member (subject). Pure. */
 import { opinionChanged } from "../../../os/membership/fact-names.ts";
 import { entriesOf } from "../parts/members.ts";
 import { numberIn, textIn } from "../parts/values.ts";
@@ -9,6 +9,7 @@ const service = "membership";
 
 export interface Opinion {
 	readonly state: string;
+	/** Number of times the subject has started, as far as the observer knows; 0 if never heard from. */
 	readonly life: number;
 	readonly incarnation: number;
 	/** Index of the source event. */
@@ -29,19 +30,19 @@ type ModelInput = Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf">;
 export function readMembers(props: ModelInput): readonly Member[] {
 	const { plan, statusOf } = props;
 	const nodes = plan.nodes.flatMap(({ name, services }, node) => (services.some((used) => used.service === service) ? [{ name, node }] : []));
-	const nodeOf = new Map(nodes.map(({ name, node }) => [name, node]));
-	const opinions = new Map<number, Map<number, Opinion>>();
+	const nodeByName = new Map(nodes.map(({ name, node }) => [name, node]));
+	const statesByObserver = new Map<number, Map<number, Opinion>>();
 	for (const { node, key, value, index } of entriesOf(props, opinionChanged)) {
-		const subject = nodeOf.get(key);
+		const subject = nodeByName.get(key);
 		if (subject === undefined) continue;
-		const own = opinions.get(node) ?? new Map<number, Opinion>();
-		opinions.set(node, own);
-		own.set(subject, { state: textIn(value, "state", "alive"), life: numberIn(value, "life"), incarnation: numberIn(value, "incarnation"), index });
+		const observerStates = statesByObserver.get(node) ?? new Map<number, Opinion>();
+		statesByObserver.set(node, observerStates);
+		observerStates.set(subject, { state: textIn(value, "state", "alive"), life: numberIn(value, "life"), incarnation: numberIn(value, "incarnation"), index });
 	}
-	return nodes.map(({ name, node }) => {
+	return nodes.map(({ name, node }): Member => {
 		const status = statusOf(node);
 		const isAlive = status === "up" || status === "paused";
-		return { node, name, status, opinions: isAlive ? (opinions.get(node) ?? new Map()) : new Map() };
+		return { node, name, status, opinions: isAlive ? (statesByObserver.get(node) ?? new Map()) : new Map() };
 	});
 }
 
@@ -56,11 +57,13 @@ export interface Summary {
 
 export function summaryOf(members: readonly Member[]): Summary {
 	const observers = members.filter(({ status }) => status === "up");
-	const countOpinions = ({ node }: Member, state: string): number => observers.filter(({ opinions }) => opinions.get(node)?.state === state).length;
-	const down = members.filter(({ status }) => status === "down").map((member) => ({ name: member.name, by: countOpinions(member, "alive") }));
+	const countObservers = ({ node }: Member, state: string): number => observers.filter(({ opinions }) => opinions.get(node)?.state === state).length;
+	const down = members
+		.filter(({ status }) => status === "down")
+		.map((member): Summary["undetected"][number] => ({ name: member.name, by: countObservers(member, "alive") }));
 	return {
-		suspicions: members.reduce((sum, member) => sum + countOpinions(member, "suspected"), 0),
-		falselyDead: observers.filter((member) => countOpinions(member, "dead") > 0).map(({ name }) => name),
+		suspicions: members.reduce((sum, member) => sum + countObservers(member, "suspected"), 0),
+		falselyDead: observers.filter((member) => countObservers(member, "dead") > 0).map(({ name }) => name),
 		undetected: down.filter(({ by }) => by > 0),
 	};
 }

@@ -6,10 +6,11 @@ import type { ViewProps } from "../view.ts";
 
 export const mutexFacts: readonly string[] = [entryWanted, sectionEntered, sectionLeft, consentChanged];
 
-const consents: readonly StatedConsent[] = ["given", "refused", "asked-back", "given-back"];
+const knownConsents: readonly StatedConsent[] = ["given", "refused", "asked-back", "given-back"];
 /** `none`: no reply to the current request yet. */
 export type Consent = StatedConsent | "none";
 
+/** A member whose consent a request needs. */
 export interface AskedMember {
 	readonly name: string;
 	readonly consent: Consent;
@@ -36,18 +37,18 @@ export interface Contender extends Member {
 
 /** In plan order. */
 export function contendersOf(props: ModelInput): readonly Contender[] {
-	const wanted = latestByNode(entriesOf(props, entryWanted));
+	const requests = latestByNode(entriesOf(props, entryWanted));
 	const entered = latestByNode(entriesOf(props, sectionEntered));
 	const left = latestByNode(entriesOf(props, sectionLeft));
 	const repliesByNode = byNode(entriesOf(props, consentChanged));
-	return membersOf(props, "mutual-exclusion").map((member) => {
-		const [request, lastEntry, lastExit] = [wanted.get(member.node), entered.get(member.node), left.get(member.node)];
+	return membersOf(props, "mutual-exclusion").map((member): Contender => {
+		const [request, lastEntry, lastExit] = [requests.get(member.node), entered.get(member.node), left.get(member.node)];
 		const latest = [request, lastEntry, lastExit].flatMap((entry) => entry ?? []).sort((a, b) => b.index - a.index)[0];
 		return {
 			...member,
 			state: latest === undefined || latest === lastExit ? "outside" : latest === lastEntry ? "inside" : "waiting",
 			sinceUs: latest?.atUs ?? 0,
-			asks: askedMembers(request, repliesByNode.get(member.node) ?? []),
+			asks: readVoters(request, repliesByNode.get(member.node) ?? []),
 			entries: numberIn(lastExit?.value, "entries"),
 			lastMessages: numberIn(lastExit?.value, "messages"),
 			messagesInAll: numberIn(lastExit?.value, "messagesInAll"),
@@ -58,13 +59,13 @@ export function contendersOf(props: ModelInput): readonly Contender[] {
 }
 
 /** The members asked by the latest request, with their replies. Replies to earlier requests are ignored. */
-function askedMembers(wanted: TypedEntry<typeof entryWanted> | undefined, replies: readonly TypedEntry<typeof consentChanged>[]): readonly AskedMember[] {
-	const request = numberIn(wanted?.value, "request");
+function readVoters(requestFact: TypedEntry<typeof entryWanted> | undefined, replies: readonly TypedEntry<typeof consentChanged>[]): readonly AskedMember[] {
+	const request = numberIn(requestFact?.value, "request");
 	const replyByName = new Map(replies.filter(({ value }) => numberIn(value, "request") === request).map((entry) => [entry.key, entry]));
-	return textsIn(wanted?.value, "asks").map((name) => {
+	return textsIn(requestFact?.value, "asks").map((name): AskedMember => {
 		const entry = replyByName.get(name);
 		const text = textIn(entry?.value, "consent");
-		return { name, consent: consents.find((consent) => consent === text) ?? "none", index: entry?.index ?? -1 };
+		return { name, consent: knownConsents.find((consent) => consent === text) ?? "none", index: entry?.index ?? -1 };
 	});
 }
 

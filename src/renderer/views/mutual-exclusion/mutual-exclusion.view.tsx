@@ -9,13 +9,13 @@ import { Badge, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
 import { FactLink } from "../parts/FactLink.tsx";
 import { FormulaComparison } from "../parts/FormulaComparison.tsx";
-import { Grid } from "../parts/Grid.tsx";
+import { Grid, type GridRow } from "../parts/Grid.tsx";
 import { Section } from "../parts/Section.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
 import { type Contender, contendersOf, costOf, mutexFacts, queueOf, shortName } from "./model.ts";
 
 const queueMax = 12;
-/** Up to this many asked members get a chip each; beyond it, only a few that have not consented do. */
+/** Up to this many voters get a chip each; beyond it, only a few that have not consented do. */
 const chipsMax = 12;
 const truncatedChipsMax = 4;
 
@@ -97,24 +97,26 @@ function Members({ contenders, algorithm, atUs }: MembersProps): ReactElement {
 				{ id: "entries", title: labels.columns.entries, isNumber: true },
 				{ id: "last", title: labels.columns.last, isNumber: true },
 			]}
-			rows={contenders.map((contender) => ({
-				id: contender.name,
-				title: contender.name,
-				cells: {
-					state: (
-						<StateBadge
-							status={contender.status}
-							state={contender.state}
-							waited={contender.state === "waiting" ? shortDuration(Math.max(0, atUs - contender.sinceUs)) : ""}
-						/>
-					),
-					for: contender.state === "outside" ? "" : <Consents contender={contender} algorithm={algorithm} down={down} names={names} />,
-					entries: contender.entries,
-					last: contender.entries === 0 ? "" : contender.lastMessages,
-				},
-				...(contender.isAlive ? (contender.state === "inside" ? { look: "lit" as const } : {}) : { look: "dim" as const }),
-				by: contender.indexes,
-			}))}
+			rows={contenders.map(
+				(contender): GridRow => ({
+					id: contender.name,
+					title: contender.name,
+					cells: {
+						state: (
+							<StateBadge
+								status={contender.status}
+								state={contender.state}
+								waited={contender.state === "waiting" ? shortDuration(Math.max(0, atUs - contender.sinceUs)) : ""}
+							/>
+						),
+						for: contender.state === "outside" ? "" : <Consents contender={contender} algorithm={algorithm} down={down} names={names} />,
+						entries: contender.entries,
+						last: contender.entries === 0 ? "" : contender.lastMessages,
+					},
+					...(contender.isAlive ? (contender.state === "inside" ? { look: "lit" as const } : {}) : { look: "dim" as const }),
+					by: contender.indexes,
+				}),
+			)}
 		/>
 	);
 }
@@ -127,19 +129,19 @@ interface ConsentsProps {
 	readonly names: readonly string[];
 }
 
-/** The consent of each asked member, or a count if there are too many. */
+/** The consent of each voter, or a count if there are too many. */
 function Consents({ contender: { asks, state }, algorithm, down, names }: ConsentsProps): ReactElement {
 	if (algorithm === "token-ring") return <>{state === "inside" ? labels.hasToken : labels.token}</>;
 	if (asks.length === 0) return <>{labels.itself}</>;
 	// A recalled vote counts until it is returned.
 	const grantedCount = asks.filter(({ consent }) => consent === "given" || consent === "asked-back").length;
-	const shown = asks.length <= chipsMax ? asks : asks.filter(({ name, consent }) => consent !== "given" || down.has(name)).slice(0, truncatedChipsMax);
+	const visibleVoters = asks.length <= chipsMax ? asks : asks.filter(({ name, consent }) => consent !== "given" || down.has(name)).slice(0, truncatedChipsMax);
 	return (
 		<div className="mutex-asks">
 			{/* Visually redundant when all chips are shown. */}
-			<span className={shown.length === asks.length ? "hidden-visually" : "mutex-given"}>{labels.given(grantedCount, asks.length)}</span>
+			<span className={visibleVoters.length === asks.length ? "hidden-visually" : "mutex-given"}>{labels.given(grantedCount, asks.length)}</span>
 			<ul className="mutex-chips">
-				{shown.map(({ name, consent, index }) => (
+				{visibleVoters.map(({ name, consent, index }) => (
 					<Chip key={name} name={name} index={index} short={shortName(name, names)} look={down.has(name) && consent === "none" ? "down" : consent} />
 				))}
 			</ul>
@@ -147,12 +149,12 @@ function Consents({ contender: { asks, state }, algorithm, down, names }: Consen
 	);
 }
 
-const marks = { given: "✓", refused: "✗", "asked-back": "?", "given-back": "↩", none: "…", down: "†" } as const;
+const consentSymbols = { given: "✓", refused: "✗", "asked-back": "?", "given-back": "↩", none: "…", down: "†" } as const;
 
 interface ChipProps {
 	readonly name: string;
 	readonly short: string;
-	readonly look: keyof typeof marks;
+	readonly look: keyof typeof consentSymbols;
 	readonly index: number;
 }
 
@@ -160,14 +162,14 @@ function Chip({ name, short, look, index }: ChipProps): ReactElement {
 	return (
 		<li>
 			<FactLink by={index} className={`mutex-chip is-${look}`} title={labels.consents[look](name)} label={labels.consents[look](name)}>
-				{marks[look]}
+				{consentSymbols[look]}
 				{short}
 			</FactLink>
 		</li>
 	);
 }
 
-/** @param waited preformatted, so that the row re-renders only when the text changes */
+/** @param waitText preformatted, so that the row re-renders only when the text changes */
 function StateBadge({ status, state, waited }: Pick<Contender, "status" | "state"> & { readonly waited: string }): ReactElement {
 	if (status !== "up") return <StatusBadge status={status} />;
 	if (state === "inside") return <Badge tone="accent" icon="lock" text={labels.states.inside} />;

@@ -37,7 +37,7 @@ export function PairDrawing({ run, hide, isActive }: DrawingProps): ReactElement
 				<Arrow
 					key={name}
 					side={sides[index] ?? "two"}
-					written={writtenBy(record, name)}
+					written={findWrite(record, name)}
 					isFirst={record?.lost?.by === name}
 					hasConflict={record?.lost !== null}
 					isActive={status === "up" && role === "active"}
@@ -48,7 +48,7 @@ export function PairDrawing({ run, hide, isActive }: DrawingProps): ReactElement
 	);
 }
 
-function writtenBy(record: PairRecordModel | null, name: string): RecordWrite | null {
+function findWrite(record: PairRecordModel | null, name: string): RecordWrite | null {
 	if (record === null) return null;
 	return record.current.by === name ? record.current : record.lost?.by === name ? record.lost : null;
 }
@@ -63,7 +63,7 @@ interface CardProps {
 
 function ServerCard({ server: { node, name, status, role, votes }, side, model: { record, voters }, run, isActive }: CardProps): ReactElement {
 	const isSelected = useStore(run.store, ({ selection }) => selection?.kind === "node" && selection.node === node);
-	const written = writtenBy(record, name);
+	const write = findWrite(record, name);
 	const state = status === "up" ? (role === "active" ? "leader" : "up") : status;
 	const head = (
 		<>
@@ -96,13 +96,13 @@ function ServerCard({ server: { node, name, status, role, votes }, side, model: 
 					{labels.votes(votes, voters)}
 				</p>
 			)}
-			{written === null || record === null ? (
+			{write === null || record === null ? (
 				record !== null && <p className="soft">{role === "active" ? labels.otherWrote(record.number) : labels.wroteNothing}</p>
 			) : (
 				<>
 					<p className="soft">{labels.belongs(record.number)}</p>
 					<p className="pair-customer">
-						<Letter customer={written.customer} side={side} /> {written.customer}
+						<Letter customer={write.customer} side={side} /> {write.customer}
 					</p>
 				</>
 			)}
@@ -122,10 +122,10 @@ function Letter({ customer, side }: { readonly customer: string; readonly side: 
 function LinkAndWitness({ model: { link, linkStatus, witness }, run, isActive }: Omit<CardProps, "server" | "side">): ReactElement {
 	const isSelected = useStore(run.store, ({ selection }) => selection?.kind === "link" && selection.link === link);
 	const isWitnessSelected = useStore(run.store, ({ selection }) => selection?.kind === "node" && selection.node === witness);
-	const status = useStore(run.store, ({ shown }) => (witness === null ? "up" : (shown?.view.nodes[witness]?.status ?? "up")));
+	const witnessStatus = useStore(run.store, ({ shown }) => (witness === null ? "up" : (shown?.view.nodes[witness]?.status ?? "up")));
 	const isCut = linkStatus !== "up";
 	const faultText = linkStatus === "cut" ? strings.lesson.drawing.cut : linkStatus === "clogged" ? strings.lesson.drawing.held : "";
-	const line = (
+	const linkContent = (
 		<>
 			<svg viewBox="0 0 100 32" preserveAspectRatio="none" className="pair-line" aria-hidden="true">
 				<path className={isCut ? "link is-cut" : "link"} d="M0 16H100" />
@@ -135,13 +135,13 @@ function LinkAndWitness({ model: { link, linkStatus, witness }, run, isActive }:
 		</>
 	);
 	const name = witness === null ? "" : (run.plan.nodes[witness]?.name ?? "");
-	const voter = (
+	const witnessContent = (
 		<>
 			<svg viewBox="0 0 64 64" className="lesson-drawing pair-face" aria-hidden="true">
-				<NodeIcon x={29} y={35} radius={25} shape="square" nodeRole="witness" state={status} />
+				<NodeIcon x={29} y={35} radius={25} shape="square" nodeRole="witness" state={witnessStatus} />
 			</svg>
 			<strong>{name}</strong>
-			{status !== "up" && <span className="tone-bad">{strings.nodeStates[status]}</span>}
+			{witnessStatus !== "up" && <span className="tone-bad">{strings.nodeStates[witnessStatus]}</span>}
 		</>
 	);
 	return (
@@ -154,18 +154,18 @@ function LinkAndWitness({ model: { link, linkStatus, witness }, run, isActive }:
 					aria-label={linkLabel(run, link, isCut ? faultText : strings.linkStates.up)}
 					onClick={() => void run.select({ kind: "link", link })}
 				>
-					{line}
+					{linkContent}
 				</button>
 			) : (
-				<p className="pair-link">{line}</p>
+				<p className="pair-link">{linkContent}</p>
 			)}
 			{witness !== null &&
 				(isActive ? (
 					<button type="button" className="pair-witness" aria-pressed={isWitnessSelected} onClick={() => void run.select({ kind: "node", node: witness })}>
-						{voter}
+						{witnessContent}
 					</button>
 				) : (
-					<p className="pair-witness">{voter}</p>
+					<p className="pair-witness">{witnessContent}</p>
 				))}
 		</div>
 	);
@@ -203,7 +203,7 @@ function Arrow({ side, written, isFirst, hasConflict, isActive }: ArrowProps): R
 }
 
 function DatabaseBox({ model: { record, records, servers, lostCount }, run, isActive }: Omit<CardProps, "server" | "side">): ReactElement {
-	const sideOf = (by: string): Side => (servers[0]?.name === by ? "one" : "two");
+	const serverSide = (server: string): Side => (servers[0]?.name === server ? "one" : "two");
 	return (
 		<article className="pair-database">
 			<p className="pair-database-name soft">{labels.database}</p>
@@ -218,7 +218,7 @@ function DatabaseBox({ model: { record, records, servers, lostCount }, run, isAc
 						</span>
 					)}
 					<span className="pair-customer">
-						<Letter customer={record.current.customer} side={sideOf(record.current.by)} /> {record.current.customer}
+						<Letter customer={record.current.customer} side={serverSide(record.current.by)} /> {record.current.customer}
 					</span>
 				</p>
 			)}

@@ -73,9 +73,9 @@ export function buildPairModel({ plan, facts, view, selected, isHidden }: PairIn
 	});
 	const records = pair.records.map(toRecordModel);
 	const lost = records.filter((record) => record.lost !== null);
-	const lostShown = lost.slice(-recordsMax / 2);
-	const newest = records.filter((record) => !lostShown.includes(record)).slice(lostShown.length - recordsMax);
-	const shown = [...lostShown, ...newest].sort((a, b) => a.number - b.number);
+	const visibleLost = lost.slice(-recordsMax / 2);
+	const newest = records.filter((record) => !visibleLost.includes(record)).slice(visibleLost.length - recordsMax);
+	const visibleRecords = [...visibleLost, ...newest].sort((a, b) => a.number - b.number);
 	const { linkBetween } = planIndexOf(plan);
 	const isPartitioned = (from: number, to: number): boolean => view?.partition?.some((group) => group.includes(from) !== group.includes(to)) ?? false;
 	const canReach = (from: number, to: number): boolean => {
@@ -102,7 +102,7 @@ export function buildPairModel({ plan, facts, view, selected, isHidden }: PairIn
 		voters: voters.length,
 		witness: witness < 0 ? null : witness,
 		record: records.find(({ index }) => index === selected) ?? lost.at(-1) ?? records.at(-1) ?? null,
-		records: shown,
+		records: visibleRecords,
 		lostCount: pair.records.filter(isConflict).length,
 	};
 }

@@ -39,7 +39,7 @@ export interface PairModel {
 
 type ModelInput = Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf">;
 
-function contentOf(value: Unchecked<Content>): Content {
+function readContent(value: Unchecked<Content>): Content {
 	return { order: textIn(value, "order"), by: textIn(value, "by"), token: numberIn(value, "token") };
 }
 
@@ -53,10 +53,10 @@ export function readPair(props: ModelInput): PairModel {
 		}),
 	);
 	const records = new Map(
-		entriesOf(props, recordWritten).map(({ key, value, index }) => {
+		entriesOf(props, recordWritten).map(({ key, value, index }): [string, Omit<PairRecord, "lostOrders" | "ackIndexes">] => {
 			const before = fieldOf(value, "was");
-			const was = typeof before === "object" && before !== null ? contentOf(before) : null;
-			return [key, { name: key, number: Number(key.slice(key.lastIndexOf("-") + 1)) || 0, ...contentOf(value), was, index }];
+			const was = typeof before === "object" && before !== null ? readContent(before) : null;
+			return [key, { name: key, number: Number(key.slice(key.lastIndexOf("-") + 1)) || 0, ...readContent(value), was, index }];
 		}),
 	);
 	const acksByRecord = new Map<string, { readonly order: string; readonly index: number }[]>();
@@ -65,20 +65,20 @@ export function readPair(props: ModelInput): PairModel {
 		acksByRecord.set(record, [...(acksByRecord.get(record) ?? []), { order: key, index }]);
 	}
 	const rejected = entriesOf(props, writeRefused).at(-1);
-	const servers = plan.nodes.flatMap(({ name, services }, node) => {
+	const servers = plan.nodes.flatMap(({ name, services }, node): PairServer[] => {
 		if (!services.some(({ service }) => service === "pair")) return [];
 		return [serverByNode.get(node) ?? { node, name, status: statusOf(node), role: "", token: 0, term: 0, index: -1 }];
 	});
-	const checked = [...records.values()].map((record): PairRecord => {
+	const recordsWithAcks = [...records.values()].map((record): PairRecord => {
 		const acks = acksByRecord.get(record.name) ?? [];
 		const lost = acks.filter(({ order }) => order !== record.order).map(({ order }) => order);
 		return { ...record, lostOrders: lost, ackIndexes: acks.map(({ index }) => index) };
 	});
-	const fenced =
+	const fenced: PairModel["fenced"] =
 		rejected === undefined
 			? null
 			: { by: textIn(rejected.value, "by"), token: numberIn(rejected.value, "token"), newest: numberIn(rejected.value, "newest"), index: rejected.index };
-	return { servers, records: checked.sort((a, b) => a.number - b.number), fenced };
+	return { servers, records: recordsWithAcks.sort((a, b) => a.number - b.number), fenced };
 }
 
 /** Whether two orders claim the record: one overwrote the other, or an acknowledged order is missing. */

@@ -11,7 +11,7 @@ import "./pair.css";
 import { Badge, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
 import { FactLink, highlightClass, useHighlight } from "../parts/FactLink.tsx";
-import { Grid } from "../parts/Grid.tsx";
+import { Grid, type GridRow } from "../parts/Grid.tsx";
 import { memoRow } from "../parts/memo-row.ts";
 import { Section } from "../parts/Section.tsx";
 import { StatusLine } from "../parts/StatusLine.tsx";
@@ -86,28 +86,28 @@ function RoleBadge({ role }: { readonly role: string }): ReactElement {
 
 function Records({ model }: { readonly model: PairModel }): ReactElement {
 	const conflicts = model.records.filter(isConflict);
-	const shown = conflicts.slice(-conflictsMax);
+	const visibleConflicts = conflicts.slice(-conflictsMax);
 	const newest = model.records.filter((record) => !isConflict(record)).slice(-newestMax);
-	if (shown.length + newest.length === 0) return <p className="soft">{labels.noRecords}</p>;
-	const earlier = model.records.length - conflicts.length - newest.length;
+	if (visibleConflicts.length + newest.length === 0) return <p className="soft">{labels.noRecords}</p>;
+	const hiddenCount = model.records.length - conflicts.length - newest.length;
 	return (
 		<>
-			{shown.length > 0 && (
+			{visibleConflicts.length > 0 && (
 				<Section
 					title={labels.conflicts}
 					aside={
 						<span className="soft">
 							{labels.crossed}
-							{conflicts.length > shown.length && " · "}
-							<HiddenCount count={conflicts.length - shown.length} />
+							{conflicts.length > visibleConflicts.length && " · "}
+							<HiddenCount count={conflicts.length - visibleConflicts.length} />
 						</span>
 					}
 				>
-					<RecordGrid label={labels.conflicts} records={shown} servers={model.servers} />
+					<RecordGrid label={labels.conflicts} records={visibleConflicts} servers={model.servers} />
 				</Section>
 			)}
 			{newest.length > 0 && (
-				<Section title={labels.records} aside={<HiddenCount count={earlier} />}>
+				<Section title={labels.records} aside={<HiddenCount count={hiddenCount} />}>
 					<RecordGrid label={labels.records} records={newest} servers={model.servers} />
 				</Section>
 			)}
@@ -135,18 +135,20 @@ function RecordGrid({ label, records, servers }: RecordGridProps): ReactElement 
 			head={columns.record}
 			columns={[
 				...servers.map(({ name }) => ({ id: name, title: columns.by(name), isWide: true })),
-				{ id: "fate", title: columns.outcome, isWide: !records.some((record) => names.has(record.by)) },
+				{ id: "outcome", title: columns.outcome, isWide: !records.some((record) => names.has(record.by)) },
 			]}
-			rows={[...records].reverse().map((record) => ({
-				id: record.name,
-				title: record.name,
-				...(isConflict(record) ? { look: "bad" as const } : {}),
-				by: [record.index, ...record.ackIndexes],
-				cells: {
-					...Object.fromEntries(servers.map(({ name }) => [name, <ServerWrite key={name} record={record} by={name} />])),
-					fate: <Outcome record={record} />,
-				},
-			}))}
+			rows={[...records].reverse().map(
+				(record): GridRow => ({
+					id: record.name,
+					title: record.name,
+					...(isConflict(record) ? { look: "bad" as const } : {}),
+					by: [record.index, ...record.ackIndexes],
+					cells: {
+						...Object.fromEntries(servers.map(({ name }) => [name, <ServerWrite key={name} record={record} by={name} />])),
+						outcome: <Outcome record={record} />,
+					},
+				}),
+			)}
 		/>
 	);
 }

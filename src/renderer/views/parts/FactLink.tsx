@@ -25,8 +25,8 @@ function useSelection(): EventSelection {
 }
 
 /** Highlight for a container such as a row or card. Style it with `highlightClass`; a `FactLink` inside provides the accessible text. */
-export function useHighlight(by: SourceEvents): Highlight | undefined {
-	return highlightOf(useSelection().causality, by);
+export function useHighlight(sourceEvents: SourceEvents): Highlight | undefined {
+	return highlightOf(useSelection().causality, sourceEvents);
 }
 
 export const highlightClass = (highlight: Highlight | undefined): string => (highlight === undefined ? "" : `cone-${highlight}`);
@@ -35,7 +35,7 @@ export const highlightClass = (highlight: Highlight | undefined): string => (hig
 const highlightSuffix = (highlight: Highlight | undefined): string => (highlight === undefined ? "" : `, ${strings.workspace.causal[highlight]}`);
 
 export interface FactLinkProps {
-	/** The source events. A click selects the latest. */
+	/** A click selects the latest of these events. */
 	readonly by: SourceEvents;
 	readonly className?: string;
 	/** Accessible name; replaces the children for screen readers. */

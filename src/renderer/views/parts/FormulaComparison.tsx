@@ -10,7 +10,6 @@ import type { SourceEvents } from "./highlight.ts";
 export interface FormulaComparisonProps {
 	/** Name of the measured quantity. */
 	readonly title: string;
-	/** Source events of the count. */
 	readonly by?: SourceEvents;
 	/** Null before the first measurement. */
 	readonly measured: number | null;

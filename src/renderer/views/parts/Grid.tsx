@@ -21,9 +21,8 @@ export interface GridRow {
 	readonly title: ReactNode;
 	/** By column id. Missing cells stay empty. */
 	readonly cells: { readonly [column: string]: ReactNode };
-	/** Sets the class `is-<look>`: emphasised, dimmed or marked as an error. */
+	/** Sets the class `is-<variant>`: emphasised (`lit`), dimmed or marked as an error. */
 	readonly look?: "lit" | "dim" | "bad";
-	/** Source events of the row. */
 	readonly by?: SourceEvents;
 }
 
@@ -36,7 +35,7 @@ export interface GridProps {
 	readonly rows: readonly GridRow[];
 }
 
-const classOf = ({ isNumber, isWide }: GridColumn): string => `${isNumber ? "right number" : ""} ${isWide ? "wide" : ""}`.trim();
+const columnClass = ({ isNumber, isWide }: GridColumn): string => `${isNumber ? "right number" : ""} ${isWide ? "wide" : ""}`.trim();
 
 export function Grid({ label, head, columns, rows }: GridProps): ReactElement {
 	return (
@@ -45,7 +44,7 @@ export function Grid({ label, head, columns, rows }: GridProps): ReactElement {
 				<tr>
 					<th scope="col">{head}</th>
 					{columns.map((column) => (
-						<th key={column.id} scope="col" className={classOf(column)}>
+						<th key={column.id} scope="col" className={columnClass(column)}>
 							{column.title}
 						</th>
 					))}
@@ -78,7 +77,7 @@ const Row = memoRow(function Row({
 				</FactLink>
 			</th>
 			{columns.map((column) => (
-				<td key={column.id} className={classOf(column)}>
+				<td key={column.id} className={columnClass(column)}>
 					{cells[column.id]}
 				</td>
 			))}

@@ -14,7 +14,6 @@ export interface LogRow {
 	readonly ns: number | null;
 	readonly tone: Tone;
 	readonly isHatched?: boolean;
-	/** Source events of the row. */
 	readonly by?: SourceEvents;
 	/** Shown next to the duration. */
 	readonly note?: ReactNode;
@@ -30,7 +29,6 @@ export interface LogBarsProps {
 	readonly label: string;
 	readonly scale: LogScale;
 	readonly groups: readonly LogGroup[];
-	/** Axis label. */
 	readonly axis: string;
 }
 

@@ -6,7 +6,7 @@ import { isSame } from "./memo-row.ts";
 const Row = (): null => null;
 const Other = (): null => null;
 
-describe("isSame", () => {
+describe("isDeepEqual", () => {
 	const row = createElement(Row);
 	const other = createElement(Other);
 	const chip = (label: string) => createElement(Row as never, { key: "a", by: [1, 2], label } as never, createElement("b", null, "x"));

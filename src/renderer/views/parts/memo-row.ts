@@ -16,17 +16,17 @@ export function isSame(before: unknown, after: unknown): boolean {
 	if (Object.is(before, after)) return true;
 	if (typeof before !== "object" || typeof after !== "object" || before === null || after === null) return false;
 	if (isValidElement(before)) return isValidElement(after) && before.type === after.type && before.key === after.key && isSame(before.props, after.props);
-	if (Array.isArray(before)) return Array.isArray(after) && isSameList(before, after);
-	if (before instanceof Map) return after instanceof Map && isSameList([...before], [...after]);
-	if (before instanceof Set) return after instanceof Set && isSameList([...before], [...after]);
-	return isPlain(before) && isPlain(after) && isSameRecord(before, after);
+	if (Array.isArray(before)) return Array.isArray(after) && areListsEqual(before, after);
+	if (before instanceof Map) return after instanceof Map && areListsEqual([...before], [...after]);
+	if (before instanceof Set) return after instanceof Set && areListsEqual([...before], [...after]);
+	return isPlain(before) && isPlain(after) && areRecordsEqual(before, after);
 }
 
-function isSameList(before: readonly unknown[], after: readonly unknown[]): boolean {
+function areListsEqual(before: readonly unknown[], after: readonly unknown[]): boolean {
 	return before.length === after.length && before.every((item, index) => isSame(item, after[index]));
 }
 
-function isSameRecord(before: Readonly<Record<string, unknown>>, after: Readonly<Record<string, unknown>>): boolean {
+function areRecordsEqual(before: Readonly<Record<string, unknown>>, after: Readonly<Record<string, unknown>>): boolean {
 	const names = Object.keys(before);
 	return names.length === Object.keys(after).length && names.every((name) => Object.hasOwn(after, name) && isSame(before[name], after[name]));
 }

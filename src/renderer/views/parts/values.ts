@@ -18,56 +18,59 @@ type KeysWith<Value, Field> = Value extends unknown
 	: never;
 
 /** Names of the fields that can hold a `Field`; any string if the fact has no declared type. */
-type FieldOf<Value, Field> = NonNullable<Value> extends Unchecked<infer Declared> ? KeysWith<Declared, Field> : string;
+type FieldName<Value, Field> = NonNullable<Value> extends Unchecked<infer Declared> ? KeysWith<Declared, Field> : string;
 
 /** The type of a field, or of the items of a list. */
-type PartOf<Value, Name> =
+type FieldType<Value, Name> =
 	NonNullable<Value> extends Unchecked<infer Declared>
 		? Unchecked<Declared extends { readonly [Key in Name & string]?: infer Part } ? NonNullable<Part> : never>
 		: PlainValue;
-type ItemOf<List> = List extends Unchecked<infer Declared> ? Unchecked<Declared extends readonly (infer Item)[] ? Item : never> : PlainValue;
+type ItemType<List> = List extends Unchecked<infer Declared> ? Unchecked<Declared extends readonly (infer Item)[] ? Item : never> : PlainValue;
 
 function rawField(value: PlainValue | undefined, name: string): PlainValue | undefined {
 	if (typeof value !== "object" || value === null || Array.isArray(value) || value instanceof Uint8Array) return undefined;
 	return Object.hasOwn(value, name) ? (value as { readonly [name: string]: PlainValue })[name] : undefined;
 }
 
-export function fieldOf<Value extends PlainValue | undefined, Name extends FieldOf<Value, unknown>>(value: Value, name: Name): PartOf<Value, Name> | undefined {
-	return rawField(value, name) as PartOf<Value, Name> | undefined;
+export function fieldOf<Value extends PlainValue | undefined, Name extends FieldName<Value, unknown>>(
+	value: Value,
+	name: Name,
+): FieldType<Value, Name> | undefined {
+	return rawField(value, name) as FieldType<Value, Name> | undefined;
 }
 
-export function numberIn<Value extends PlainValue | undefined>(value: Value, name: FieldOf<Value, number>, fallback = 0): number {
+export function numberIn<Value extends PlainValue | undefined>(value: Value, name: FieldName<Value, number>, fallback = 0): number {
 	const field = rawField(value, name);
 	return typeof field === "number" && Number.isFinite(field) ? field : fallback;
 }
 
-export function textIn<Value extends PlainValue | undefined>(value: Value, name: FieldOf<Value, string>, fallback = ""): string {
+export function textIn<Value extends PlainValue | undefined>(value: Value, name: FieldName<Value, string>, fallback = ""): string {
 	const field = rawField(value, name);
 	return typeof field === "string" ? field : fallback;
 }
 
-export function flagIn<Value extends PlainValue | undefined>(value: Value, name: FieldOf<Value, boolean>): boolean {
+export function flagIn<Value extends PlainValue | undefined>(value: Value, name: FieldName<Value, boolean>): boolean {
 	return rawField(value, name) === true;
 }
 
-function listOf(value: PlainValue | undefined, name: string): readonly PlainValue[] {
+function rawList(value: PlainValue | undefined, name: string): readonly PlainValue[] {
 	const field = rawField(value, name);
 	return Array.isArray(field) ? field : [];
 }
 
-export function listIn<Value extends PlainValue | undefined, Name extends FieldOf<Value, readonly PlainValue[]>>(
+export function listIn<Value extends PlainValue | undefined, Name extends FieldName<Value, readonly PlainValue[]>>(
 	value: Value,
 	name: Name,
-): readonly ItemOf<PartOf<Value, Name>>[] {
-	return listOf(value, name) as readonly ItemOf<PartOf<Value, Name>>[];
+): readonly ItemType<FieldType<Value, Name>>[] {
+	return rawList(value, name) as readonly ItemType<FieldType<Value, Name>>[];
 }
 
-export function textsIn<Value extends PlainValue | undefined>(value: Value, name: FieldOf<Value, readonly PlainValue[]>): readonly string[] {
-	return listOf(value, name).filter((item) => typeof item === "string");
+export function textsIn<Value extends PlainValue | undefined>(value: Value, name: FieldName<Value, readonly PlainValue[]>): readonly string[] {
+	return rawList(value, name).filter((item) => typeof item === "string");
 }
 
-export function numbersIn<Value extends PlainValue | undefined>(value: Value, name: FieldOf<Value, readonly PlainValue[]>): readonly number[] {
-	return listOf(value, name).filter((item) => typeof item === "number");
+export function numbersIn<Value extends PlainValue | undefined>(value: Value, name: FieldName<Value, readonly PlainValue[]>): readonly number[] {
+	return rawList(value, name).filter((item) => typeof item === "number");
 }
 
 /** Groups entries by publishing node. */

@@ -20,6 +20,7 @@ export interface Replica {
 	readonly versions: readonly VersionView[];
 	/** Number of items that only other replicas of this key have. */
 	readonly missing: number;
+	/** Whether it has the most common version set. */
 	readonly isLikeOthers: boolean;
 	readonly index: number;
 }
@@ -54,10 +55,12 @@ export interface QuorumModel {
 	readonly losses: readonly Loss[];
 }
 
+/** A replica before it is compared with the others. */
+type StoredReplica = Omit<Replica, "missing" | "isLikeOthers">;
 type Dropped = Omit<Loss, "wasAcknowledged" | "indexes"> & { readonly index: number };
 type ModelInput = Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf">;
 
-function versionOf(value: Unchecked<Version>): VersionView {
+function readVersion(value: Unchecked<Version>): VersionView {
 	const vector = fieldOf(value, "vector");
 	const counts = typeof vector === "object" && vector !== null && !Array.isArray(vector) && !(vector instanceof Uint8Array) ? Object.entries(vector) : [];
 	const text = counts
@@ -72,9 +75,9 @@ const fingerprint = (versions: readonly VersionView[]): string => versions.map((
 export function readQuorum(props: ModelInput): QuorumModel {
 	const { plan, statusOf } = props;
 	const nodeName = (node: number): string => plan.nodes[node]?.name ?? "";
-	const byKey = new Map<string, Omit<Replica, "missing" | "isLikeOthers">[]>();
+	const byKey = new Map<string, StoredReplica[]>();
 	for (const { node, key, value, index } of entriesOf(props, versionsStored)) {
-		const replica = { node, name: nodeName(node), status: statusOf(node), versions: listIn(value, "versions").map(versionOf), index };
+		const replica: StoredReplica = { node, name: nodeName(node), status: statusOf(node), versions: listIn(value, "versions").map(readVersion), index };
 		byKey.set(key, [...(byKey.get(key) ?? []), replica]);
 	}
 	const hints = entriesOf(props, hintStored).map(
@@ -91,29 +94,29 @@ export function readQuorum(props: ModelInput): QuorumModel {
 	);
 	const added = new Map(entriesOf(props, itemAdded).map(({ key, index }) => [key, index]));
 	const keys = [...byKey.keys()].sort().map((key): KeyReplicas => ({ key, copies: compareReplicas(byKey.get(key) ?? []) }));
-	return { keys, hints, losses: lossesOf(keys, dropped, added) };
+	return { keys, hints, losses: findLosses(keys, dropped, added) };
 }
 
 /** Compares each replica with the most common version set. */
-function compareReplicas(copies: readonly Omit<Replica, "missing" | "isLikeOthers">[]): readonly Replica[] {
+function compareReplicas(replicas: readonly StoredReplica[]): readonly Replica[] {
 	const counts = new Map<string, number>();
-	for (const { versions } of copies) counts.set(fingerprint(versions), (counts.get(fingerprint(versions)) ?? 0) + 1);
+	for (const { versions } of replicas) counts.set(fingerprint(versions), (counts.get(fingerprint(versions)) ?? 0) + 1);
 	const [[mostCommon] = [""]] = [...counts].sort(([, a], [, b]) => b - a);
-	const allItems = new Set(copies.flatMap(({ versions }) => versions.flatMap(({ items }) => items)));
-	return [...copies]
+	const allItems = new Set(replicas.flatMap(({ versions }) => versions.flatMap(({ items }) => items)));
+	return [...replicas]
 		.sort((a, b) => a.node - b.node)
-		.map((replica) => {
+		.map((replica): Replica => {
 			const ownItems = new Set(replica.versions.flatMap(({ items }) => items));
 			return { ...replica, missing: allItems.size - ownItems.size, isLikeOthers: fingerprint(replica.versions) === mostCommon };
 		});
 }
 
-function lossesOf(keys: readonly KeyReplicas[], dropped: readonly Dropped[], added: ReadonlyMap<string, number>): readonly Loss[] {
+function findLosses(keys: readonly KeyReplicas[], dropped: readonly Dropped[], added: ReadonlyMap<string, number>): readonly Loss[] {
 	const stored = new Set(
 		keys.flatMap(({ key, copies }) => copies.flatMap(({ versions }) => versions.flatMap(({ items }) => items.map((item) => `${key} ${item}`)))),
 	);
 	const lost = new Map(dropped.filter(({ of, item }) => !stored.has(`${of} ${item}`)).map((loss) => [`${loss.of} ${loss.item}`, loss]));
-	return [...lost.values()].map(({ index, ...loss }) => {
+	return [...lost.values()].map(({ index, ...loss }): Loss => {
 		const ackIndex = added.get(loss.item);
 		return { ...loss, wasAcknowledged: ackIndex !== undefined, indexes: ackIndex === undefined ? [index] : [index, ackIndex] };
 	});

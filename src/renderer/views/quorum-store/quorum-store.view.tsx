@@ -62,15 +62,15 @@ function Replicas({ entry: { key, copies } }: { readonly entry: KeyReplicas }): 
 					{ id: "items", title: columns.items, isNumber: true },
 					{ id: "state", title: columns.state },
 				]}
-				rows={copies.map((copy) => ({
-					id: String(copy.node),
-					title: copy.name,
-					...(copy.status === "down" ? { look: "dim" as const } : {}),
-					by: copy.index,
+				rows={copies.map((replica) => ({
+					id: String(replica.node),
+					title: replica.name,
+					...(replica.status === "down" ? { look: "dim" as const } : {}),
+					by: replica.index,
 					cells: {
-						versions: <Versions replica={copy} />,
-						items: new Set(copy.versions.flatMap(({ items }) => items)).size,
-						state: <StateBadge replica={copy} />,
+						versions: <Versions replica={replica} />,
+						items: new Set(replica.versions.flatMap(({ items }) => items)).size,
+						state: <StateBadge replica={replica} />,
 					},
 				}))}
 			/>

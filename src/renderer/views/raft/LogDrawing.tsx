@@ -80,8 +80,8 @@ function Server({ row: { node, name, status, isLeader, entries, missingCount }, 
 				<p className="log-head">{head}</p>
 			)}
 			<ol className="log-entries" aria-label={labels.entries(name, missingCount)}>
-				{numbers.map((number, position) => (
-					<Entry key={number} number={number} state={entries[position] ?? "none"} />
+				{numbers.map((logIndex, position) => (
+					<Entry key={logIndex} number={logIndex} state={entries[position] ?? "none"} />
 				))}
 			</ol>
 		</li>

@@ -16,14 +16,13 @@ export interface LogRow {
 	readonly status: ReturnType<ViewProps["statusOf"]>;
 	/** Whether the server considers itself the leader. */
 	readonly isLeader: boolean;
-	/** One state per index in `LogModel.numbers`. */
+	/** One state per index in `LogModel.logIndexes`. */
 	readonly entries: readonly EntryState[];
 	readonly missingCount: number;
 }
 
 export interface LogModel {
 	readonly rows: readonly LogRow[];
-	/** The log indexes shown. */
 	readonly numbers: readonly number[];
 }
 
@@ -33,20 +32,20 @@ export function buildLogModel(props: Omit<ViewProps, "command">, entriesMax: num
 	const committed = entriesOf(props, entriesCommitted);
 	const [latest] = committed.toSorted((a, b) => numberIn(b.value, "index") - numberIn(a.value, "index"));
 	const commitIndex = numberIn(latest?.value, "index");
-	const last = Math.max(0, ...servers.map((server) => server.last));
-	const from = Math.max(1, last - entriesMax + 1);
-	const numbers = Array.from({ length: entriesMax }, (_, offset) => from + offset);
-	const termAt = (server: (typeof servers)[number] | undefined, number: number): number | undefined =>
-		server?.terms[server.terms.length - 1 - (server.last - number)];
-	const source = servers.find(({ node }) => node === latest?.node);
+	const lastIndex = Math.max(0, ...servers.map((server) => server.last));
+	const firstIndex = Math.max(1, lastIndex - entriesMax + 1);
+	const numbers = Array.from({ length: entriesMax }, (_, offset) => firstIndex + offset);
+	const termAt = (server: (typeof servers)[number] | undefined, logIndex: number): number | undefined =>
+		server?.terms[server.terms.length - 1 - (server.last - logIndex)];
+	const committer = servers.find(({ node }) => node === latest?.node);
 	const rows = servers.map((server): LogRow => {
-		const entries = numbers.map((number): EntryState => {
-			if (number > last) return "none";
-			if (number > server.last) return "missing";
+		const entries = numbers.map((logIndex): EntryState => {
+			if (logIndex > lastIndex) return "none";
+			if (logIndex > server.last) return "missing";
 			// An entry with the same index but another term is not the committed one.
-			return number <= commitIndex && termAt(server, number) === termAt(source, number) ? "confirmed" : "open";
+			return logIndex <= commitIndex && termAt(server, logIndex) === termAt(committer, logIndex) ? "confirmed" : "open";
 		});
-		return { node: server.node, name: server.name, status: server.status, isLeader: server.role === "leader", entries, missingCount: last - server.last };
+		return { node: server.node, name: server.name, status: server.status, isLeader: server.role === "leader", entries, missingCount: lastIndex - server.last };
 	});
 	return { rows, numbers };
 }

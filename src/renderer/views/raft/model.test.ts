@@ -4,9 +4,9 @@ import { tinyPlan } from "../../../../test/support/tiny-plan.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 import { leaderOf, raftFacts, serverRows } from "./model.ts";
 
-const idle = { services: ["store"] };
+const server = { services: ["store"] };
 const names: readonly string[] = raftFacts;
-const plan = { ...tinyPlan({ nodes: { a: idle, b: idle }, links: [] }, new Map([["store", {} as never]])), names };
+const plan = { ...tinyPlan({ nodes: { a: server, b: server }, links: [] }, new Map([["store", {} as never]])), names };
 let index = 0;
 const fact = (node: number, name: string, value: FactEntry["value"], atUs = 0): FactEntry => ({
 	node,
@@ -16,7 +16,7 @@ const fact = (node: number, name: string, value: FactEntry["value"], atUs = 0): 
 	atUs,
 	value,
 });
-const rowsOf = (facts: readonly FactEntry[], { atUs = 0, down = -1 } = {}) =>
+const readRows = (facts: readonly FactEntry[], { atUs = 0, down = -1 } = {}) =>
 	serverRows({ plan, atUs, facts, statusOf: (node) => (node === down ? "down" : "up"), nameOf: ({ name }) => plan.names[name] ?? "" });
 
 const facts = [
@@ -37,34 +37,34 @@ const facts = [
 ];
 
 test("shows the recovered log tail until entries are appended", () => {
-	const [a, b] = rowsOf(facts);
+	const [a, b] = readRows(facts);
 	expect(a).toMatchObject({ last: 7, terms: [2, 3, 3], commit: 6, role: "leader", votes: 2, quorum: 2 });
 	expect(b).toMatchObject({ last: 6, terms: [2, 3], commit: 0 });
-	expect(leaderOf(rowsOf(facts))?.name).toBe("a");
+	expect(leaderOf(readRows(facts))?.name).toBe("a");
 });
 
 test("measures lag against the longest log, not the visible range", () => {
-	expect(rowsOf(facts).map(({ behind }) => behind)).toEqual([0, 1]);
+	expect(readRows(facts).map(({ behind }) => behind)).toEqual([0, 1]);
 	const shortLogs = [fact(0, "raft.recovered", { index: 0, chain: 0, links: [[1, 1]] }), fact(1, "raft.recovered", { index: 0, chain: 0, links: [] })];
-	expect(rowsOf(shortLogs).map(({ last, behind }) => [last, behind])).toEqual([
+	expect(readRows(shortLogs).map(({ last, behind }) => [last, behind])).toEqual([
 		[1, 0],
 		[0, 1],
 	]);
 });
 
 test("a follower shows its match and next index and counts down to its election", () => {
-	expect(rowsOf(facts, { atUs: 31_000 })[1]).toMatchObject({ progress: { match: 6, next: 7 }, electionInUs: 60_000 });
-	expect(rowsOf(facts, { atUs: 500_000 })[1]?.electionInUs).toBe(0);
-	expect(rowsOf(facts)[0]?.progress).toBeNull();
+	expect(readRows(facts, { atUs: 31_000 })[1]).toMatchObject({ progress: { match: 6, next: 7 }, electionInUs: 60_000 });
+	expect(readRows(facts, { atUs: 500_000 })[1]?.electionInUs).toBe(0);
+	expect(readRows(facts)[0]?.progress).toBeNull();
 });
 
 test("a crashed server keeps its log but loses its role and commit index", () => {
-	expect(rowsOf(facts, { down: 0 })[0]).toMatchObject({ role: "", last: 7, commit: 0 });
+	expect(readRows(facts, { down: 0 })[0]).toMatchObject({ role: "", last: 7, commit: 0 });
 	const restarted = [...facts, fact(0, "raft.recovered", { index: 0, chain: 0, links: [[3, 7]] })];
-	expect(rowsOf(restarted)[0]).toMatchObject({ role: "", last: 1, commit: 0 });
+	expect(readRows(restarted)[0]).toMatchObject({ role: "", last: 1, commit: 0 });
 });
 
 test("malformed fact values are ignored without throwing", () => {
 	const malformed = raftFacts.map((name) => fact(0, name, name === "raft.appended" ? { links: "x", tail: 3 } : ["?", { followers: [1] }]));
-	expect(rowsOf(malformed)).toHaveLength(1);
+	expect(readRows(malformed)).toHaveLength(1);
 });

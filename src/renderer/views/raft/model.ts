@@ -38,7 +38,7 @@ export interface ServerRow {
 	readonly last: number;
 	/** Number of entries behind the longest log. */
 	readonly behind: number;
-	/** Terms of the log tail, ending at `last`. Older entries are not published. */
+	/** Terms of the log tail, ending at `lastIndex`. Older entries are not published. */
 	readonly terms: readonly number[];
 	/** 0 if nothing is committed or after a crash. */
 	readonly commit: number;
@@ -69,7 +69,7 @@ interface ModelInput extends Pick<ViewProps, "plan" | "atUs" | "facts" | "status
 export function serverRows(props: ModelInput): readonly ServerRow[] {
 	const { plan, atUs, statusOf } = props;
 	const serverFacts = factsByNode(props);
-	const rows = [...serverFacts].map(([node, facts]) => rowOf(plan, node, facts, { atUs, status: statusOf(node) }));
+	const rows = [...serverFacts].map(([node, facts]) => buildRow(plan, node, facts, { atUs, status: statusOf(node) }));
 	const progress = progressByFollower(rows, serverFacts);
 	const longest = Math.max(0, ...rows.map(({ last }) => last));
 	return rows.map((row): ServerRow => ({ ...row, behind: longest - row.last, progress: progress.get(row.name) ?? null }));
@@ -100,12 +100,12 @@ function factsByNode(props: ModelInput): ReadonlyMap<number, ServerFacts> {
 	);
 }
 
-function rowOf(plan: Plan, node: number, facts: ServerFacts, { atUs, status }: { readonly atUs: number; readonly status: ServerRow["status"] }): ServerRow {
+function buildRow(plan: Plan, node: number, facts: ServerFacts, { atUs, status }: { readonly atUs: number; readonly status: ServerRow["status"] }): ServerRow {
 	const { state, silence, committed, installed } = facts;
-	const { last, terms, sinceIndex } = logOf(facts);
+	const { last, terms, sinceIndex } = readLogTail(facts);
 	const recoveredIndex = facts.recovered?.index ?? -1;
 	const isUp = status === "up" || status === "paused";
-	const applied = committed !== undefined && committed.index > recoveredIndex ? numberIn(committed.value, "index") : 0;
+	const committedIndex = committed !== undefined && committed.index > recoveredIndex ? numberIn(committed.value, "index") : 0;
 	return {
 		node,
 		name: plan.nodes[node]?.name ?? "",
@@ -119,14 +119,14 @@ function rowOf(plan: Plan, node: number, facts: ServerFacts, { atUs, status }: {
 		last,
 		behind: 0,
 		terms,
-		commit: isUp ? Math.max(applied, installed === undefined ? 0 : numberIn(installed.value, "index")) : 0,
+		commit: isUp ? Math.max(committedIndex, installed === undefined ? 0 : numberIn(installed.value, "index")) : 0,
 		electionInUs: status === "up" ? timeUntilElectionUs(silence, recoveredIndex, atUs) : null,
 		electionTimeoutUs: numberIn(silence?.value, "inUs"),
 		progress: null,
 		index: {
 			role: state?.index ?? -1,
 			log: sinceIndex,
-			commit: !isUp ? -1 : Math.max(applied > 0 ? (committed?.index ?? -1) : -1, installed?.index ?? -1),
+			commit: !isUp ? -1 : Math.max(committedIndex > 0 ? (committed?.index ?? -1) : -1, installed?.index ?? -1),
 			silence: silence?.index ?? -1,
 		},
 	};
@@ -138,13 +138,17 @@ function timeUntilElectionUs(silence: ServerFacts["silence"], recoveredIndex: nu
 }
 
 /** The log tail from the latest recovery, append or snapshot installation. */
-function logOf({ recovered, appended, installed }: ServerFacts): { readonly last: number; readonly terms: readonly number[]; readonly sinceIndex: number } {
+function readLogTail({ recovered, appended, installed }: ServerFacts): {
+	readonly last: number;
+	readonly terms: readonly number[];
+	readonly sinceIndex: number;
+} {
 	const [latest] = [recovered, appended, installed].filter((entry) => entry !== undefined).sort((a, b) => b.index - a.index);
 	if (latest === undefined) return { last: 0, terms: [], sinceIndex: -1 };
-	const links = listIn(latest.value, "links").map((link) => (Array.isArray(link) && typeof link[0] === "number" ? link[0] : 0));
+	const entryTerms = listIn(latest.value, "links").map((link) => (Array.isArray(link) && typeof link[0] === "number" ? link[0] : 0));
 	if (latest === appended)
-		return { last: numberIn(appended.value, "after") + links.length, terms: numbersIn(appended.value, "tail"), sinceIndex: appended.index };
-	return { last: numberIn(latest.value, "index") + links.length, terms: links, sinceIndex: latest.index };
+		return { last: numberIn(appended.value, "after") + entryTerms.length, terms: numbersIn(appended.value, "tail"), sinceIndex: appended.index };
+	return { last: numberIn(latest.value, "index") + entryTerms.length, terms: entryTerms, sinceIndex: latest.index };
 }
 
 /** The current leader's progress per follower name. */
@@ -153,12 +157,10 @@ function progressByFollower(rows: readonly ServerRow[], serverFacts: ReadonlyMap
 	const progress = leader === undefined ? undefined : serverFacts.get(leader.node)?.progress;
 	const followers = listIn(progress?.value, "followers");
 	return new Map(
-		followers.flatMap((follower) => {
+		followers.flatMap((follower): [string, FollowerProgress][] => {
 			if (!Array.isArray(follower)) return [];
 			const [name, match, next] = follower;
-			return typeof name === "string" && typeof match === "number" && typeof next === "number"
-				? [[name, { match, next, index: progress?.index ?? -1 }] as const]
-				: [];
+			return typeof name === "string" && typeof match === "number" && typeof next === "number" ? [[name, { match, next, index: progress?.index ?? -1 }]] : [];
 		}),
 	);
 }

@@ -26,9 +26,9 @@ function RaftView(props: ViewProps): ReactElement {
 	const rows = serverRows(props);
 	if (rows.length === 0) return <EmptyView />;
 	const leader = leaderOf(rows);
-	const last = Math.max(1, ...rows.map((row) => row.last));
-	const from = Math.max(1, last - cellsMax + 1);
-	const indexes = Array.from({ length: Math.min(cellsMax, Math.max(last, 8)) }, (_, i) => from + i);
+	const lastIndex = Math.max(1, ...rows.map((row) => row.last));
+	const firstIndex = Math.max(1, lastIndex - cellsMax + 1);
+	const logIndexes = Array.from({ length: Math.min(cellsMax, Math.max(lastIndex, 8)) }, (_, i) => firstIndex + i);
 	return (
 		<div className="view raft">
 			<StatusLine>
@@ -41,7 +41,7 @@ function RaftView(props: ViewProps): ReactElement {
 			</StatusLine>
 			<ol className="raft-rows">
 				{rows.map((row) => (
-					<Server key={row.node} row={row} indexes={indexes} />
+					<Server key={row.node} row={row} indexes={logIndexes} />
 				))}
 			</ol>
 			<Legend items={legend} />
@@ -124,7 +124,7 @@ function ElectionCountdown({ row: { electionTimeoutUs, index }, leftUs }: { read
 }
 
 function Log({ row, indexes }: { readonly row: ServerRow; readonly indexes: readonly number[] }): ReactElement {
-	const first = row.last - row.terms.length + 1;
+	const tailStartIndex = row.last - row.terms.length + 1;
 	const isBeforeVisibleRange = row.last < (indexes[0] ?? 0);
 	return (
 		<div className="raft-log">
@@ -132,8 +132,8 @@ function Log({ row, indexes }: { readonly row: ServerRow; readonly indexes: read
 				<p className="raft-behind">{row.behind === 0 ? labels.noLog : labels.behind(row.behind)}</p>
 			) : (
 				<ol aria-label={labels.logOf(row.name)} className="raft-cells">
-					{indexes.map((index) => (
-						<Cell key={index} index={index} term={row.terms[index - first]} row={row} />
+					{indexes.map((logIndex) => (
+						<Cell key={logIndex} index={logIndex} term={row.terms[logIndex - tailStartIndex]} row={row} />
 					))}
 				</ol>
 			)}

@@ -22,18 +22,18 @@ export interface SearchModel {
 /** Null until a query has been answered. */
 export function readSearch(props: Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf">): SearchModel | null {
 	const latest = entriesOf(props, queryAnswered).at(-1);
-	const counted = entriesOf(props, queriesCounted).at(-1);
-	const total = counted?.value;
+	const totalsFact = entriesOf(props, queriesCounted).at(-1);
+	const totals = totalsFact?.value;
 	if (latest === undefined) return null;
 	const late = new Set(textsIn(latest.value, "late"));
 	return {
 		durationUs: numberIn(latest.value, "durationUs"),
 		isSlow: flagIn(latest.value, "isSlow"),
 		index: latest.index,
-		countedIndex: counted?.index ?? null,
-		queries: numberIn(total, "queries"),
-		slow: numberIn(total, "slow"),
-		repeatedPercent: numberIn(total, "repeatedPercent"),
+		countedIndex: totalsFact?.index ?? null,
+		queries: numberIn(totals, "queries"),
+		slow: numberIn(totals, "slow"),
+		repeatedPercent: numberIn(totals, "repeatedPercent"),
 		cells: membersOf(props, "search-server").map(({ name, isAlive }): ServerCell => {
 			if (!isAlive) return { name, tone: "bad", fill: 0, sign: "down", text: labels.down };
 			const isLate = late.has(name);

@@ -42,18 +42,19 @@ export function Xray({ plan, traceNode, line, atUs }: XrayProps): ReactElement {
 	if (trace === null) return <p className="soft">{labels.loading}</p>;
 	if (trace.machines.length === 0) return <p className="soft">{labels.noXray}</p>;
 	const firstUs = Math.min(...trace.machines.map((machine) => machine.firstUs));
-	const spanUs = Math.max(1, ...trace.machines.map((machine) => machine.lastUs - firstUs));
+	const durationUs = Math.max(1, ...trace.machines.map((machine) => machine.lastUs - firstUs));
 	const sum = (field: "sent" | "diskWrites"): number => trace.machines.reduce((total, machine) => total + machine[field], 0);
 	return (
 		<>
 			<p role="status" className="xray-sum">
-				<strong>{labels.summary(trace.machines.length, sum("sent"), sum("diskWrites"))}</strong> <span className="soft number">{shortDuration(spanUs)}</span>
+				<strong>{labels.summary(trace.machines.length, sum("sent"), sum("diskWrites"))}</strong>{" "}
+				<span className="soft number">{shortDuration(durationUs)}</span>
 			</p>
 			<Grid
 				label={labels.xray}
 				head={labels.machine}
 				columns={[
-					{ id: "share", title: labels.share, isWide: true },
+					{ id: "activity", title: labels.share, isWide: true },
 					{ id: "messages", title: labels.messages, isNumber: true },
 					{ id: "cpu", title: labels.cpu, isNumber: true },
 					{ id: "disk", title: labels.disk, isNumber: true },
@@ -63,7 +64,7 @@ export function Xray({ plan, traceNode, line, atUs }: XrayProps): ReactElement {
 					title: plan.nodes[machine.node]?.name ?? "",
 					...(machine.node === traceNode ? { look: "lit" as const } : {}),
 					cells: {
-						share: <ActivityBar fromRatio={(machine.firstUs - firstUs) / spanUs} toRatio={(machine.lastUs - firstUs) / spanUs} />,
+						activity: <ActivityBar fromRatio={(machine.firstUs - firstUs) / durationUs} toRatio={(machine.lastUs - firstUs) / durationUs} />,
 						messages: labels.inOut(machine.received, machine.sent),
 						cpu: machine.computeUs === 0 ? "" : shortDuration(machine.computeUs),
 						disk: labels.diskOf(machine),

@@ -24,9 +24,8 @@ export interface Laptop {
 	readonly name: string;
 	/** Oldest first. */
 	readonly lines: readonly TypedLine[];
-	/** Available commands. */
 	readonly words: readonly ShellCommand[];
-	/** Index of the event that published `words`, or -1. */
+	/** Index of the event that published `commands`, or -1. */
 	readonly wordsIndex: number;
 }
 
@@ -35,8 +34,8 @@ const linesMax = 200;
 export const shellFacts: readonly string[] = [lineTyped, commandsKnown];
 
 export function readLaptops(props: Pick<ViewProps, "plan" | "facts" | "nameOf">): readonly Laptop[] {
-	const [typed, known] = [entriesOf(props, lineTyped), entriesOf(props, commandsKnown)];
-	return props.plan.nodes.flatMap(({ name, services }, node) => {
+	const [typed, commandFacts] = [entriesOf(props, lineTyped), entriesOf(props, commandsKnown)];
+	return props.plan.nodes.flatMap(({ name, services }, node): Laptop[] => {
 		if (!services.some(({ service }) => service === "shell")) return [];
 		const lines = typed
 			.filter((entry) => entry.node === node)
@@ -54,8 +53,8 @@ export function readLaptops(props: Pick<ViewProps, "plan" | "facts" | "nameOf">)
 				};
 			})
 			.sort((a, b) => Number(a.key) - Number(b.key));
-		const words = known.findLast((entry) => entry.node === node);
-		return [{ node, name, lines: lines.slice(-linesMax), words: listIn(words?.value, "words").map(toCommand), wordsIndex: words?.index ?? -1 }];
+		const commandsFact = commandFacts.findLast((entry) => entry.node === node);
+		return [{ node, name, lines: lines.slice(-linesMax), words: listIn(commandsFact?.value, "words").map(toCommand), wordsIndex: commandsFact?.index ?? -1 }];
 	});
 }
 
@@ -71,7 +70,7 @@ function toCommand(value: Unchecked<KnownCommand>): ShellCommand {
 }
 
 /** File names from the history, most recent first. They are recognised by their dot. */
-function fileNamesIn(history: readonly string[]): readonly string[] {
+function extractFileNames(history: readonly string[]): readonly string[] {
 	const names = history.flatMap((line) => line.split(/\s+/).slice(1)).filter((part) => /^[^-].*\../.test(part));
 	return [...new Set(names)].reverse();
 }
@@ -80,7 +79,7 @@ function fileNamesIn(history: readonly string[]): readonly string[] {
 function argumentCandidates({ options }: ShellCommand, args: readonly string[], history: readonly string[]): readonly string[] {
 	const option = options.find(({ name }) => args.at(-2) === `--${name}`);
 	if (option !== undefined) return option.values;
-	return [...fileNamesIn(history), ...options.map(({ name }) => `--${name}`).filter((name) => !args.slice(0, -1).includes(name))];
+	return [...extractFileNames(history), ...options.map(({ name }) => `--${name}`).filter((name) => !args.slice(0, -1).includes(name))];
 }
 
 /** Full-line completions of `typed`: command names, then options, option values and file names from the history. */

@@ -1,6 +1,6 @@
 /**
- * Shell view: each laptop's terminal, where the cluster looks like a single system, next to an x-ray of the machines that served the
- * selected command.
+ * Shell view: each laptop's terminal, where the cluster looks like a single system, next to a trace summary (`Xray`) of the machines
+ * that served the selected command.
  */
 
 import { type ReactElement, useEffect, useRef, useState } from "react";
@@ -50,10 +50,10 @@ function ShellView(props: ViewProps): ReactElement {
 				<Prompt
 					laptop={laptop.name}
 					words={laptop.words}
-					history={laptop.lines.map((typed) => typed.line)}
-					onSubmit={(typed) => {
+					history={laptop.lines.map((entry) => entry.line)}
+					onSubmit={(input) => {
 						setSelectedKey(null);
-						props.command(`ask ${laptop.name} ${JSON.stringify(typed)}`);
+						props.command(`ask ${laptop.name} ${JSON.stringify(input)}`);
 					}}
 				/>
 			</Section>
@@ -87,8 +87,8 @@ function Lines({
 		<Scroll className="shell-lines scroll" label={labels.title} isLive>
 			<ol>
 				{lines.length === 0 && <li className="soft">{labels.nothingTyped}</li>}
-				{lines.map((typed) => (
-					<Line key={typed.key} typed={typed} isSelected={typed.key === selectedKey} onSelect={onSelect} />
+				{lines.map((entry) => (
+					<Line key={entry.key} typed={entry} isSelected={entry.key === selectedKey} onSelect={onSelect} />
 				))}
 				<li ref={endRef} aria-hidden="true" />
 			</ol>
@@ -96,7 +96,7 @@ function Lines({
 	);
 }
 
-/** A command and its output. Clicking it opens its x-ray and selects its latest event. */
+/** A command and its output. A click shows its trace and selects its latest event. */
 const Line = memoRow(function Line({
 	typed: { key, line, answer, ok, atUs, index },
 	isSelected,

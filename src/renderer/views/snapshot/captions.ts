@@ -6,7 +6,7 @@ import { bankOf, snapshotFacts } from "./model.ts";
 export const snapshotCaptions: CaptionSource = {
 	factNames: snapshotFacts,
 	read(props) {
-		const open = bankOf(props).accounts.filter(({ isAlive, index }) => isAlive && index >= 0);
-		return { lines: new Map(open.map(({ node, balance }): [number, Caption] => [node, { text: labels.holds(balance), tone: "plain" }])) };
+		const liveAccounts = bankOf(props).accounts.filter(({ isAlive, index }) => isAlive && index >= 0);
+		return { lines: new Map(liveAccounts.map(({ node, balance }): [number, Caption] => [node, { text: labels.holds(balance), tone: "plain" }])) };
 	},
 };

@@ -30,11 +30,13 @@ export function bankOf(props: ModelInput): Bank {
 	const sum = (field: "balance" | "sent" | "received" | "opening"): number =>
 		[...accountFacts.values()].reduce((total, { value }) => total + numberIn(value, field), 0);
 	return {
-		accounts: members.map((member) => ({
-			...member,
-			balance: numberIn(accountFacts.get(member.node)?.value, "balance"),
-			index: accountFacts.get(member.node)?.index ?? -1,
-		})),
+		accounts: members.map(
+			(member): Account => ({
+				...member,
+				balance: numberIn(accountFacts.get(member.node)?.value, "balance"),
+				index: accountFacts.get(member.node)?.index ?? -1,
+			}),
+		),
 		held: sum("balance"),
 		inFlight: sum("sent") - sum("received"),
 		opening: sum("opening"),

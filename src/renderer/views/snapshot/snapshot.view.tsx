@@ -23,7 +23,7 @@ const formatMoney = (amount: number): string => formatThousands(Math.round(amoun
 function SnapshotView(props: ViewProps): ReactElement {
 	const bank = bankOf(props);
 	const snapshots = snapshotsOf(props);
-	const done = snapshots.find((snapshot) => checkSnapshot(snapshot) !== "open");
+	const lastCompleted = snapshots.find((snapshot) => checkSnapshot(snapshot) !== "open");
 	if (bank.opening === 0) return <EmptyView />;
 	return (
 		<div className="view">
@@ -36,13 +36,13 @@ function SnapshotView(props: ViewProps): ReactElement {
 					<Snapshots snapshots={snapshots.slice(0, snapshotsMax)} />
 				</Section>
 			)}
-			{done !== undefined && (
+			{lastCompleted !== undefined && (
 				<FormulaComparison
-					title={labels.markers(done.snapshot)}
-					by={done.indexes}
-					measured={done.markers}
+					title={labels.markers(lastCompleted.snapshot)}
+					by={lastCompleted.indexes}
+					measured={lastCompleted.markers}
 					formula={labels.formula}
-					expected={done.markersExpected}
+					expected={lastCompleted.markersExpected}
 				/>
 			)}
 		</div>
@@ -50,13 +50,13 @@ function SnapshotView(props: ViewProps): ReactElement {
 }
 
 function StatusSummary({ bank, snapshots }: { readonly bank: Bank; readonly snapshots: readonly SnapshotRow[] }): ReactElement {
-	const done = snapshots.filter((snapshot) => checkSnapshot(snapshot) !== "open");
-	const wrong = done.filter((snapshot) => checkSnapshot(snapshot) === "wrong").map(({ snapshot }) => snapshot);
+	const completed = snapshots.filter((snapshot) => checkSnapshot(snapshot) !== "open");
+	const wrong = completed.filter((snapshot) => checkSnapshot(snapshot) === "wrong").map(({ snapshot }) => snapshot);
 	return (
 		<StatusLine>
 			{wrong.length > 0 && <Badge tone="bad" icon="cross" text={labels.someWrong(wrong)} />}
-			{wrong.length === 0 && done.length > 0 && <Badge tone="good" icon="check" text={labels.allRight(done.length)} />}
-			{done.length === 0 && <Badge tone="quiet" icon="wait" text={labels.none} />}
+			{wrong.length === 0 && completed.length > 0 && <Badge tone="good" icon="check" text={labels.allRight(completed.length)} />}
+			{completed.length === 0 && <Badge tone="quiet" icon="wait" text={labels.none} />}
 			<span className="soft">{labels.all(formatMoney(bank.opening))}</span>
 		</StatusLine>
 	);
@@ -120,18 +120,18 @@ function Snapshots({ snapshots }: { readonly snapshots: readonly SnapshotRow[] }
 			label={labels.snapshots}
 			head={labels.snapshot}
 			columns={[
-				{ id: "verdict", title: labels.columns.result, isWide: true },
+				{ id: "result", title: labels.columns.result, isWide: true },
 				{ id: "accounts", title: labels.columns.accounts, isNumber: true },
-				{ id: "underway", title: labels.columns.inFlight, isNumber: true },
+				{ id: "inFlight", title: labels.columns.inFlight, isNumber: true },
 				{ id: "sum", title: labels.columns.sum, isNumber: true },
 			]}
 			rows={snapshots.map((row) => ({
 				id: String(row.snapshot),
 				title: row.snapshot,
 				cells: {
-					verdict: <ResultBadge row={row} />,
+					result: <ResultBadge row={row} />,
 					accounts: formatMoney(row.balances),
-					underway: formatMoney(row.inFlight),
+					inFlight: formatMoney(row.inFlight),
 					sum: formatMoney(row.balances + row.inFlight),
 				},
 				...(checkSnapshot(row) === "wrong" ? { look: "bad" as const } : {}),

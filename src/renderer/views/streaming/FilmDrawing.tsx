@@ -19,7 +19,7 @@ const labelledPartUsMin = 2_600_000;
 
 export function FilmDrawing({ run }: DrawingProps): ReactElement {
 	const facts = useRunFacts(run, streamingFacts);
-	const view = useStore(run.store, ({ shown }) => shown?.view);
+	const view = useStore(run.store, ({ shown: visibleParts }) => visibleParts?.view);
 	const nowUs = useStore(run.store, (state) => Math.floor(shownUs(state) / 100_000) * 100_000);
 	const { plan } = run;
 	const model = useMemo(() => {
@@ -78,14 +78,14 @@ function Timeline({ model: { parts, nowUs, bufferedUs, cities } }: { readonly mo
 	const fromUs = Math.max(0, nowUs - beforeUs);
 	const lengthUs = beforeUs + afterUs;
 	const ratioAt = (us: number): number => Math.min(1, Math.max(0, (us - fromUs) / lengthUs));
-	const shown = parts.filter((part) => ratioAt(part.toUs) > ratioAt(part.fromUs));
+	const visibleParts = parts.filter((part) => ratioAt(part.toUs) > ratioAt(part.fromUs));
 	const hasBuffer = bufferedUs >= 100_000;
 	const style = { "--now": ratioAt(nowUs), "--ahead": ratioAt(nowUs + bufferedUs) } as CSSProperties;
 	return (
 		<div className="film-line" style={style}>
 			<p className="film-ahead">{hasBuffer ? labels.buffer(bufferedUs) : labels.empty}</p>
 			<ol className="film-parts" aria-label={labels.line}>
-				{shown.map((part) => (
+				{visibleParts.map((part) => (
 					<Part
 						key={part.fromUs}
 						part={part}

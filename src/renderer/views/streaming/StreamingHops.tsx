@@ -76,12 +76,12 @@ function Route({ loaded, hops }: { readonly loaded: LoadedSegment; readonly hops
 
 /** A stacked bar of a segment's network, edge and origin time. */
 function LatencyBar({ loaded: { tryUs, edgeUs, originUs }, longestUs }: { readonly loaded: LoadedSegment; readonly longestUs: number }): ReactElement {
-	const all = [
+	const allParts = [
 		["road", Math.max(0, tryUs - edgeUs)],
 		["here", Math.max(0, edgeUs - originUs)],
 		["origin", originUs],
 	] as const;
-	const parts = all.filter(([, us]) => us > 0);
+	const parts = allParts.filter(([, us]) => us > 0);
 	return (
 		<span className="streaming-way">
 			{parts.map(([id, us]) => (

@@ -28,7 +28,7 @@ export function Player({ player }: { readonly player: PlayerState }): ReactEleme
 	const { name, film, phase, positionUs, lengthUs, bufferedUs, bufferMaxUs, stalls, stalledUs, server, index, segments } = player;
 	const lowQualityCount = segments.filter(({ rendition }) => rendition > 0).length;
 	const badge = phaseBadges[phase] ?? { tone: "quiet", icon: "pause" };
-	const isLow = phase === "stalled" || (phase === "playing" && bufferedUs < bufferMaxUs / 3 && positionUs + bufferedUs < lengthUs);
+	const isBufferLow = phase === "stalled" || (phase === "playing" && bufferedUs < bufferMaxUs / 3 && positionUs + bufferedUs < lengthUs);
 	return (
 		<>
 			<StatusLine>
@@ -52,7 +52,7 @@ export function Player({ player }: { readonly player: PlayerState }): ReactEleme
 						label={labels.buffer}
 						ratio={bufferMaxUs === 0 ? 0 : bufferedUs / bufferMaxUs}
 						text={labels.bufferText(bufferedUs)}
-						tone={isLow ? "bad" : "good"}
+						tone={isBufferLow ? "bad" : "good"}
 					/>
 				</div>
 				<Strip player={player} />
@@ -69,18 +69,18 @@ interface Cell {
 	readonly stall: Stall | undefined;
 }
 
-function cellsOf({ segments, positionUs, lengthUs, stallsAt }: PlayerState): readonly Cell[] {
+function buildCells({ segments, positionUs, lengthUs, stallsAt }: PlayerState): readonly Cell[] {
 	const loadedCount = Math.max(1, ...segments.map(({ segment }) => segment + 1));
 	// Segments have equal length: one second by default, or shorter if more segments have been loaded than that implies.
 	const count = lengthUs === 0 ? loadedCount : Math.max(loadedCount, Math.round(lengthUs / 1_000_000));
-	const step = Math.max(1, Math.ceil(count / cellsMax));
+	const segmentsPerCell = Math.max(1, Math.ceil(count / cellsMax));
 	const segmentUs = lengthUs / count;
-	return Array.from({ length: Math.ceil(count / step) }, (_, cell): Cell => {
-		const segment = cell * step;
-		const [fromUs, toUs] = [segment * segmentUs, (segment + step) * segmentUs];
+	return Array.from({ length: Math.ceil(count / segmentsPerCell) }, (_, cell): Cell => {
+		const segment = cell * segmentsPerCell;
+		const [fromUs, toUs] = [segment * segmentUs, (segment + segmentsPerCell) * segmentUs];
 		return {
 			segment,
-			loaded: segments.find((loaded) => loaded.segment >= segment && loaded.segment < segment + step),
+			loaded: segments.find((loaded) => loaded.segment >= segment && loaded.segment < segment + segmentsPerCell),
 			isPlayed: positionUs >= toUs,
 			stall: stallsAt.find((stall) => stall.positionUs >= fromUs && stall.positionUs < toUs),
 		};
@@ -93,7 +93,7 @@ function Strip({ player }: { readonly player: PlayerState }): ReactElement {
 	return (
 		<div className="streaming-film">
 			<ol className="streaming-strip" aria-label={`${labels.strip}: ${labels.stripSummary(servers)}`} style={style}>
-				{cellsOf(player).map((cell) => (
+				{buildCells(player).map((cell) => (
 					<FilmCell key={cell.segment} cell={cell} servers={servers} />
 				))}
 			</ol>
@@ -101,7 +101,7 @@ function Strip({ player }: { readonly player: PlayerState }): ReactElement {
 				items={[
 					...servers.map((server) => ({
 						id: server,
-						sign: <span className={`streaming-cell is-seen ${serverClassOf(servers, server)}`} />,
+						sign: <span className={`streaming-cell is-seen ${serverStyleClass(servers, server)}`} />,
 						text: labels.servedBy(server, segments.filter(({ from }) => from === server).length),
 					})),
 					{ id: "waiting", sign: <span className="streaming-cell look-0" />, text: labels.waiting },
@@ -126,7 +126,7 @@ const FilmCell = memoRow(function FilmCell({
 	readonly servers: readonly string[];
 }): ReactElement {
 	const highlight = useHighlight(loaded === undefined ? noEvents : stall === undefined ? loaded.index : [loaded.index, stall.index]);
-	const serverClass = loaded === undefined ? "is-missing" : serverClassOf(servers, loaded.from);
+	const serverClass = loaded === undefined ? "is-missing" : serverStyleClass(servers, loaded.from);
 	const qualityClass = (loaded?.rendition ?? 0) > 0 ? "is-poorer" : "";
 	const text = loaded === undefined ? labels.notLoaded : labels.source(loaded.from, loaded.kilobitsPerSecond, loaded.rendition);
 	return (
@@ -137,6 +137,6 @@ const FilmCell = memoRow(function FilmCell({
 	);
 });
 
-function serverClassOf(servers: readonly string[], server: string): string {
+function serverStyleClass(servers: readonly string[], server: string): string {
 	return `look-${Math.max(0, servers.indexOf(server)) % serverStyles}`;
 }

@@ -60,7 +60,7 @@ export function Caches({ caches }: { readonly caches: readonly CacheState[] }): 
 				columns={[
 					{ id: "hits", title: cacheColumns.hits, isWide: true },
 					{ id: "counts", title: cacheColumns.counts, isNumber: true },
-					{ id: "room", title: cacheColumns.room, isNumber: true },
+					{ id: "usage", title: cacheColumns.room, isNumber: true },
 				]}
 				rows={caches.map((cache) => ({
 					id: cache.name,
@@ -70,7 +70,7 @@ export function Caches({ caches }: { readonly caches: readonly CacheState[] }): 
 					cells: {
 						hits: cache.status === "up" ? <Hits cache={cache} /> : <StatusBadge status={cache.status} />,
 						counts: labels.counts(cache),
-						room: cache.status === "up" ? labels.ratioText(cache.bytes / Math.max(1, cache.capacityBytes)) : "",
+						usage: cache.status === "up" ? labels.ratioText(cache.bytes / Math.max(1, cache.capacityBytes)) : "",
 					},
 				}))}
 			/>

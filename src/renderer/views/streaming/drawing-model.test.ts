@@ -57,7 +57,13 @@ test("a stall shifts later parts and grows while playback is stopped", () => {
 	expect(stopped).toMatchObject({ screen: "stopped", stalledUs: 500_000, nowUs: 4.5 * second });
 	expect(stopped.parts.at(-1)).toEqual({ fromUs: 4 * second, toUs: 4.5 * second, city: null, isPlayed: true });
 
-	const later = { ...player, positionUs: 5 * second, bufferedUs: second, stalledUs: 900_000, stallsAt: [{ index: 1, positionUs: 4 * second, us: 900_000 }] };
+	const later: PlayerState = {
+		...player,
+		positionUs: 5 * second,
+		bufferedUs: second,
+		stalledUs: 900_000,
+		stallsAt: [{ index: 1, positionUs: 4 * second, us: 900_000 }],
+	};
 	const model = buildFilmModel({ plan, view: undefined, player: later, sinceUs: 0 });
 	expect(model.parts).toEqual([
 		{ fromUs: 0, toUs: 4 * second, city: "Chicago", isPlayed: true },

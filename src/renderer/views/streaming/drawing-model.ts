@@ -48,7 +48,7 @@ const screens: { readonly [phase: string]: FilmModel["screen"] } = { playing: "p
 
 export function buildFilmModel({ plan, view, player, sinceUs }: FilmInput): FilmModel {
 	const source = player?.segments.at(-1)?.from ?? "";
-	const cities = citiesOf(plan, view, source);
+	const cities = listCities(plan, view, source);
 	if (player === undefined) return { screen: "starting", positionUs: 0, bufferedUs: 0, stalledUs: 0, nowUs: 0, parts: [], cities };
 	const screen = screens[player.phase] ?? "starting";
 	// The player publishes twice a second, so extrapolate playback or the stall.
@@ -57,32 +57,32 @@ export function buildFilmModel({ plan, view, player, sinceUs }: FilmInput): Film
 	const positionUs = player.positionUs + playedUs;
 	const stalledUs = player.stalledUs + waitedUs;
 	const finishedStallsUs = player.stallsAt.reduce((sum, { us }) => sum + us, 0);
-	const gaps = [...player.stallsAt, ...(stalledUs > finishedStallsUs ? [{ positionUs, us: stalledUs - finishedStallsUs }] : [])];
+	const stalls: TimelineInput["gaps"] = [...player.stallsAt, ...(stalledUs > finishedStallsUs ? [{ positionUs, us: stalledUs - finishedStallsUs }] : [])];
 	return {
 		screen,
 		positionUs,
 		bufferedUs: player.bufferedUs - playedUs,
 		stalledUs,
 		nowUs: positionUs + stalledUs,
-		parts: mergeAdjacent(partsOf(player, { plan, positionUs, gaps })),
+		parts: mergeAdjacent(buildTimelineParts(player, { plan, positionUs, gaps: stalls })),
 		cities,
 	};
 }
 
 /** The cities that have edge servers. */
-function citiesOf(plan: Plan, view: ProjectionSnapshot | undefined, source: string): readonly FilmCity[] {
+function listCities(plan: Plan, view: ProjectionSnapshot | undefined, source: string): readonly FilmCity[] {
 	const edges = plan.nodes.flatMap(({ services }, node) => (services.some(({ service }) => service === "edge") ? [node] : []));
-	const names = [...new Set(edges.map((node) => cityOf(plan, plan.nodes[node]?.name ?? "")))];
+	const names = [...new Set(edges.map((node) => cityName(plan, plan.nodes[node]?.name ?? "")))];
 	const isDown = (node: number): boolean => view !== undefined && view.virtualUs > 0 && view.nodes[node]?.status === "down";
 	return names.map((name) => ({
 		name,
-		isDown: edges.filter((node) => cityOf(plan, plan.nodes[node]?.name ?? "") === name).every(isDown),
-		isSource: source !== "" && cityOf(plan, source) === name,
+		isDown: edges.filter((node) => cityName(plan, plan.nodes[node]?.name ?? "") === name).every(isDown),
+		isSource: source !== "" && cityName(plan, source) === name,
 	}));
 }
 
 /** The server's region in title case, or its name if it has no region. */
-function cityOf({ nodes, regions }: Plan, server: string): string {
+function cityName({ nodes, regions }: Plan, server: string): string {
 	const region = regions[nodes.find(({ name }) => name === server)?.region ?? -1];
 	return region === undefined ? server : region.replace(/(^|-)[a-z]/g, (start) => start.replace("-", " ").toUpperCase());
 }
@@ -94,22 +94,22 @@ interface TimelineInput {
 }
 
 /** Stops at the first missing segment, because later ones cannot be played yet. */
-function partsOf({ segments, lengthUs }: PlayerState, { plan, positionUs, gaps }: TimelineInput): readonly FilmPart[] {
+function buildTimelineParts({ segments, lengthUs }: PlayerState, { plan, positionUs, gaps }: TimelineInput): readonly FilmPart[] {
 	const loadedCount = Math.max(1, ...segments.map(({ segment }) => segment + 1));
 	const segmentUs = lengthUs === 0 ? 1_000_000 : lengthUs / Math.max(loadedCount, Math.round(lengthUs / 1_000_000));
-	const stallsBeforeUs = (filmUs: number): number => gaps.reduce((sum, gap) => sum + (gap.positionUs <= filmUs ? gap.us : 0), 0);
+	const stallsBeforeUs = (filmUs: number): number => gaps.reduce((sum, stall) => sum + (stall.positionUs <= filmUs ? stall.us : 0), 0);
 	const parts: FilmPart[] = [];
 	for (const [index, { segment, from }] of segments.entries()) {
 		if (segment !== index) break;
 		const [fromUs, toUs] = [segment * segmentUs, (segment + 1) * segmentUs];
-		const city = cityOf(plan, from);
+		const city = cityName(plan, from);
 		const cutUs = Math.min(toUs, Math.max(fromUs, positionUs));
 		if (cutUs > fromUs) parts.push({ fromUs: fromUs + stallsBeforeUs(fromUs), toUs: cutUs + stallsBeforeUs(fromUs), city, isPlayed: true });
 		if (toUs > cutUs) parts.push({ fromUs: cutUs + stallsBeforeUs(cutUs), toUs: toUs + stallsBeforeUs(cutUs), city, isPlayed: false });
 	}
-	for (const gap of gaps) {
-		const toUs = gap.positionUs + stallsBeforeUs(gap.positionUs);
-		parts.push({ fromUs: toUs - gap.us, toUs, city: null, isPlayed: true });
+	for (const stall of gaps) {
+		const toUs = stall.positionUs + stallsBeforeUs(stall.positionUs);
+		parts.push({ fromUs: toUs - stall.us, toUs, city: null, isPlayed: true });
 	}
 	return parts.sort((a, b) => a.fromUs - b.fromUs || a.toUs - b.toUs);
 }

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { tinyPlan } from "../../../../test/support/tiny-plan.ts";
 import { audienceStated, cacheStated, filmStalled, playerStated, segmentLoaded, serverChecked } from "../../../os/edge/fact-names.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
-import { audiencesOf, cachesOf, hopsOf, playersOf, serverHealthOf, streamingFacts } from "./model.ts";
+import { audiencesOf, cachesOf, hopsOf, type LoadedSegment, playersOf, serverHealthOf, streamingFacts } from "./model.ts";
 
 const idle = { services: ["player"] };
 const plan = {
@@ -45,7 +45,16 @@ test("a player shows only the current film's segments and stalls, in playback or
 });
 
 test("a segment's route lists the front door, edge and origin, each with its self time", () => {
-	const common = { segment: 0, from: "door", tries: 1, did: "miss", tryUs: 173_000, rendition: 0, kilobitsPerSecond: 0, index: 0 };
+	const common: Omit<LoadedSegment, "edge" | "edgeUs" | "originUs" | "origin"> = {
+		segment: 0,
+		from: "door",
+		tries: 1,
+		did: "miss",
+		tryUs: 173_000,
+		rendition: 0,
+		kilobitsPerSecond: 0,
+		index: 0,
+	};
 	const routes = [
 		hopsOf({ ...common, edge: "edge", edgeUs: 28_000, originUs: 12_000, origin: "origin" }, "laptop"),
 		hopsOf({ ...common, from: "edge", edge: "edge", did: "hit", edgeUs: 500, originUs: 0, origin: "" }, "laptop"),

@@ -14,7 +14,7 @@ export interface LoadedSegment {
 	readonly tries: number;
 	/** Duration of the successful attempt. */
 	readonly tryUs: number;
-	/** The edge that answered, its cache result (`did`), and the time at the edge and origin; "" and 0 where not involved. */
+	/** The edge that answered, its cache result, and the time at the edge and origin; "" and 0 where not involved. */
 	readonly edge: string;
 	readonly did: string;
 	readonly edgeUs: number;
@@ -31,6 +31,7 @@ export interface LoadedSegment {
 /** A node on a segment's route, with its self time, which excludes later hops. */
 export interface Hop {
 	readonly at: string;
+	/** "road" (network time, on the player), "passed" (forwarded), a cache result, or "read" (from the origin's disk). */
 	readonly did: string;
 	/** Null for a forwarding node, whose time is counted as network time. */
 	readonly selfUs: number | null;
@@ -71,6 +72,7 @@ export interface CacheState {
 	readonly bytes: number;
 	readonly capacityBytes: number;
 	readonly hits: number;
+	/** Requests that waited for a pending fetch of the same segment. */
 	readonly joined: number;
 	readonly misses: number;
 	/** Share of requests that did not reach the origin; null before the first request. */
@@ -94,7 +96,7 @@ export function playersOf(props: ModelInput): readonly PlayerState[] {
 	const segments = entriesOf(props, segmentLoaded);
 	const stalls = entriesOf(props, filmStalled);
 	return entriesOf(props, playerStated)
-		.map((state) => playerOf(state, { segments, stalls, name: props.plan.nodes[state.node]?.name ?? "" }))
+		.map((state) => readPlayer(state, { segments, stalls, name: props.plan.nodes[state.node]?.name ?? "" }))
 		.sort((a, b) => a.node - b.node);
 }
 
@@ -104,10 +106,10 @@ interface PlayerFacts {
 	readonly name: string;
 }
 
-function playerOf({ node, value, index }: TypedEntry<typeof playerStated>, facts: PlayerFacts): PlayerState {
-	const play = textIn(value, "play");
+function readPlayer({ node, value, index }: TypedEntry<typeof playerStated>, facts: PlayerFacts): PlayerState {
+	const playbackId = textIn(value, "play");
 	const isOfCurrentPlay = (entry: TypedEntry<typeof segmentLoaded | typeof filmStalled>): boolean =>
-		entry.node === node && textIn(entry.value, "play") === play;
+		entry.node === node && textIn(entry.value, "play") === playbackId;
 	const segments = facts.segments
 		.filter(isOfCurrentPlay)
 		.map(toSegment)
@@ -128,7 +130,7 @@ function playerOf({ node, value, index }: TypedEntry<typeof playerStated>, facts
 		segments,
 		stallsAt: facts.stalls
 			.filter(isOfCurrentPlay)
-			.map((stall) => ({ index: stall.index, positionUs: numberIn(stall.value, "positionUs"), us: numberIn(stall.value, "us") })),
+			.map((stall): Stall => ({ index: stall.index, positionUs: numberIn(stall.value, "positionUs"), us: numberIn(stall.value, "us") })),
 		servers: [...new Set(segments.map(({ from }) => from))],
 	};
 }
@@ -165,12 +167,12 @@ export function hopsOf({ from, edge, did, tryUs, edgeUs, originUs, origin }: Loa
 
 export function cachesOf(props: ModelInput): readonly CacheState[] {
 	return entriesOf(props, cacheStated)
-		.map(({ node, value, index }) => {
+		.map(({ node, value, index }): CacheState => {
 			const [hits, joined, misses] = [numberIn(value, "hits"), numberIn(value, "joined"), numberIn(value, "misses")];
 			const requests = hits + joined + misses;
-			const common = { node, name: props.plan.nodes[node]?.name ?? "", status: props.statusOf(node), policy: textIn(value, "policy"), index };
+			const common = { node, name: props.plan.nodes[node]?.name ?? "", status: props.statusOf(node), policy: textIn(value, "policy") };
 			const usage = { bytes: numberIn(value, "bytes"), capacityBytes: numberIn(value, "capacityBytes") };
-			return { ...common, ...usage, hits, joined, misses, ratio: requests === 0 ? null : (hits + joined) / requests };
+			return { ...common, ...usage, index, hits, joined, misses, ratio: requests === 0 ? null : (hits + joined) / requests };
 		})
 		.sort((a, b) => a.node - b.node);
 }
@@ -183,8 +185,14 @@ export function serverHealthOf(props: ModelInput): readonly ServerHealth[] {
 	const namesOf = (entries: readonly FactEntry[]): readonly string[] => entries.map(({ node }) => props.plan.nodes[node]?.name ?? "");
 	const indexesOf = (entries: readonly FactEntry[]): readonly number[] => entries.map(({ index }) => index);
 	return servers.map((server): ServerHealth => {
-		const [well, notWell] = [reportsFor(server, true), reportsFor(server, false)];
-		return { server, healthy: namesOf(well), unhealthy: namesOf(notWell), healthyIndexes: indexesOf(well), unhealthyIndexes: indexesOf(notWell) };
+		const [healthyReports, unhealthyReports] = [reportsFor(server, true), reportsFor(server, false)];
+		return {
+			server,
+			healthy: namesOf(healthyReports),
+			unhealthy: namesOf(unhealthyReports),
+			healthyIndexes: indexesOf(healthyReports),
+			unhealthyIndexes: indexesOf(unhealthyReports),
+		};
 	});
 }
 
@@ -199,13 +207,15 @@ export interface AudienceState {
 }
 
 export function audiencesOf(props: ModelInput): readonly AudienceState[] {
-	return entriesOf(props, audienceStated).map(({ node, value, index }) => ({
-		name: props.plan.nodes[node]?.name ?? "",
-		viewers: numberIn(value, "viewers"),
-		playing: numberIn(value, "playing"),
-		stalled: numberIn(value, "stalled"),
-		finished: numberIn(value, "finished"),
-		stalls: numberIn(value, "stalls"),
-		index,
-	}));
+	return entriesOf(props, audienceStated).map(
+		({ node, value, index }): AudienceState => ({
+			name: props.plan.nodes[node]?.name ?? "",
+			viewers: numberIn(value, "viewers"),
+			playing: numberIn(value, "playing"),
+			stalled: numberIn(value, "stalled"),
+			finished: numberIn(value, "finished"),
+			stalls: numberIn(value, "stalls"),
+			index,
+		}),
+	);
 }

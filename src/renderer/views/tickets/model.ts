@@ -23,6 +23,6 @@ export function clientsOf(props: Pick<ViewProps, "plan" | "facts" | "statusOf" |
 	for (const { text } of received) counts.set(text, (counts.get(text) ?? 0) + 1);
 	return membersOf(props, "ticket-client").map((member) => ({
 		...member,
-		tickets: received.filter(({ node }) => node === member.node).map(({ text, index }) => ({ text, index, isRepeated: (counts.get(text) ?? 0) > 1 })),
+		tickets: received.filter(({ node }) => node === member.node).map(({ text, index }): Ticket => ({ text, index, isRepeated: (counts.get(text) ?? 0) > 1 })),
 	}));
 }

@@ -24,22 +24,22 @@ function TicketsView(props: ViewProps): ReactElement {
 	const clients = clientsOf(props);
 	const tickets = clients.flatMap((client) => client.tickets);
 	if (tickets.length === 0) return <EmptyView />;
-	const repeated = new Set(tickets.filter(({ isRepeated }) => isRepeated).map(({ text }) => text));
+	const duplicates = new Set(tickets.filter(({ isRepeated }) => isRepeated).map(({ text }) => text));
 	return (
 		<div className="view">
 			<StatusLine>
-				{repeated.size === 0 ? (
+				{duplicates.size === 0 ? (
 					<Badge tone="good" icon="check" text={labels.allDifferent(tickets.length)} />
 				) : (
-					<Badge tone="bad" icon="cross" text={labels.repeated(repeated.size)} />
+					<Badge tone="bad" icon="cross" text={labels.repeated(duplicates.size)} />
 				)}
 			</StatusLine>
-			<Grid label={labels.title} head={labels.client} columns={columns} rows={clients.map(rowOf)} />
+			<Grid label={labels.title} head={labels.client} columns={columns} rows={clients.map(toRow)} />
 		</div>
 	);
 }
 
-const rowOf = ({ name, isAlive, tickets }: Client): GridRow => ({
+const toRow = ({ name, isAlive, tickets }: Client): GridRow => ({
 	id: name,
 	title: name,
 	...(!isAlive && { look: "dim" }),
