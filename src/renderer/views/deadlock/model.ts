@@ -33,14 +33,14 @@ export function waitersOf(props: ModelInput): readonly Waiter[] {
 	const edges = members.map(({ node }, memberIndex) => {
 		const requested = indexOrNull(numberIn(requestFacts.get(node)?.value, "resource", -1));
 		const holder = requested === null ? null : (holders[requested] ?? null);
-		return { wanted: requested, waitsFor: holder === memberIndex ? null : holder };
+		return { requested, waitsFor: holder === memberIndex ? null : holder };
 	});
 	const inCycle = new Set(findCycles(edges.map(({ waitsFor }) => waitsFor)).flat());
 	return members.map(
 		(member, memberIndex): Waiter => ({
 			...member,
 			holds: holders.flatMap((holder, resource) => (holder === memberIndex ? [resource] : [])),
-			wants: edges[memberIndex]?.wanted ?? null,
+			wants: edges[memberIndex]?.requested ?? null,
 			waitsFor: edges[memberIndex]?.waitsFor ?? null,
 			isInCycle: inCycle.has(memberIndex),
 			sinceUs: requestFacts.get(member.node)?.atUs ?? 0,

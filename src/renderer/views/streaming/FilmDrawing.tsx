@@ -19,7 +19,7 @@ const labelledPartUsMin = 2_600_000;
 
 export function FilmDrawing({ run }: DrawingProps): ReactElement {
 	const facts = useRunFacts(run, streamingFacts);
-	const view = useStore(run.store, ({ shown: visibleParts }) => visibleParts?.view);
+	const view = useStore(run.store, ({ shown }) => shown?.view);
 	const nowUs = useStore(run.store, (state) => Math.floor(shownUs(state) / 100_000) * 100_000);
 	const { plan } = run;
 	const model = useMemo(() => {
