@@ -9,7 +9,7 @@ import { parseArgs } from "node:util";
 import { tryParseDurationUs } from "../src/shared/units.ts";
 import type { ServiceUnderTest } from "../test/faults/cluster.ts";
 import { type Fault, runUnderFaults } from "../test/faults/run.ts";
-import { type Failure, kindOf, reproCommand, search, shrink } from "../test/faults/search.ts";
+import { type Failure, problemKind, reproCommand, search, shrink } from "../test/faults/search.ts";
 import { servicesNotTested, servicesUnderTest } from "../test/faults/services.ts";
 
 const usage = `npm run faults -- SERVICE... [--seeds 2000] [--from 1] [--parts 1]
@@ -106,7 +106,7 @@ function searchAsWorker({ services, from, seeds, parts }: Settings, part: number
 		for (let seed = from + part; seed < from + seeds; seed += parts) {
 			const failure = search(service, seed);
 			if (failure === null) continue;
-			const kind = `${service.name} ${kindOf(failure.problems[0] ?? "")}`;
+			const kind = `${service.name} ${problemKind(failure.problems[0] ?? "")}`;
 			const report: FailureReport = { service: service.name, failure: seenKinds.has(kind) ? failure : shrink(service, failure) };
 			seenKinds.add(kind);
 			process.send?.(report);
@@ -126,7 +126,7 @@ async function searchInParallel(service: ServiceUnderTest, { from, seeds, parts 
 	for (const child of children) {
 		child.on("message", (message) => {
 			const report = message as FailureReport;
-			const kind = kindOf(report.failure.problems[0] ?? "");
+			const kind = problemKind(report.failure.problems[0] ?? "");
 			const failedSeeds = seedsByKind.get(kind) ?? [];
 			if (failedSeeds.length === 0) printFailure(report);
 			seedsByKind.set(kind, [...failedSeeds, report.failure.seed]);
@@ -144,7 +144,7 @@ async function searchInParallel(service: ServiceUnderTest, { from, seeds, parts 
 
 function printUsage(): void {
 	print(usage);
-	for (const { name, excluded } of servicesUnderTest) print(`  ${name.padEnd(18)} excluded: ${excluded}`);
+	for (const { name, excludedFaults } of servicesUnderTest) print(`  ${name.padEnd(18)} excluded: ${excludedFaults}`);
 	print("Not tested:");
 	for (const [name, reason] of Object.entries(servicesNotTested)) print(`  ${name.padEnd(18)} ${reason}`);
 }

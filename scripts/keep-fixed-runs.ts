@@ -5,7 +5,7 @@
  */
 import { parseArgs } from "node:util";
 import { fixedPlans } from "../test/support/fixed-plans.ts";
-import { adviceFor, type Change, detectChange, isVersionBumped, recordRelease, storedRuns, storeRun, versions } from "../test/support/fixed-runs.ts";
+import { type Change, detectChange, formatAdvice, isVersionBumped, recordRelease, storedRuns, storeRun, versions } from "../test/support/fixed-runs.ts";
 
 const { values } = parseArgs({ options: { part: { type: "string" }, release: { type: "boolean" } } });
 const print = (line: string): void => void process.stdout.write(`${line}\n`);
@@ -26,7 +26,7 @@ for (const run of Object.keys(fixedPlans)) {
 }
 const [first, ...others] = rejected;
 if (first !== undefined) {
-	print(adviceFor(first));
+	print(formatAdvice(first));
 	if (others.length > 0) print(`Also changed: ${others.map(({ run, parts }) => `${run} (${parts.join(" or ")})`).join(", ")}`);
 	process.exitCode = 1;
 }

@@ -71,7 +71,7 @@ async function bootNodes(): Promise<Cost> {
 	for (const node of nodes) executor.boot(firstBootInput(plan, node));
 	executor.runWindow(nodes, 1, Number.POSITIVE_INFINITY);
 	const cost = stop();
-	if (nodes.some((node) => executor.result(node).handlers !== 1)) throw new Error("a node did not boot");
+	if (nodes.some((node) => executor.result(node).handlerCount !== 1)) throw new Error("a node did not boot");
 	executor.close();
 	await executor.closed;
 	return cost;

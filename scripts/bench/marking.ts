@@ -9,8 +9,8 @@ import { openSession } from "../../src/main/session-store/reader.ts";
 import { SessionWriter } from "../../src/main/session-store/writer.ts";
 import type { AssignmentKey } from "../../src/shared/assignment/assignment.ts";
 import { type HandIn, handInField } from "../../src/shared/assignment/hand-in.ts";
-import { casesOf } from "../../src/shared/assignment/student.ts";
-import { hashOf } from "../../src/shared/lesson/shuffle.ts";
+import { assignCases } from "../../src/shared/assignment/student.ts";
+import { stableHash } from "../../src/shared/lesson/shuffle.ts";
 import { createHandIn, makeTestAssignment } from "../../test/support/assignment.ts";
 import { runProgram } from "./lab-child.ts";
 import { type BenchResult, printResult, rounded } from "./result.ts";
@@ -34,7 +34,7 @@ lab: split-brain
 ::run[Start]{until=24s}
 ${Array.from({ length: runCount }, (_, run) => `\n## After run ${run + 1}\n\n${questionText(run + 1)}${run + 1 < runCount ? `\n::run[Start]{until=24s commands="${23_990 - run}ms cut server-1 server-2"}\n` : ""}`).join("")}`;
 
-const studentSeed = ({ assignment }: AssignmentKey, name: string): number => casesOf(assignment, { name, number: "" })[0]?.seed ?? 0;
+const studentSeed = ({ assignment }: AssignmentKey, name: string): number => assignCases(assignment, { name, number: "" })[0]?.seed ?? 0;
 
 /** Creates a student's hand-in. Only the first for each seed is simulated; the rest are copies under another name. */
 function addHandIn(key: AssignmentKey, folder: string, pathsBySeed: Map<number, string>, name: string): void {
@@ -51,7 +51,7 @@ function addHandIn(key: AssignmentKey, folder: string, pathsBySeed: Map<number, 
 	const handIn = session.field(handInField) as unknown as HandIn;
 	session.close();
 	const writer = SessionWriter.open(path);
-	writer.annotations.setField(handInField, { ...handIn, student: { name, number: "" }, work: hashOf(name).toString(16).padStart(16, "0") });
+	writer.annotations.setField(handInField, { ...handIn, student: { name, number: "" }, work: stableHash(name).toString(16).padStart(16, "0") });
 	writer.close();
 }
 

@@ -7,7 +7,7 @@
 import { assert } from "../shared/errors.ts";
 import type { ClockModel } from "../shared/plan.ts";
 import { usMax } from "../shared/units.ts";
-import { belowOf, type Philox, purposes } from "./random.ts";
+import { type Philox, purposes, wordToIntBelow } from "./random.ts";
 
 const million = 1_000_000;
 /** The triangle wave of a periodic model is approximated by this many constant steps per period. */
@@ -99,7 +99,7 @@ export class DriftCursor {
 	}
 
 	/** Permanently overrides the model's drift from `atUs` on. */
-	force(driftPpm: number, atUs: number): void {
+	overrideDrift(driftPpm: number, atUs: number): void {
 		assertDrift(driftPpm);
 		this.oscillatorAt(atUs);
 		this.#moveStart(atUs);
@@ -117,7 +117,7 @@ export class DriftCursor {
 	 * Earliest time at which the oscillator reaches a reading that the segment `covers`. Returns the segment's start for earlier
 	 * readings, Infinity beyond `usMax`.
 	 */
-	firstAt(oscillatorUs: number): number {
+	earliestTimeUs(oscillatorUs: number): number {
 		const neededUs = oscillatorUs - this.#oscillatorUs;
 		if (neededUs <= 0) return this.#startUs;
 		const atUs = this.#startUs + shortestSpanUs(neededUs, this.#driftPpm, this.#remainder);
@@ -137,7 +137,7 @@ export class DriftCursor {
 			if (this.#model.kind === "periodic") this.#skipPeriods(Math.floor(neededUs / (this.#periodAdvanceUs + 1)) - 2);
 			this.#nextSegment();
 		}
-		return this.firstAt(oscillatorUs);
+		return this.earliestTimeUs(oscillatorUs);
 	}
 
 	#advanceTo(simulationUs: number): void {
@@ -192,7 +192,7 @@ export class DriftCursor {
 		if (model.kind === "periodic") return wavePpm(model.amplitudePpm, index % stepsPerPeriod);
 		if (model.kind !== "randomWalk" || index === 0) return 0;
 		this.#philox.draw(purposes.clock, this.#node, index, Math.floor(index / 4_294_967_296));
-		const nextPpm = previousPpm + belowOf(this.#philox.w0, 2 * model.stepPpm + 1) - model.stepPpm;
+		const nextPpm = previousPpm + wordToIntBelow(this.#philox.w0, 2 * model.stepPpm + 1) - model.stepPpm;
 		return Math.max(-model.limitPpm, Math.min(model.limitPpm, nextPpm));
 	}
 }

@@ -17,7 +17,7 @@ describe("models", () => {
 		const clock = createClock({ kind: "perfect", offsetUs: 500 }, 1_000);
 		expect([clock.monoUs(1_000), clock.wallUs(1_000)]).toEqual([0, 1_500]);
 		expect([clock.monoUs(3_000), clock.wallUs(3_000)]).toEqual([2_000, 3_500]);
-		expect(clock.trueAtMono(2_000)).toBe(3_000);
+		expect(clock.simulationUsAtMono(2_000)).toBe(3_000);
 		expect(clock.nextChangeUs(3_000)).toBe(Number.POSITIVE_INFINITY);
 	});
 
@@ -30,8 +30,8 @@ describe("models", () => {
 	test("timer deadlines are exact on a nearly stopped clock", () => {
 		const clock = createClock({ kind: "linear", offsetUs: 0, driftPpm: -999_999 });
 		expect(clock.monoUs(5 * million - 1)).toBe(4);
-		expect(clock.trueAtMono(5)).toBe(5 * million);
-		expect(clock.trueAtMono(usMax)).toBe(Number.POSITIVE_INFINITY);
+		expect(clock.simulationUsAtMono(5)).toBe(5 * million);
+		expect(clock.simulationUsAtMono(usMax)).toBe(Number.POSITIVE_INFINITY);
 	});
 
 	test("a periodic clock has zero skew after each period and maximum skew at half a period", () => {
@@ -98,7 +98,7 @@ describe("commands and reboots", () => {
 		clock.setDrift(-500_000, 10 * million);
 		expect(clock.monoUs(10 * million)).toBe(10_010_000);
 		expect(clock.monoUs(12 * million)).toBe(11_010_000);
-		expect(clock.trueAtMono(11_010_000)).toBe(12 * million);
+		expect(clock.simulationUsAtMono(11_010_000)).toBe(12 * million);
 		clock.setDrift(0, 12 * million);
 		expect(clock.monoUs(13 * million)).toBe(12_010_000);
 	});
@@ -153,21 +153,21 @@ describe("very long runs", () => {
 		{ kind: "randomWalk", offsetUs: 0, stepPpm: 1, limitPpm: 7, periodUs: million },
 	])("%j returns Infinity for readings beyond usMax", (model) => {
 		const clock = createClock(model, 5 * million);
-		expect(clock.trueAtMono(usMax)).toBe(Number.POSITIVE_INFINITY);
-		expect(clock.trueAtMono(Number.POSITIVE_INFINITY)).toBe(Number.POSITIVE_INFINITY);
+		expect(clock.simulationUsAtMono(usMax)).toBe(Number.POSITIVE_INFINITY);
+		expect(clock.simulationUsAtMono(Number.POSITIVE_INFINITY)).toBe(Number.POSITIVE_INFINITY);
 	});
 
 	test("a distant deadline on a slow clock is exact up to usMax and Infinity beyond it", () => {
 		const clock = createClock({ kind: "perfect", offsetUs: 0 });
 		clock.setDrift(-500_000, usMax - 4 * million - 1);
 		const monoUs = usMax - 4 * million - 1;
-		expect(clock.trueAtMono(monoUs + 2 * million)).toBe(usMax - 1);
-		expect(clock.trueAtMono(monoUs + 2 * million + 1)).toBe(Number.POSITIVE_INFINITY);
+		expect(clock.simulationUsAtMono(monoUs + 2 * million)).toBe(usMax - 1);
+		expect(clock.simulationUsAtMono(monoUs + 2 * million + 1)).toBe(Number.POSITIVE_INFINITY);
 	});
 
 	test("a periodic clock resolves deadlines just below usMax", () => {
 		const clock = createClock({ kind: "periodic", offsetUs: 0, amplitudePpm: 1_600, periodUs: 32 * million });
-		const lastUs = clock.trueAtMono(usMax - 20_000);
+		const lastUs = clock.simulationUsAtMono(usMax - 20_000);
 		expect(lastUs).toBeLessThanOrEqual(usMax);
 		expect(clock.monoUs(lastUs)).toBe(usMax - 20_000);
 	});
@@ -177,15 +177,15 @@ describe("very long runs", () => {
 		const periodBoundaryUs = Math.floor((2 * centuryUs) / (32 * million)) * 32 * million;
 		expect(clock.wallUs(periodBoundaryUs)).toBe(periodBoundaryUs);
 		expect(clock.wallUs(periodBoundaryUs + 16 * million)).toBe(periodBoundaryUs + 16 * million + 12_800);
-		expect(clock.trueAtMono(periodBoundaryUs + centuryUs)).toBeGreaterThan(periodBoundaryUs);
+		expect(clock.simulationUsAtMono(periodBoundaryUs + centuryUs)).toBeGreaterThan(periodBoundaryUs);
 	});
 
 	test("a random walk returns an earlier retry time when the look-ahead limit is reached", () => {
 		const clock = createClock({ kind: "randomWalk", offsetUs: 0, stepPpm: 10, limitPpm: 1_000, periodUs: 1_000 });
-		const retryAtUs = clock.trueAtMono(1_200 * million);
+		const retryAtUs = clock.simulationUsAtMono(1_200 * million);
 		expect(retryAtUs).toBeGreaterThan(900 * million);
 		expect(clock.monoUs(retryAtUs)).toBeLessThan(1_200 * million);
-		const exactUs = clock.trueAtMono(1_200 * million);
+		const exactUs = clock.simulationUsAtMono(1_200 * million);
 		expect(clock.monoUs(exactUs - 1)).toBe(1_200 * million - 1);
 		expect(clock.monoUs(exactUs)).toBe(1_200 * million);
 	});
@@ -271,7 +271,7 @@ describe("properties", () => {
 					if (driftOverride !== null && driftOverride[0] === index) for (const target of [clock, referenceClock]) target.setDrift(driftOverride[1], atUs);
 					const nowMonoUs = clock.monoUs(atUs);
 					const targetUs = nowMonoUs + 1 + (aheadUs % (index * 50_000 + 1));
-					const reachedUs = clock.trueAtMono(targetUs);
+					const reachedUs = clock.simulationUsAtMono(targetUs);
 					if (index === times.length - 1 && reachedUs !== Number.POSITIVE_INFINITY) {
 						expect(reachedUs).toBeGreaterThan(atUs);
 						expect(clock.monoUs(reachedUs - 1)).toBeLessThan(targetUs);

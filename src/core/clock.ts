@@ -75,10 +75,10 @@ export class NodeClock {
 	 * caller must retry.
 	 * @returns Infinity if the time is beyond `usMax`
 	 */
-	trueAtMono(monoUs: number): number {
+	simulationUsAtMono(monoUs: number): number {
 		const oscillatorUs = monoUs + this.#bootOscillatorUs;
 		if (!(oscillatorUs <= usMax)) return Number.POSITIVE_INFINITY;
-		if (this.#oscillator.covers(oscillatorUs)) return this.#oscillator.firstAt(oscillatorUs);
+		if (this.#oscillator.covers(oscillatorUs)) return this.#oscillator.earliestTimeUs(oscillatorUs);
 		this.#lookahead.restore(this.#oscillator.segment());
 		return this.#lookahead.seek(oscillatorUs);
 	}
@@ -98,7 +98,7 @@ export class NodeClock {
 
 	/** Overrides the model's drift from `atUs` on. */
 	setDrift(driftPpm: number, atUs: number): void {
-		this.#oscillator.force(driftPpm, atUs);
+		this.#oscillator.overrideDrift(driftPpm, atUs);
 	}
 
 	/** State for continuing the wall clock after a reboot. `simulationUs` must not precede an earlier read. */

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { DeliveryQueue } from "./delivery-queue.ts";
-import { InFlightMessage } from "./network/flight.ts";
+import { InFlightMessage } from "./network/in-flight-message.ts";
 
 function messageWithSequence(sequence: number): InFlightMessage {
 	return Object.assign(new InFlightMessage(), { sequence });
@@ -20,14 +20,14 @@ test("stays FIFO under any mix of push and dequeue", () => {
 					expected.push(sequence);
 				} else {
 					const count = Math.min(operation, expected.length);
-					queue.drop(count);
+					queue.dequeue(count);
 					expected = expected.slice(count);
 				}
 				expect(queue.length).toBe(expected.length);
 				expect(queue.first?.sequence).toBe(expected[0]);
 				expect(queue.toArray().map(({ sequence }) => sequence)).toEqual(expected);
 			}
-			queue.drop();
+			queue.dequeue();
 			expect([queue.length, queue.first, queue.toArray()]).toEqual([0, undefined, []]);
 		}),
 		{ seed: 1, numRuns: 200 },
@@ -37,5 +37,5 @@ test("stays FIFO under any mix of push and dequeue", () => {
 test("dequeuing more messages than are queued throws", () => {
 	const queue = new DeliveryQueue();
 	queue.push(messageWithSequence(1));
-	expect(() => queue.drop(2)).toThrow(/queue length/);
+	expect(() => queue.dequeue(2)).toThrow(/queue length/);
 });

@@ -24,7 +24,7 @@ export class DeliveryQueue {
 	}
 
 	/** Removes the oldest `count` messages (default: all). */
-	drop(count = this.length): void {
+	dequeue(count = this.length): void {
 		assert(count <= this.length, "count does not exceed the queue length");
 		for (let removed = 0; removed < count; removed++) this.#items[this.#head++] = undefined;
 		if (this.#head < this.#end) return;

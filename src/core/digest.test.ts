@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { DigestChain, digestOfBlock, toHex } from "./digest.ts";
+import { computeBlockDigest, DigestChain, toHex } from "./digest.ts";
 import { blockEvents } from "./log-sink.ts";
 
 const recordArbitrary = fc.array(fc.integer({ min: -2_147_483_648, max: 2_147_483_647 }), { minLength: 6, maxLength: 30 });
@@ -43,7 +43,7 @@ describe("the digest", () => {
 	test("chains blocks by SHA-256 over the previous value and the event hashes", () => {
 		const previous = new Uint8Array(32).fill(3);
 		const hashes = new Uint8Array(blockEvents * 8).fill(5);
-		expect(toHex(digestOfBlock(previous, hashes))).toBe(createHash("sha256").update(previous).update(hashes).digest("hex"));
+		expect(toHex(computeBlockDigest(previous, hashes))).toBe(createHash("sha256").update(previous).update(hashes).digest("hex"));
 	});
 
 	test("reading the value of an open block has no side effects", () => {

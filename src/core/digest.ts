@@ -28,7 +28,7 @@ export function toHex(bytes: Uint8Array): string {
 }
 
 /** Chain value of a block: SHA-256 over the previous chain value and the block's event hashes. */
-export function digestOfBlock(previous: Uint8Array, hashes: Uint8Array, hash: Sha256 = sha256): Uint8Array {
+export function computeBlockDigest(previous: Uint8Array, hashes: Uint8Array, hash: Sha256 = sha256): Uint8Array {
 	const input = new Uint8Array(previous.length + hashes.length);
 	input.set(previous);
 	input.set(hashes, previous.length);
@@ -54,7 +54,7 @@ export class DigestChain {
 	}
 
 	/** Number of events in the open (not yet full) block. */
-	get openCount(): number {
+	get openBlockEventCount(): number {
 		return this.#openBlockSize;
 	}
 
@@ -97,6 +97,6 @@ export class DigestChain {
 	/** Chain value over all events, including the open block. */
 	value(): Uint8Array {
 		if (this.#openBlockSize === 0) return this.#chain;
-		return digestOfBlock(this.#chain, this.#hashes.subarray(0, this.#openBlockSize * hashBytes), this.#sha256);
+		return computeBlockDigest(this.#chain, this.#hashes.subarray(0, this.#openBlockSize * hashBytes), this.#sha256);
 	}
 }

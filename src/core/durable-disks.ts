@@ -10,7 +10,7 @@ import { diskOperations } from "../shared/event-schema.ts";
 import type { Plan } from "../shared/plan.ts";
 import type { DriveImage } from "./executor.ts";
 import { type DiskOperation, DriveFiles, tornRecord } from "./node/drive-files.ts";
-import { type Philox, purposes, ratioOf } from "./random.ts";
+import { type Philox, purposes, wordToRatio } from "./random.ts";
 
 interface UnsyncedWrite {
 	readonly diskSequence: number;
@@ -21,8 +21,8 @@ interface UnsyncedWrite {
 
 interface MirroredDrive {
 	durable: DriveFiles;
-	pending: UnsyncedWrite[];
-	isDead: boolean;
+	unsynced: UnsyncedWrite[];
+	isFailed: boolean;
 }
 
 const writtenDriveOffset = offsetOf("diskWritten", "drive");
@@ -49,7 +49,7 @@ export class DurableDisks {
 	onWritten(node: number, words: Int32Array, start: number): void {
 		const [path, record] = decodeRange(fullRange(bodyOf(words, start))) as [string, Uint8Array];
 		const operation = diskOperations[words[start + writtenOperationOffset] as number] as DiskOperation;
-		this.#getOrCreateDrive(node, words[start + writtenDriveOffset] as number).pending.push({
+		this.#getOrCreateDrive(node, words[start + writtenDriveOffset] as number).unsynced.push({
 			diskSequence: words[start + writtenSequenceOffset] as number,
 			operation,
 			path,
@@ -60,8 +60,8 @@ export class DurableDisks {
 	/** A drive executes operations in order, so a sync makes all earlier writes durable. */
 	onSynced(node: number, words: Int32Array, start: number): void {
 		const drive = this.#getOrCreateDrive(node, words[start + syncedDriveOffset] as number);
-		for (const write of drive.pending) drive.durable.apply(write);
-		drive.pending = [];
+		for (const write of drive.unsynced) drive.durable.apply(write);
+		drive.unsynced = [];
 	}
 
 	/**
@@ -73,15 +73,15 @@ export class DurableDisks {
 		let lostCount = 0;
 		let tornCount = 0;
 		for (const [driveIndex, drive] of this.#drives[node] as Map<number, MirroredDrive>) {
-			for (const write of drive.pending) {
+			for (const write of drive.unsynced) {
 				this.#philox.draw(purposes.disk, (node << 12) | driveIndex, write.diskSequence, 1);
-				if (ratioOf(this.#philox.w0) < tornRatio && write.operation !== "remove") {
+				if (wordToRatio(this.#philox.w0) < tornRatio && write.operation !== "remove") {
 					drive.durable.apply({ ...write, record: tornRecord });
 					tornCount++;
-				} else if (ratioOf(this.#philox.w1) < 0.5) lostCount++;
+				} else if (wordToRatio(this.#philox.w1) < 0.5) lostCount++;
 				else drive.durable.apply(write);
 			}
-			drive.pending = [];
+			drive.unsynced = [];
 		}
 		return { lost: lostCount, torn: tornCount };
 	}
@@ -89,7 +89,7 @@ export class DurableDisks {
 	/** Erases the node's drives. Failed drives stay failed. */
 	wipe(node: number): void {
 		const drives = this.#drives[node] as Map<number, MirroredDrive>;
-		for (const [driveIndex, { isDead }] of drives) if (!isDead) drives.delete(driveIndex);
+		for (const [driveIndex, { isFailed }] of drives) if (!isFailed) drives.delete(driveIndex);
 		(this.#wipeCounts[node] as number)++;
 	}
 
@@ -97,12 +97,12 @@ export class DurableDisks {
 	fail(node: number, driveIndex: number): void {
 		const drive = this.#getOrCreateDrive(node, driveIndex);
 		drive.durable = new DriveFiles();
-		drive.pending = [];
-		drive.isDead = true;
+		drive.unsynced = [];
+		drive.isFailed = true;
 	}
 
-	isDead(node: number, driveIndex: number): boolean {
-		return this.#drives[node]?.get(driveIndex)?.isDead ?? false;
+	isFailed(node: number, driveIndex: number): boolean {
+		return this.#drives[node]?.get(driveIndex)?.isFailed ?? false;
 	}
 
 	/** Durable contents of each of the node's drives, in drive order. */
@@ -112,7 +112,7 @@ export class DurableDisks {
 		const generation = 1 + (this.#wipeCounts[node] ?? 0);
 		return Array.from({ length: count }, (_, driveIndex): DriveImage => {
 			const drive = drives.get(driveIndex);
-			if (drive?.isDead) return { files: [], isDead: true };
+			if (drive?.isFailed) return { files: [], isFailed: true };
 			return { files: drive?.durable.image().files ?? [], generation };
 		});
 	}
@@ -127,8 +127,8 @@ export class DurableDisks {
 				const files = drive.durable
 					.image()
 					.files.map(({ path, records }) => ({ path, records: records.map((record) => (record.length === 0 ? "(torn)" : decodeRange(fullRange(record)))) }));
-				if (drive.isDead) return { drive: driveIndex, dead: true, files, unsynced: [] };
-				return { drive: driveIndex, files, unsynced: drive.pending.map(({ operation, path }) => `${operation} ${path}`) };
+				if (drive.isFailed) return { drive: driveIndex, dead: true, files, unsynced: [] };
+				return { drive: driveIndex, files, unsynced: drive.unsynced.map(({ operation, path }) => `${operation} ${path}`) };
 			});
 	}
 
@@ -137,7 +137,7 @@ export class DurableDisks {
 		assert(drives !== undefined, `node ${node} exists`);
 		let drive = drives.get(driveIndex);
 		if (drive === undefined) {
-			drive = { durable: new DriveFiles(), pending: [], isDead: false };
+			drive = { durable: new DriveFiles(), unsynced: [], isFailed: false };
 			drives.set(driveIndex, drive);
 		}
 		return drive;

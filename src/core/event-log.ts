@@ -101,7 +101,7 @@ export class EventLog {
 
 	/** Sends the partial open block to the sinks. */
 	flush(): void {
-		if (this.#chain.openCount > 0) this.#emitBlock(this.#chain.value(), false);
+		if (this.#chain.openBlockEventCount > 0) this.#emitBlock(this.#chain.value(), false);
 	}
 
 	#closeBlock(): void {

@@ -14,7 +14,7 @@ import type { Inspection } from "./node-api.ts";
 
 /** Durable files of one drive. */
 export interface DriveImage {
-	readonly isDead?: boolean;
+	readonly isFailed?: boolean;
 	/** Starts at 1 and increases with each wipe; see `Drive.generation`. */
 	readonly generation?: number;
 	readonly files: readonly { readonly path: string; readonly records: readonly Uint8Array[]; readonly appendable: boolean }[];
@@ -56,7 +56,7 @@ export interface NodeSequences {
 export interface Delivery {
 	readonly atUs: number;
 	/** Orders messages that arrive at the same time. */
-	readonly tie: number;
+	readonly tieBreaker: number;
 	readonly from: number;
 	readonly sequence: number;
 	/** 0 for the original, non-zero for a duplicate made by the network. */
@@ -101,7 +101,7 @@ export interface WindowResult {
 	/** Time of the node's earliest pending event, or Infinity. */
 	nextUs: number;
 	/** Number of handlers run in this window. */
-	handlers: number;
+	handlerCount: number;
 	failure: NodeFailure | null;
 	sequences: NodeSequences;
 	lamport: number;

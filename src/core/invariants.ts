@@ -11,11 +11,11 @@ import type { Fact, Invariant, InvariantFold, ServiceRegistry } from "./node-api
 
 export interface Violation {
 	/** Index of the violating event; -1 if the violation was found at the end of the run. */
-	readonly event: number;
+	readonly eventIndex: number;
 	/** Simulation time; -1 if found at the end of the run. */
 	readonly atUs: number;
 	/** Description of the violation. */
-	readonly what: string;
+	readonly description: string;
 }
 
 export interface InvariantResult {
@@ -29,7 +29,7 @@ export interface InvariantResult {
 }
 
 /** The invariants of all services in the plan, sorted by name. */
-export function invariantsOf(plan: Plan, registry: ServiceRegistry): readonly Invariant[] {
+export function collectInvariants(plan: Plan, registry: ServiceRegistry): readonly Invariant[] {
 	const services = new Set(plan.nodes.flatMap((node) => node.services.map(({ service }) => service)));
 	const invariants = [...services].flatMap((name) => registry.get(name)?.invariants ?? []);
 	const byName = new Map(invariants.map((invariant) => [invariant.name, invariant]));
@@ -93,9 +93,9 @@ export class InvariantMonitor implements EventObserver {
 		for (const state of subscribers) {
 			state.isConcluded = false;
 			// A run may continue past the lab's end. Its result must not depend on when results were requested earlier.
-			if (state.violation?.event === -1) state.violation = null;
+			if (state.violation?.eventIndex === -1) state.violation = null;
 			const description = state.fold.onFact(fact);
-			if (description !== null && state.violation === null) state.violation = { event: index, atUs: fact.atUs, what: description };
+			if (description !== null && state.violation === null) state.violation = { eventIndex: index, atUs: fact.atUs, description };
 			recordUndecidedReason(state, index);
 		}
 	}
@@ -117,7 +117,7 @@ export class InvariantMonitor implements EventObserver {
 	/** The results as of the event at `index`, without end conditions. */
 	verdictsAfter(index: number): readonly InvariantResult[] {
 		return this.#states.map(({ invariant: { name, shows, isAboutEnd }, violation, reasons }) => {
-			const isViolated = violation !== null && violation.event >= 0 && violation.event <= index;
+			const isViolated = violation !== null && violation.eventIndex >= 0 && violation.eventIndex <= index;
 			const reason = isAboutEnd === true ? onlyAtEndReason : (reasons.findLast(({ fromEvent }) => fromEvent <= index)?.reason ?? "");
 			return { name, shows, violation: isViolated ? violation : null, undecided: isViolated ? "" : reason };
 		});
@@ -129,6 +129,6 @@ export class InvariantMonitor implements EventObserver {
 		const description = state.fold.end?.(this.#plan.untilUs) ?? null;
 		const isEarly = state.invariant.isAboutEnd === true && this.#plan.labUntilUs !== undefined;
 		state.unmetEndCondition = description !== null && isEarly ? `${description}; the lab goes on until ${formatDurationUs(this.#plan.labUntilUs ?? 0)}` : "";
-		if (description !== null && !isEarly) state.violation = { event: -1, atUs: -1, what: description };
+		if (description !== null && !isEarly) state.violation = { eventIndex: -1, atUs: -1, description };
 	}
 }

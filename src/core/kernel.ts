@@ -21,11 +21,11 @@ import type { Delivery, Executor, NodeFailure, NodeInspection } from "./executor
 import { applyCommand, type CommandTargets, commandRejectionReason } from "./kernel/apply-command.ts";
 import { Cluster } from "./kernel/cluster.ts";
 import { ControlQueue } from "./kernel/control-queue.ts";
-import { driveFailures } from "./kernel/drive-failures.ts";
+import { drawDriveWearOuts } from "./kernel/drive-failures.ts";
 import { drawHiddenFaults } from "./kernel/hidden-faults.ts";
 import { KernelEvents } from "./kernel/kernel-events.ts";
 import type { NodeState } from "./kernel/node-state.ts";
-import { messageFromRecord, receiverOf } from "./kernel/sent-message.ts";
+import { messageFromRecord, readReceiver } from "./kernel/sent-message.ts";
 import { formatHalt, parseHalt, type WatchdogHalt } from "./kernel/watchdog-halt.ts";
 import { WindowMerge } from "./kernel/window-merge.ts";
 import { type InFlightSummary, Network } from "./network/network.ts";
@@ -80,7 +80,7 @@ export class Kernel {
 	/** Scheduled boots, drive wear-outs and commands ("controls"). */
 	readonly #control = new ControlQueue();
 	readonly #merge = new WindowMerge({
-		onInstant: (atUs) => this.#network.advanceHops(atUs),
+		onTimeAdvanced: (atUs) => this.#network.advanceHops(atUs),
 		onRecord: (node, records, start, length) => this.#applyRecord(node, records, start, length),
 		onFailure: (node, failure) => this.#handleFailure(node, failure),
 	});
@@ -118,7 +118,7 @@ export class Kernel {
 		this.#targets = { cluster: this.#cluster, network: this.#network, events: this.#events };
 		executor.open(plan, seed);
 		for (let node = 0; node < plan.nodes.length; node++) this.#control.add({ kind: "boot", atUs: 0, node, bootToken: 0 });
-		for (const failure of driveFailures(plan, philox)) this.#control.add({ kind: "wear", ...failure });
+		for (const failure of drawDriveWearOuts(plan, philox)) this.#control.add({ kind: "wear", ...failure });
 		this.story = [...plan.story, ...drawHiddenFaults(plan, philox)];
 		for (const { atUs, line } of this.story) this.#control.add({ kind: "command", atUs, line, origin: "lab" });
 		for (const command of commands) {
@@ -278,7 +278,7 @@ export class Kernel {
 			return;
 		}
 		if (entry.kind === "wear") {
-			this.#cluster.wearOut(entry.atUs, entry.node, entry.drive);
+			this.#cluster.failWornOutDrive(entry.atUs, entry.node, entry.drive);
 			return;
 		}
 		const command = parseCommand(entry.line, this.plan);
@@ -324,7 +324,7 @@ export class Kernel {
 			const records = this.#executor.records(node);
 			this.#cluster.applyResult(node, result);
 			if (result.failure !== null) this.#dropUnhandled(node, records, result.failure);
-			else if (handlersMax === Number.POSITIVE_INFINITY) this.#cluster.state(node).staged.drop();
+			else if (handlersMax === Number.POSITIVE_INFINITY) this.#cluster.state(node).staged.dequeue();
 			else this.#unstageHandled(node, records);
 			this.#merge.add(node, records, result.failure);
 		}
@@ -350,7 +350,7 @@ export class Kernel {
 	}
 
 	#send(node: number, records: RecordBuffer, start: number): void {
-		if (receiverOf(records, start) === node) return; // the runtime delivers loopback messages itself
+		if (readReceiver(records, start) === node) return; // the runtime delivers loopback messages itself
 		const message = messageFromRecord(records, start, this.#bodies);
 		// Every value encodes to at least one byte, so an empty body marks a message that exceeded the size limit.
 		if (lengthOf(message.body) === 0) this.#events.messageDropped(message.sentUs, message, -1, "tooLarge");
@@ -375,7 +375,7 @@ export class Kernel {
 		this.#unstageHandled(node, records);
 		const state = this.#cluster.state(node);
 		for (const delivery of state.staged.toArray()) this.#cluster.dropAsNodeDown(delivery, failure.atUs);
-		state.staged.drop();
+		state.staged.dequeue();
 	}
 
 	/** Removes from the node's staged messages those that its records show as delivered. */
@@ -384,6 +384,6 @@ export class Kernel {
 		for (let start = 0; start < length; start += words[start + recordLengthWord] as number) {
 			if (words[start + recordKindWord] === deliveredId && words[start + deliveredFromOffset] !== node) handledCount++;
 		}
-		this.#cluster.state(node).staged.drop(handledCount);
+		this.#cluster.state(node).staged.dequeue(handledCount);
 	}
 }

@@ -14,7 +14,7 @@ import { usMax } from "../shared/units.ts";
 import { DeliveryQueue } from "./delivery-queue.ts";
 import type { BootInput, Delivery, NodeControl, NodeFailure, NodeInspection, WindowResult } from "./executor.ts";
 import { type ContextDependencies, ProgramContext } from "./node/context.ts";
-import { DueAction, eventRanks, type LocalEvent } from "./node/local-events.ts";
+import { CallbackTarget, eventRanks, type LocalEvent } from "./node/local-events.ts";
 import { Machine } from "./node/machine.ts";
 import { OutputGate } from "./node/output-gate.ts";
 import { PendingCalls } from "./node/pending-calls.ts";
@@ -38,7 +38,7 @@ type MessageHandler = (message: Message<never>) => Handled;
 
 /** Orders deliveries with the same time by (tie-breaker, sender, sequence). */
 function arrivesBefore(message: Delivery, tieBreaker: number, from: number, sequence: number): boolean {
-	if (message.tie !== tieBreaker) return message.tie < tieBreaker;
+	if (message.tieBreaker !== tieBreaker) return message.tieBreaker < tieBreaker;
 	if (message.from !== from) return message.from < from;
 	return message.sequence < sequence;
 }
@@ -78,13 +78,13 @@ export class NodeRuntime {
 		this.#contextDependencies = { machine: this.#machine, calls: new PendingCalls(this.#machine), deliverToSelf: (delivery) => this.#deliverToSelf(delivery) };
 		this.#context = new ProgramContext({ ...this.#contextDependencies, gate: null });
 		this.out = this.#machine.recorder.out;
-		this.result = { nextUs: boot.atUs, handlers: 0, failure: null, sequences: this.#machine.sequences, lamport: boot.lamport };
+		this.result = { nextUs: boot.atUs, handlerCount: 0, failure: null, sequences: this.#machine.sequences, lamport: boot.lamport };
 		this.#machine.schedule({
 			atUs: boot.atUs,
 			rank: eventRanks.start,
 			sequence: 0,
 			trace: noTrace,
-			target: new DueAction(() => this.#startServices(services)),
+			target: new CallbackTarget(() => this.#startServices(services)),
 		});
 	}
 
@@ -101,7 +101,7 @@ export class NodeRuntime {
 				return;
 			case "resume":
 				if (this.#pausedAtUs < 0) return;
-				machine.shiftDevices(control.atUs - this.#pausedAtUs);
+				machine.delayDevices(control.atUs - this.#pausedAtUs);
 				this.#pausedAtUs = -1;
 				this.#resumedAtUs = control.atUs;
 				return;
@@ -130,7 +130,7 @@ export class NodeRuntime {
 					rank: eventRanks.start,
 					sequence: control.askSequence,
 					trace: noTrace,
-					target: new DueAction(() => this.#ask(control.askSequence, control.line)),
+					target: new CallbackTarget(() => this.#ask(control.askSequence, control.line)),
 				});
 				return;
 		}
@@ -142,7 +142,7 @@ export class NodeRuntime {
 		if (this.#pausedAtUs < 0) {
 			while (handlers < handlersMax && this.#failure === null && this.#runNext(endUs)) handlers++;
 		}
-		this.result.handlers = handlers;
+		this.result.handlerCount = handlers;
 		this.result.nextUs = this.#nextUs();
 		this.result.failure = this.#failure;
 		this.result.lamport = this.#machine.recorder.lamport;
@@ -157,7 +157,7 @@ export class NodeRuntime {
 	#inspectTimers(): Pick<NodeInspection, "timers" | "timersOmitted"> {
 		const pending = this.#machine.events.pending().filter(({ deadlineMonoUs }) => deadlineMonoUs >= 0);
 		pending.sort((a, b) => a.atUs - b.atUs || a.sequence - b.sequence);
-		const timers = pending.slice(0, inspectedTimersMax).map(({ name, atUs }) => ({ name, dueUs: Math.min(usMax, atUs) }));
+		const timers = pending.slice(0, inspectedTimersMax).map(({ nameIndex, atUs }) => ({ name: nameIndex, dueUs: Math.min(usMax, atUs) }));
 		return { timers, timersOmitted: pending.length - timers.length };
 	}
 
@@ -175,7 +175,7 @@ export class NodeRuntime {
 		const localEvent = this.#machine.events.peek();
 		if (delivery !== undefined && (localEvent === undefined || this.#isDeliveryFirst(delivery, localEvent))) {
 			if (Math.max(delivery.atUs, this.#resumedAtUs) >= endUs) return false;
-			this.#deliveries.drop(1);
+			this.#deliveries.dequeue(1);
 			this.#step(delivery.atUs, copyTrace(delivery), delivery, null);
 			return true;
 		}
@@ -183,7 +183,7 @@ export class NodeRuntime {
 		const atUs = Math.max(localEvent.atUs, this.#resumedAtUs);
 		if (atUs >= endUs) return false;
 		this.#machine.events.pop();
-		if (this.#machine.postpone(localEvent, atUs)) return this.#runNext(endUs);
+		if (this.#machine.requeueIfEarly(localEvent, atUs)) return this.#runNext(endUs);
 		this.#step(localEvent.atUs, localEvent.trace, null, localEvent);
 		return true;
 	}
@@ -191,7 +191,7 @@ export class NodeRuntime {
 	#isDeliveryFirst(delivery: Delivery, localEvent: LocalEvent): boolean {
 		if (delivery.atUs !== localEvent.atUs) return delivery.atUs < localEvent.atUs;
 		if (localEvent.rank !== eventRanks.delivery) return eventRanks.delivery < localEvent.rank;
-		return arrivesBefore(delivery, localEvent.tie, this.#machine.node, localEvent.sequence);
+		return arrivesBefore(delivery, localEvent.tieBreaker, this.#machine.node, localEvent.sequence);
 	}
 
 	/** Runs one handler atomically, for either an arrived message or a local event. */
@@ -210,8 +210,8 @@ export class NodeRuntime {
 		try {
 			if (delivery !== null) this.#receive(delivery);
 			else if (localEvent !== null) {
-				if (localEvent.deadlineMonoUs >= 0) recorder.timerFired(localEvent.name, localEvent.sequence);
-				localEvent.target.due();
+				if (localEvent.deadlineMonoUs >= 0) recorder.timerFired(localEvent.nameIndex, localEvent.sequence);
+				localEvent.target.onDue();
 			}
 			tasks.drain();
 			for (const gate of this.#gates) gate.sync();
@@ -267,7 +267,7 @@ export class NodeRuntime {
 			rank: eventRanks.delivery,
 			sequence: delivery.sequence,
 			trace: copyTrace(delivery),
-			target: new DueAction(() => this.#receive(delivery)),
+			target: new CallbackTarget(() => this.#receive(delivery)),
 		});
 	}
 

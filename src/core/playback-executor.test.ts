@@ -6,7 +6,7 @@ import { InlineExecutor } from "./inline-executor.ts";
 import { Kernel } from "./kernel.ts";
 import { blockEvents } from "./log-sink.ts";
 import type { Message, NodeContext, ServiceRegistry } from "./node-api.ts";
-import { playedNodes } from "./playback-executor.ts";
+import { isNeededForPlayback } from "./playback-executor.ts";
 import { type RecordedRun, type Verification, Verifier } from "./verify.ts";
 
 const seed = 3;
@@ -61,7 +61,7 @@ function recordRun(playbackNodes: readonly number[], tamper: (words: Int32Array)
 			tamper(record);
 			log.append(record, 0, record.length);
 			if (index % blockEvents === blockEvents - 1) digests.push(log.digest());
-			if (playbackNodes.includes(record[recordNodeWord] as number) && playedNodes(record, 0)) records.push(record);
+			if (playbackNodes.includes(record[recordNodeWord] as number) && isNeededForPlayback(record, 0)) records.push(record);
 		},
 	});
 	kernel.advance({ untilUs: plan.untilUs });

@@ -23,7 +23,7 @@ import { crashReasons, eventKindById, eventSchema } from "../shared/event-schema
 import type { Plan } from "../shared/plan.ts";
 import type { BootInput, Delivery, Executor, NodeControl, NodeFailure, NodeInspection, WindowResult } from "./executor.ts";
 
-export interface PlayedNodes {
+export interface PlaybackRecording {
 	/** Node indices, ascending. */
 	readonly nodes: readonly number[];
 	/** The records selected by `isNeededForPlayback`, in log order, in chunks of whole records. */
@@ -48,7 +48,7 @@ const deliveredOffsets = {
 const isWrittenByNode = eventKindById.map((kind, id) => (kind !== undefined && eventSchema[kind].class === "node") || id === sentId || id === deliveredId);
 
 /** Whether playback needs this record: an event written by the node, or a crash that its services caused. */
-export function playedNodes(words: Int32Array, start: number): boolean {
+export function isNeededForPlayback(words: Int32Array, start: number): boolean {
 	const kind = words[start + recordKindWord] as number;
 	return isWrittenByNode[kind] === true || (kind === crashedId && words[start + crashReasonOffset] !== commandCrashReason);
 }
@@ -57,12 +57,12 @@ class PlaybackNode {
 	readonly out = new RecordBuffer();
 	readonly result: WindowResult;
 	/** Unhandled messages from other nodes, in arrival order. */
-	readonly arrived: Delivery[] = [];
+	readonly inbox: Delivery[] = [];
 	readonly #boot: BootInput;
 
 	constructor(boot: BootInput) {
 		this.#boot = boot;
-		this.result = { nextUs: boot.atUs, handlers: 0, failure: null, sequences: boot.sequences, lamport: boot.lamport };
+		this.result = { nextUs: boot.atUs, handlerCount: 0, failure: null, sequences: boot.sequences, lamport: boot.lamport };
 	}
 
 	play(words: Int32Array, start: number): void {
@@ -81,9 +81,9 @@ class PlaybackNode {
 
 	/** Logs a recorded delivery with the fields of the message that actually arrived; omits it if none did. */
 	#receive(words: Int32Array, start: number): void {
-		const delivery = this.arrived[0];
+		const delivery = this.inbox[0];
 		if (delivery === undefined || delivery.atUs > readUs(words, start + recordAtWord)) return;
-		this.arrived.shift();
+		this.inbox.shift();
 		const outStart = this.#append(words, start);
 		const out = this.out.words;
 		for (const field of ["from", "sequence", "copy", "name", "inReplyTo"] as const) out[outStart + deliveredOffsets[field]] = delivery[field];
@@ -105,7 +105,7 @@ export class PlaybackExecutor implements Executor {
 	#chunkIndex = 0;
 	#offset = 0;
 
-	constructor(inner: Executor, { nodes, records }: PlayedNodes) {
+	constructor(inner: Executor, { nodes, records }: PlaybackRecording) {
 		this.#inner = inner;
 		this.#playbackNodeIndices = new Set(nodes);
 		this.#chunks = records.filter(({ length }) => length > 0);
@@ -131,7 +131,7 @@ export class PlaybackExecutor implements Executor {
 	deliver(node: number, delivery: Delivery): void {
 		const playbackNode = this.#playbackNodes.get(node);
 		if (playbackNode === undefined) this.#inner.deliver(node, delivery);
-		else playbackNode.arrived.push(delivery);
+		else playbackNode.inbox.push(delivery);
 	}
 
 	control(node: number, control: NodeControl): void {

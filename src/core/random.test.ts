@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { belowOf, Philox, purposes, ratioOf } from "./random.ts";
+import { Philox, purposes, wordToIntBelow, wordToRatio } from "./random.ts";
 
 type Words = readonly [number, number, number, number];
 
@@ -75,7 +75,7 @@ describe("statistics for counters that differ in one small component", () => {
 	/** Correlation of two streams. An independent pair exceeds 5 / sqrt(n) about once in two million. */
 	function correlation(a: readonly number[], b: readonly number[]): number {
 		let sum = 0;
-		for (let i = 0; i < a.length; i++) sum += (ratioOf(a[i] as number) - 0.5) * (ratioOf(b[i] as number) - 0.5);
+		for (let i = 0; i < a.length; i++) sum += (wordToRatio(a[i] as number) - 0.5) * (wordToRatio(b[i] as number) - 0.5);
 		return (sum / a.length) * 12;
 	}
 
@@ -118,14 +118,14 @@ describe("statistics for counters that differ in one small component", () => {
 });
 
 test("wordToRatio maps a word into [0, 1) and wordToIntBelow into [0, bound)", () => {
-	expect([ratioOf(0), ratioOf(0x80000000)]).toEqual([0, 0.5]);
-	expect(ratioOf(0xffffffff)).toBeLessThan(1);
+	expect([wordToRatio(0), wordToRatio(0x80000000)]).toEqual([0, 0.5]);
+	expect(wordToRatio(0xffffffff)).toBeLessThan(1);
 	fc.assert(
 		fc.property(wordArbitrary, fc.integer({ min: 1, max: 1_000_000 }), (value, bound) => {
-			const result = belowOf(value, bound);
+			const result = wordToIntBelow(value, bound);
 			expect(Number.isInteger(result) && result >= 0 && result < bound).toBe(true);
 		}),
 		{ seed: 2, numRuns: 1_000 },
 	);
-	expect([0, 0x3fffffff, 0x40000000, 0xffffffff].map((value) => belowOf(value, 4))).toEqual([0, 0, 1, 3]);
+	expect([0, 0x3fffffff, 0x40000000, 0xffffffff].map((value) => wordToIntBelow(value, 4))).toEqual([0, 0, 1, 3]);
 });

@@ -69,11 +69,11 @@ export class Philox {
 }
 
 /** Maps a 32-bit word exactly to [0, 1). */
-export function ratioOf(word: number): number {
+export function wordToRatio(word: number): number {
 	return word / 4_294_967_296;
 }
 
 /** Maps a 32-bit word to an integer in [0, bound) by multiply-shift; the bias is less than bound / 2^32. */
-export function belowOf(word: number, bound: number): number {
+export function wordToIntBelow(word: number, bound: number): number {
 	return Math.floor((word / 4_294_967_296) * bound);
 }

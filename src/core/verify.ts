@@ -13,7 +13,7 @@ import type { Executor } from "./executor.ts";
 import { Kernel, type RecordedCommand } from "./kernel.ts";
 import { blockEvents, type EventObserver, type LogBlock, type LogSink } from "./log-sink.ts";
 import type { ServiceRegistry } from "./node-api.ts";
-import { PlaybackExecutor, type PlayedNodes } from "./playback-executor.ts";
+import { PlaybackExecutor, type PlaybackRecording } from "./playback-executor.ts";
 
 export const digestBytes = 32;
 
@@ -30,7 +30,7 @@ export interface RecordedRun {
 	/** One 32-byte chain value per block; the last block may be partial. */
 	readonly digests: Uint8Array;
 	/** Nodes to play back instead of re-executing, because their services have changed. */
-	readonly played?: PlayedNodes | undefined;
+	readonly played?: PlaybackRecording | undefined;
 }
 
 /** The first block in which the re-execution differs. */
@@ -72,7 +72,7 @@ export class Verifier implements LogSink, EventObserver {
 	}
 
 	/** Number of events re-executed so far. */
-	get events(): number {
+	get replayedEventCount(): number {
 		return this.#kernel.log.eventCount;
 	}
 
@@ -83,7 +83,8 @@ export class Verifier implements LogSink, EventObserver {
 		if (eventCount === 0 && !finished) return this.#finish();
 		// An unfinished run has events at `untilUs` itself, so include that time.
 		const outcome = this.#kernel.advance({ untilUs: finished ? untilUs : untilUs + 1, windowsMax });
-		const isOver = outcome === "until" || this.#difference !== null || (!finished && this.events >= eventCount) || this.events > eventCount;
+		const isOver =
+			outcome === "until" || this.#difference !== null || (!finished && this.replayedEventCount >= eventCount) || this.replayedEventCount > eventCount;
 		return isOver ? this.#finish() : null;
 	}
 
@@ -123,8 +124,8 @@ export class Verifier implements LogSink, EventObserver {
 		const { eventCount, untilUs } = this.#recorded;
 		const { log } = this.#kernel;
 		if (this.#difference !== null) this.#result = { kind: "differs", ...this.#difference };
-		else if (this.events !== eventCount && (this.#recorded.finished || this.events < eventCount)) {
-			this.#result = { kind: "otherLength", recordedEvents: eventCount, repeatedEvents: this.events, lastUs: log.lastUs };
+		else if (this.replayedEventCount !== eventCount && (this.#recorded.finished || this.replayedEventCount < eventCount)) {
+			this.#result = { kind: "otherLength", recordedEvents: eventCount, repeatedEvents: this.replayedEventCount, lastUs: log.lastUs };
 		} else {
 			this.#result = {
 				kind: "same",

@@ -18,7 +18,7 @@ serve({
 	print: (line) => terminal.line(line),
 	note: (line) => terminal.note(line),
 }).catch((error: unknown) => {
-	const view = new ErrorLog(defaultLibraryFolder()).viewOf(error);
+	const view = new ErrorLog(defaultLibraryFolder()).toView(error);
 	terminal.note(`quorate: ${errorSentences(view).join("\n  ")}`);
 	process.exitCode = view.code === "internal" ? exitInternal : exitUsage;
 });

@@ -4,16 +4,16 @@
  */
 import { expect, test } from "vitest";
 import { fixedPlans } from "../../test/support/fixed-plans.ts";
-import { adviceFor, detectChange, servicesOf, storedRuns } from "../../test/support/fixed-runs.ts";
+import { detectChange, formatAdvice, readRunServices, storedRuns } from "../../test/support/fixed-runs.ts";
 import { registry } from "./registry.ts";
 
 test("every service is in a fixed run", () => {
 	expect(storedRuns).toEqual(Object.keys(fixedPlans).sort());
-	const used = new Set(storedRuns.flatMap(servicesOf));
+	const used = new Set(storedRuns.flatMap(readRunServices));
 	expect([...registry.keys()].filter((service) => !used.has(service))).toEqual([]);
 });
 
 test.each(storedRuns)("the parts in the run %s do what their versions did", (run) => {
 	const change = detectChange(run);
-	if (change !== null) expect.fail(adviceFor(change));
+	if (change !== null) expect.fail(formatAdvice(change));
 });

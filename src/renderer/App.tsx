@@ -2,18 +2,18 @@
 import { LoaderCircle } from "lucide-react";
 import { type ReactElement, useEffect } from "react";
 import { runWindowAction } from "./actions/window-actions.ts";
-import { CorrectKey } from "./dialogs/CorrectKey.tsx";
-import { EmptyTrash } from "./dialogs/EmptyTrash.tsx";
+import { AnswerKeyCorrectionDialog } from "./dialogs/AnswerKeyCorrectionDialog.tsx";
+import { CommandPalette } from "./dialogs/CommandPalette.tsx";
+import { CreateAssignmentDialog } from "./dialogs/CreateAssignmentDialog.tsx";
+import { EmptyTrashDialog } from "./dialogs/EmptyTrashDialog.tsx";
 import { ExportDialog } from "./dialogs/ExportDialog.tsx";
-import { FillGradebook } from "./dialogs/FillGradebook.tsx";
+import { FillGradebookDialog } from "./dialogs/FillGradebookDialog.tsx";
 import { Glossary } from "./dialogs/Glossary.tsx";
 import { KeyboardShortcuts } from "./dialogs/KeyboardShortcuts.tsx";
-import { FinishDialog, LearnerDialog, ResetProgressDialog } from "./dialogs/LearnerDialogs.tsx";
-import { MakeAssignment } from "./dialogs/MakeAssignment.tsx";
-import { NewRun } from "./dialogs/NewRun.tsx";
-import { Palette } from "./dialogs/Palette.tsx";
-import { RenameDialog, UntilDialog } from "./dialogs/PromptDialogs.tsx";
-import { Reconciliation } from "./dialogs/Reconciliation.tsx";
+import { LearnerDialog, ResetProgressDialog, SaveAndRemoveLearnerDialog } from "./dialogs/LearnerDialogs.tsx";
+import { NewRunDialog } from "./dialogs/NewRunDialog.tsx";
+import { RenameSessionDialog, RunUntilDialog } from "./dialogs/PromptDialogs.tsx";
+import { SubmissionMatchingDialog } from "./dialogs/SubmissionMatchingDialog.tsx";
 import { onWindowKey } from "./keys.ts";
 import { LessonScreen } from "./lesson/LessonScreen.tsx";
 import { AppContext, RunContext, useApp } from "./parts/context.ts";
@@ -92,22 +92,22 @@ function Dialogs(): ReactElement | null {
 	if (dialog === null) return null;
 	if (dialog.kind === "keys") return <KeyboardShortcuts />;
 	if (dialog.kind === "glossary") return <Glossary />;
-	if (dialog.kind === "emptyTrash") return <EmptyTrash {...dialog} />;
-	if (dialog.kind === "newRun") return <NewRun {...dialog} />;
-	if (dialog.kind === "rename") return <RenameDialog session={dialog.session} />;
+	if (dialog.kind === "emptyTrash") return <EmptyTrashDialog {...dialog} />;
+	if (dialog.kind === "newRun") return <NewRunDialog {...dialog} />;
+	if (dialog.kind === "rename") return <RenameSessionDialog session={dialog.session} />;
 	if (dialog.kind === "learner") return <LearnerDialog {...dialog} />;
 	if (dialog.kind === "resetProgress") return <ResetProgressDialog />;
-	if (dialog.kind === "finish") return <FinishDialog />;
-	if (dialog.kind === "makeAssignment") return <MakeAssignment />;
-	if (dialog.kind === "correctKey") return <CorrectKey />;
-	if (dialog.kind === "reconciliation") return <Reconciliation />;
-	if (dialog.kind === "fillGradebook") return <FillGradebook gradebook={dialog.gradebook} />;
+	if (dialog.kind === "finish") return <SaveAndRemoveLearnerDialog />;
+	if (dialog.kind === "makeAssignment") return <CreateAssignmentDialog />;
+	if (dialog.kind === "correctKey") return <AnswerKeyCorrectionDialog />;
+	if (dialog.kind === "reconciliation") return <SubmissionMatchingDialog />;
+	if (dialog.kind === "fillGradebook") return <FillGradebookDialog gradebook={dialog.gradebook} />;
 	if (run === null) return null;
 	return (
 		<RunContext value={run}>
-			{dialog.kind === "palette" && <Palette line={dialog.line} />}
+			{dialog.kind === "palette" && <CommandPalette line={dialog.line} />}
 			{dialog.kind === "export" && <ExportDialog />}
-			{dialog.kind === "untilTime" && <UntilDialog />}
+			{dialog.kind === "untilTime" && <RunUntilDialog />}
 		</RunContext>
 	);
 }

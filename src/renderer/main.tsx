@@ -5,11 +5,11 @@ import "@fontsource/ibm-plex-mono/600.css";
 import { StrictMode } from "react";
 import { createRoot } from "react-dom/client";
 import { App } from "./App.tsx";
-import { fontsLoaded } from "./drawing/load-fonts.ts";
+import { loadFonts } from "./drawing/load-fonts.ts";
 import { UnexpectedError } from "./parts/UnexpectedError.tsx";
 import { AppController } from "./state/app-controller.ts";
 import { applyTextSize, savedTextSize } from "./state/text-size.ts";
-import { viewsOf } from "./views/registry.ts";
+import { viewsForPlan } from "./views/registry.ts";
 import "./style/tokens.css";
 import "./style/base.css";
 import "./style/start.css";
@@ -25,13 +25,13 @@ import "./style/export.css";
 const container = document.getElementById("root");
 if (container === null) throw new Error("the page has no #root element");
 // Open on the services view if the lab has one.
-const app = new AppController({ firstStage: (plan) => (viewsOf(plan).length > 0 ? "services" : undefined) });
+const app = new AppController({ initialStage: (plan) => (viewsForPlan(plan).length > 0 ? "services" : undefined) });
 // An error event without an error is a benign browser warning, such as a ResizeObserver loop.
 window.addEventListener("error", ({ error }) => (error == null ? undefined : app.fail(error)));
 window.addEventListener("unhandledrejection", ({ reason }) => app.fail(reason));
 applyTextSize(savedTextSize());
 // Canvases measure text, so the fonts must load first.
-void fontsLoaded().then(() =>
+void loadFonts().then(() =>
 	createRoot(container).render(
 		<StrictMode>
 			<UnexpectedError app={app}>

@@ -55,7 +55,7 @@ function applyShape(value: PlainValue, shape: BodyShape): PlainValue {
 }
 
 /** Labels `value` according to `shape`. Parts that do not match the shape are left unchanged. */
-export function nameBody(value: PlainValue, shape: BodyShape | undefined): PlainValue {
+export function labelBody(value: PlainValue, shape: BodyShape | undefined): PlainValue {
 	if (shape === undefined || value === null) return value;
 	const name = nameOf(shape);
 	const contents = applyShape(value, shape);

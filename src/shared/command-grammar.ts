@@ -61,7 +61,7 @@ function parsePartition(cursor: Cursor, plan: Plan): Command {
 /** Parses a message id such as `client-1#42`. */
 function takeMessage(cursor: Cursor, plan: Plan): { readonly from: number; readonly sequence: number } {
 	const expected = "a message as its sender and number, such as client-1#42";
-	const token = cursor.word(expected);
+	const token = cursor.expectWord(expected);
 	const match = /^([^#]+)#([1-9]\d{0,9})$/.exec(token.text);
 	const name = match?.[1];
 	const sequence = Number(match?.[2]);
@@ -106,7 +106,7 @@ const halt: Verb = {
 		const incarnation = takeInteger(cursor, "a number");
 		if (!cursor.takeWord("step")) cursor.fail(cursor.peek(), "step");
 		const step = takeInteger(cursor, "a number");
-		const token = cursor.word("hung or outOfMemory");
+		const token = cursor.expectWord("hung or outOfMemory");
 		const reason = token.text;
 		if (reason !== "hung" && reason !== "outOfMemory") cursor.fail(token, "hung or outOfMemory");
 		return { kind: "halt", node, incarnation, step, reason };
@@ -203,12 +203,12 @@ export function commandUsage(verb: string): string | undefined {
 }
 
 function parseFrom(cursor: Cursor, plan: Plan): Command {
-	const token = cursor.word("a command", commandVerbs);
+	const token = cursor.expectWord("a command", commandVerbs);
 	const verb = Object.hasOwn(verbs, token.text) ? verbs[token.text] : undefined;
 	if (verb === undefined) cursor.fail(token, "a command", commandVerbs);
 	cursor.usage = verb.usage;
 	const command = verb.parse(cursor, plan);
-	cursor.end();
+	cursor.expectEnd();
 	return command;
 }
 

@@ -3,7 +3,7 @@
  * or throws a GrammarError. Pure.
  */
 import { type LinkDirection, type LinkProperty, linkProperties } from "./command.ts";
-import { abbreviateList, nearest } from "./nearest.ts";
+import { abbreviateList, closestMatch } from "./nearest.ts";
 import type { Plan } from "./plan.ts";
 import { planIndexOf } from "./plan-index.ts";
 import { formatBitsPerSecond, formatRatio, tryParseBitsPerSecond, tryParseRatio } from "./quantities.ts";
@@ -26,7 +26,7 @@ function failTarget(cursor: Cursor, token: Token, plan: Plan): never {
 	if (text.includes("*")) cursor.failAt(at, `no node matches ${text}; nodes: ${abbreviateList(index.nodeNames)}`);
 	if (index.vertexOf(text) !== undefined)
 		cursor.failAt(at, `${text} is a switch or a region, not a node${plan.regions.includes(text) ? `; write @${text} for its nodes` : ""}`);
-	const suggestion = nearest(text, index.nodeNames);
+	const suggestion = closestMatch(text, index.nodeNames);
 	cursor.failAt(at, `node not found: "${text}"${suggestion === undefined ? `; nodes: ${abbreviateList(index.nodeNames)}` : `; did you mean ${suggestion}?`}`);
 }
 
@@ -57,7 +57,7 @@ export function takeNode(cursor: Cursor, plan: Plan): number {
 
 function takeVertex(cursor: Cursor, plan: Plan): number {
 	const index = planIndexOf(plan);
-	const token = cursor.word("the name of a node, switch or region", index.vertexNames);
+	const token = cursor.expectWord("the name of a node, switch or region", index.vertexNames);
 	const vertex = index.vertexOf(token.text);
 	if (vertex !== undefined) return vertex;
 	if (token.text.includes("*")) cursor.failAt(token.at, "a link has one node at each end; use one command for each link, or use partition");
@@ -89,7 +89,7 @@ export function formatLink(plan: Plan, link: number, direction: LinkDirection): 
 
 /** Parses the next word with `parse`; fails with `expected` if that returns undefined. */
 export function takeQuantity(cursor: Cursor, parse: (text: string) => number | undefined, expected: string): number {
-	const token = cursor.word(expected);
+	const token = cursor.expectWord(expected);
 	const value = parse(token.text);
 	if (value === undefined) cursor.fail(token, expected);
 	return value;
@@ -159,7 +159,7 @@ const propertyAliases: { readonly [alias: string]: LinkProperty } = {
 };
 
 export function takeLinkProperty(cursor: Cursor): { readonly property: LinkProperty; readonly value: number } {
-	const token = cursor.word("a property of the link", linkProperties);
+	const token = cursor.expectWord("a property of the link", linkProperties);
 	const property = linkProperties.find((name) => name === token.text) ?? (Object.hasOwn(propertyAliases, token.text) ? propertyAliases[token.text] : undefined);
 	if (property === undefined) cursor.fail(token, "a property of the link", linkProperties);
 	const rule = propertyRules[property];

@@ -112,7 +112,7 @@ export function buildExportMetadata(plan: Plan, run: ExportRunInfo, scope: Expor
 }
 
 /** One-line human-readable summary. */
-export function metadataLine({ lab, variant, seed, session, branch, holds, sessionUntilUs, sessionFinished }: ExportMetadata): string {
+export function formatMetadataLine({ lab, variant, seed, session, branch, holds, sessionUntilUs, sessionFinished }: ExportMetadata): string {
 	const truncateName = (name: string): string => oneLine(name, nameCharsMax);
 	const variantParts = variant === undefined ? [] : [`variant ${truncateName(variant)}`];
 	const run = [truncateName(lab), ...variantParts, `seed ${seed}`, ...(session === undefined ? [] : [`session ${truncateName(session)}`])];
@@ -128,7 +128,7 @@ function toAsciiJson(metadata: ExportMetadata): string {
 }
 
 /** Serialises to ASCII-only JSON. If that exceeds `charsMax`, drops the lists and truncates the strings. */
-export function metadataAscii(metadata: ExportMetadata, charsMax = Number.POSITIVE_INFINITY): string {
+export function serialiseMetadataAscii(metadata: ExportMetadata, charsMax = Number.POSITIVE_INFINITY): string {
 	const full = toAsciiJson(metadata);
 	if (full.length <= charsMax) return full;
 	const { nodes: _, kinds: __, search: ___, ...rest } = metadata;

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { frontPlan } from "../../test/support/plans.ts";
-import { commandForOne, formatHiddenFault, hiddenFaultAt, isHiddenFault, nodesOfHiddenFault, parseHiddenFault } from "./hidden-fault.ts";
+import { candidateNodes, formatHiddenFault, hiddenFaultTarget, isHiddenFault, parseHiddenFault, resolveHiddenFault } from "./hidden-fault.ts";
 import { GrammarError } from "./scanner.ts";
 
 const plan = frontPlan();
@@ -18,9 +18,9 @@ function parseError(line: string): GrammarError {
 test("a hidden fault has a time range and a command for one of several nodes", () => {
 	const fault = parseHiddenFault("6s to 9500ms crash one of web-4, web-*", plan);
 	expect(fault).toEqual({ fromUs: 6_000_000, toUs: 9_500_000, line: "crash web-1 web-2 web-3 web-4 web-5" });
-	expect(nodesOfHiddenFault(fault, plan)).toEqual([2, 3, 4, 5, 6]);
-	expect(commandForOne(fault, plan, (count) => count - 1)).toBe("crash web-5");
-	expect(commandForOne(parseHiddenFault("1s to 1s slow one of @east 4x", plan), plan, () => 0)).toBe("slow web-1 4x");
+	expect(candidateNodes(fault, plan)).toEqual([2, 3, 4, 5, 6]);
+	expect(resolveHiddenFault(fault, plan, (count) => count - 1)).toBe("crash web-5");
+	expect(resolveHiddenFault(parseHiddenFault("1s to 1s slow one of @east 4x", plan), plan, () => 0)).toBe("slow web-1 4x");
 });
 
 test.each(["- 6s to 10s crash one of web-*", "1s to 2s slow one of web-1 web-2 4x", "0s to 1min fail drive one of web-* 0"])(
@@ -47,7 +47,7 @@ test("errors report their position", () => {
 test("a scenario command is not a hidden fault, even if it targets a candidate node", () => {
 	const fault = parseHiddenFault("6s to 9s crash one of web-*", plan);
 	const planWithFault = { ...plan, story: [{ atUs: 7_000_000, line: "crash web-1" }], hiddenFaults: [fault] };
-	expect(hiddenFaultAt({ atUs: 7_000_000, line: "crash web-1" }, planWithFault)).toBe(null);
-	expect(hiddenFaultAt({ atUs: 7_000_001, line: "crash web-1" }, planWithFault)).toBe(2);
-	expect(hiddenFaultAt({ atUs: 7_000_001, line: "crash web-1" }, plan)).toBe(null);
+	expect(hiddenFaultTarget({ atUs: 7_000_000, line: "crash web-1" }, planWithFault)).toBe(null);
+	expect(hiddenFaultTarget({ atUs: 7_000_001, line: "crash web-1" }, planWithFault)).toBe(2);
+	expect(hiddenFaultTarget({ atUs: 7_000_001, line: "crash web-1" }, plan)).toBe(null);
 });

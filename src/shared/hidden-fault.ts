@@ -67,12 +67,12 @@ export function formatHiddenFault({ fromUs, toUs, line }: HiddenFault): string {
 }
 
 /** The candidate nodes. */
-export function nodesOfHiddenFault({ line }: HiddenFault, plan: Plan): readonly number[] {
+export function candidateNodes({ line }: HiddenFault, plan: Plan): readonly number[] {
 	return parseNodesCommand(line, plan).nodes;
 }
 
 /** Selects one candidate node and returns the command line for it. @param choose maps the number of candidates to an index */
-export function commandForOne({ line }: HiddenFault, plan: Plan, choose: (count: number) => number): string {
+export function resolveHiddenFault({ line }: HiddenFault, plan: Plan, choose: (count: number) => number): string {
 	const command = parseNodesCommand(line, plan);
 	return formatCommand({ ...command, nodes: [command.nodes[choose(command.nodes.length)] as number] }, plan);
 }
@@ -82,11 +82,11 @@ function parseNodesCommand(line: string, plan: Plan): NodesCommand {
 }
 
 /** Whether a lab-issued command came from a hidden fault, that is, is not listed in the scenario. */
-export function wasHidden({ atUs, line }: ScheduledCommand, { story, hiddenFaults }: Pick<Plan, "story" | "hiddenFaults">): boolean {
+export function isFromHiddenFault({ atUs, line }: ScheduledCommand, { story, hiddenFaults }: Pick<Plan, "story" | "hiddenFaults">): boolean {
 	return hiddenFaults !== undefined && !story.some((command) => command.atUs === atUs && command.line === line);
 }
 
 /** The target node of a lab-issued command if it came from a hidden fault, else null. */
-export function hiddenFaultAt(command: ScheduledCommand, plan: Plan): number | null {
-	return wasHidden(command, plan) ? (parseNodesCommand(command.line, plan).nodes[0] ?? null) : null;
+export function hiddenFaultTarget(command: ScheduledCommand, plan: Plan): number | null {
+	return isFromHiddenFault(command, plan) ? (parseNodesCommand(command.line, plan).nodes[0] ?? null) : null;
 }

@@ -24,7 +24,7 @@ function editDistance(a: string, b: string): number {
 }
 
 /** Returns the closest candidate, or undefined if none is close. Ties go to the earlier candidate. */
-export function nearest(word: string, candidates: readonly string[]): string | undefined {
+export function closestMatch(word: string, candidates: readonly string[]): string | undefined {
 	if (word.length === 0 || word.length > comparedCharsMax) return undefined;
 	const lowerWord = word.toLowerCase();
 	// Very short words must match except for case, because one edit would match almost anything.
@@ -52,13 +52,13 @@ export function abbreviateList(words: readonly string[], shownMax = 8): string {
 export function unknownKeyHint(key: string, known: readonly string[]): string {
 	const caseMatch = known.find((candidate) => candidate.toLowerCase() === key.toLowerCase());
 	if (caseMatch !== undefined) return `; type ${caseMatch}: capital letters are different from small ones`;
-	const suggestion = nearest(key, known);
+	const suggestion = closestMatch(key, known);
 	return suggestion === undefined ? `; expected ${abbreviateList(known, 20)}` : `; did you mean ${suggestion}?`;
 }
 
 /** Suffix for an error message: the closest candidate if there is one, else a list of candidates, else empty. */
 export function suggestionHint(word: string, candidates: readonly string[]): string {
-	const suggestion = nearest(word, candidates);
+	const suggestion = closestMatch(word, candidates);
 	if (suggestion !== undefined) return `; did you mean ${suggestion}?`;
 	return candidates.length === 0 ? "" : `; there is ${abbreviateList(candidates)}`;
 }

@@ -173,7 +173,7 @@ export interface ProgramPlan {
 	readonly nodes: readonly PeerPlan[];
 }
 
-export function programPlanOf({ exploreRaces, regions, names, nodes }: Plan): ProgramPlan {
+export function toProgramPlan({ exploreRaces, regions, names, nodes }: Plan): ProgramPlan {
 	return {
 		exploreRaces,
 		regions,

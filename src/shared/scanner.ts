@@ -125,13 +125,13 @@ export class Cursor {
 	}
 
 	/** Consumes a word token or throws. */
-	word(expected: string, candidates: readonly string[] = []): Token {
+	expectWord(expected: string, candidates: readonly string[] = []): Token {
 		const token = this.peek();
 		if (token.kind !== "word") this.fail(token, expected, candidates);
 		return this.next();
 	}
 
-	end(): void {
+	expectEnd(): void {
 		const token = this.peek();
 		if (token.kind !== "end") this.fail(token, "the end of the line");
 	}

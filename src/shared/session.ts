@@ -72,7 +72,7 @@ export interface RecordedCommand {
 	readonly line: string;
 }
 
-/** The outcome of a check, with its evidence. Read it with `storedResultOf`, because older sessions have only `ok`. */
+/** The outcome of a check, with its evidence. Read it with `readStoredResult`, because older sessions have only `ok`. */
 export interface RecordedCheckResult {
 	readonly id: string;
 	/** True only for `passed`. */
@@ -150,7 +150,7 @@ export const lessonTitleFile = "lesson.txt";
  * Key of an extension field of the session or one of its parts. Later versions store new data in such fields, so that this version
  * can preserve the data and include it in the seal (the file's integrity hash) without interpreting it.
  */
-export interface FieldName {
+export interface SessionFieldKey {
 	readonly subject: "session" | "run" | "branch" | "note" | "answer";
 	/** Id of the branch, note or answer; 0 otherwise. */
 	readonly of: number;
@@ -158,7 +158,7 @@ export interface FieldName {
 }
 
 /** The author of the session. */
-export const personField: FieldName = { subject: "session", of: 0, name: "person" };
+export const personField: SessionFieldKey = { subject: "session", of: 0, name: "person" };
 
 /**
  * `annotations`: headers, check results, notes, answers, fields and files, which are covered by the seal but not by the event

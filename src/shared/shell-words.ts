@@ -1,4 +1,4 @@
 /** Joins words into a POSIX shell command line, quoting them where necessary. Pure. */
-export function shellWords(words: readonly string[]): string {
+export function joinShellWords(words: readonly string[]): string {
 	return words.map((word) => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`)).join(" ");
 }

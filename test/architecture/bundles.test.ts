@@ -5,13 +5,13 @@ import { type PartsManifest, programText } from "../../src/main/threads/nodes/no
 import { registry } from "../../src/os/registry.ts";
 import { builtThreads } from "../support/built-threads.ts";
 import { rootDirectory } from "./files.ts";
-import { importsOf } from "./imports.ts";
+import { parseImports } from "./imports.ts";
 
 const outDirectory = join(rootDirectory, "out");
 const kilobyte = 1024;
 
 function readImportSpecifiers(path: string): (string | undefined)[] {
-	return importsOf(path, readFileSync(join(outDirectory, path), "utf8")).map(({ specifier }) => specifier);
+	return parseImports(path, readFileSync(join(outDirectory, path), "utf8")).map(({ specifier }) => specifier);
 }
 
 describe("the build output", () => {

@@ -3,7 +3,7 @@ import { existsSync, globSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
 import { exitCodes } from "../../src/main/cli/exit-codes.ts";
-import { timeOfLink } from "../../src/shared/lesson/lesson-text.ts";
+import { parseTimeLink } from "../../src/shared/lesson/lesson-text.ts";
 import { readTree, rootDirectory } from "./files.ts";
 
 const documents = readTree(rootDirectory, ["."], [".md"]);
@@ -22,7 +22,7 @@ test.each([...documents.keys()])("links in %s point to existing files and headin
 	const isLesson = path.startsWith("resources/lessons/");
 	const brokenLinks = links.filter(([, file = "", anchor]) => {
 		// In a lesson, an anchor such as #6s links to a simulation time.
-		if (isLesson && file === "" && timeOfLink(`#${anchor}`) !== undefined) return false;
+		if (isLesson && file === "" && parseTimeLink(`#${anchor}`) !== undefined) return false;
 		const target = file === "" ? path : join(dirname(path), file);
 		return !existsSync(join(rootDirectory, target)) || (anchor !== undefined && !headingAnchors(documents.get(target) ?? "").includes(anchor));
 	});

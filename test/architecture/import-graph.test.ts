@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { readTree, rootDirectory } from "./files.ts";
 import { buildImportGraph } from "./import-graph.ts";
 import { checkImportRules, describeViolation, entryPoints, type Manifest } from "./import-rules.ts";
-import { importsOf } from "./imports.ts";
+import { parseImports } from "./imports.ts";
 
 const manifest: Manifest = {
 	dependencies: { zod: "1", "better-sqlite3": "1", react: "1", "@noble/hashes": "1" },
@@ -184,7 +184,7 @@ describe("import parsing", () => {
 			`// import "./comment.ts"`,
 			`const text = 'import "./text.ts"';`,
 		].join("\n");
-		expect(importsOf("module.ts", text)).toEqual([
+		expect(parseImports("module.ts", text)).toEqual([
 			{ specifier: "./a.ts", line: 1, typeOnly: true },
 			{ specifier: "./b.ts", line: 2, typeOnly: true },
 			{ specifier: "./d.ts", line: 3, typeOnly: false },
@@ -198,6 +198,6 @@ describe("import parsing", () => {
 	});
 
 	test("throws with the file name on a syntax error", () => {
-		expect(() => importsOf("broken.ts", "import {")).toThrow(/broken\.ts does not parse/);
+		expect(() => parseImports("broken.ts", "import {")).toThrow(/broken\.ts does not parse/);
 	});
 });

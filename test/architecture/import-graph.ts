@@ -2,7 +2,7 @@
 import { builtinModules } from "node:module";
 import { posix } from "node:path";
 import type { FileTree } from "./files.ts";
-import { importsOf } from "./imports.ts";
+import { parseImports } from "./imports.ts";
 
 export interface Edge {
 	readonly from: string;
@@ -44,7 +44,7 @@ export function buildImportGraph(tree: FileTree, assets: ReadonlySet<string> = n
 	for (const [from, text] of tree) {
 		edgesOf.set(
 			from,
-			importsOf(from, text).map(({ specifier, line, typeOnly }) => ({ from, line, typeOnly, to: resolveTarget(from, specifier, tree, assets) })),
+			parseImports(from, text).map(({ specifier, line, typeOnly }) => ({ from, line, typeOnly, to: resolveTarget(from, specifier, tree, assets) })),
 		);
 	}
 	return { files: [...tree.keys()], edgesOf };

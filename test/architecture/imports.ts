@@ -83,7 +83,7 @@ export function parseModule(path: string, text: string): SyntaxNode {
 }
 
 /** @throws Error when the file does not parse */
-export function importsOf(path: string, text: string): ModuleImport[] {
+export function parseImports(path: string, text: string): ModuleImport[] {
 	const imports: ModuleImport[] = [];
 	visit(parseModule(path, text), (node) => {
 		const match = matchImport(node);

@@ -7,15 +7,15 @@ import { AnswerSheet } from "../../src/main/assignment/answer-sheet.ts";
 import { markHandIn } from "../../src/main/assignment/mark-hand-in.ts";
 import { makeAssignment } from "../../src/main/assignment/new-assignment.ts";
 import { saveHandIn } from "../../src/main/assignment/save-hand-in.ts";
-import { workThrough } from "../../src/main/assignment/work-through.ts";
+import { applyAnswerSheet } from "../../src/main/assignment/work-through.ts";
 import { readLab } from "../../src/main/run/lab-catalog.ts";
 import { createPlanCache, readLessonText } from "../../src/main/run/lesson-catalog.ts";
 import { LessonSimulator } from "../../src/main/run/lesson-simulator.ts";
 import { type AssignmentKey, readAssignment, readKey } from "../../src/shared/assignment/assignment.ts";
 import type { MarkedHandIn } from "../../src/shared/assignment/marked-hand-in.ts";
-import { casesOf } from "../../src/shared/assignment/student.ts";
+import { assignCases } from "../../src/shared/assignment/student.ts";
 import { TempFolder } from "../support/command-line.ts";
-import { countEchoStarts, withOtherEcho } from "../support/other-version.ts";
+import { countEchoStarts, withChangedEchoService } from "../support/other-version.ts";
 
 const samplePath = (name: string): string => join(import.meta.dirname, "format-1", name);
 const releasedKey = readKey(readFileSync(samplePath("kinds.key.json"), "utf8"), "key");
@@ -40,7 +40,12 @@ const increaseLatency = (text: string): string => text.replace("default: 10ms", 
 function writeHandIn({ assignment }: Pick<AssignmentKey, "assignment">, fileName: string): string {
 	const student = { name: "right", number: "" };
 	const simulator = new LessonSimulator(planOf);
-	const { lessons } = workThrough({ cases: casesOf(assignment, student), sheet: AnswerSheet.read(samplePath("right.yaml")), simulator, print: () => {} });
+	const { lessons } = applyAnswerSheet({
+		cases: assignCases(assignment, student),
+		sheet: AnswerSheet.read(samplePath("right.yaml")),
+		simulator,
+		print: () => {},
+	});
 	const header = { assignment: assignment.id, title: assignment.title, quorate: assignment.quorate, student, work: "0".repeat(16) };
 	saveHandIn(folder.file(fileName), { header, lessons, attachments: [], nowMs: 0 }, simulator);
 	return folder.file(fileName);
@@ -98,11 +103,11 @@ describe.each([1, 2])("a hand-in of format %d", (format) => {
 		});
 
 	test("is verified if a new service version gives the same events", () => {
-		expect(withOtherEcho("same", () => mark(path, key))).toEqual({ ...mark(path, key), flags: [] });
+		expect(withChangedEchoService("same", () => mark(path, key))).toEqual({ ...mark(path, key), flags: [] });
 	});
 
 	test("keeps the marks of run-independent questions if a new service version gives different events", () => {
-		const marked = withOtherEcho("different", () => mark(path, key));
+		const marked = withChangedEchoService("different", () => mark(path, key));
 		expect([marked.isMarked, flagKinds(marked), unmarkedQuestions(marked)]).toEqual([true, ["version"], [...runDependentQuestions, "why"]]);
 		const runIndependentPoints = ({ questions }: MarkedHandIn) =>
 			questions.filter(({ question }) => !runDependentQuestions.includes(question)).map(({ points }) => points);

@@ -2,7 +2,7 @@ import { mkdirSync, readFileSync, truncateSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { type AssignmentKey, readKey } from "../../src/shared/assignment/assignment.ts";
-import { casesOf } from "../../src/shared/assignment/student.ts";
+import { assignCases } from "../../src/shared/assignment/student.ts";
 import { createHandIn, goodAnswers, makeTestAssignment, pingLesson } from "../support/assignment.ts";
 import { quorate, TempFolder } from "../support/command-line.ts";
 import { edit, forge } from "../support/forged-hand-in.ts";
@@ -57,7 +57,7 @@ beforeAll(async () => {
 		const student = { name, number: "" };
 		const { assignment } = key;
 		const studentWithOtherSeed =
-			names.find((candidate) => casesOf(assignment, { name: candidate, number: "" })[0]?.seed !== casesOf(assignment, student)[0]?.seed) ?? "";
+			names.find((candidate) => assignCases(assignment, { name: candidate, number: "" })[0]?.seed !== assignCases(assignment, student)[0]?.seed) ?? "";
 		const path = createHandIn({
 			folder: handInsFolder,
 			key: name === "Student 24" ? otherKey : key,

@@ -6,7 +6,7 @@ import { openSession } from "../../src/main/session-store/reader.ts";
 import { SessionWriter } from "../../src/main/session-store/writer.ts";
 import { personField } from "../../src/shared/session.ts";
 import { quorate, TempFolder } from "../support/command-line.ts";
-import { withOtherEcho } from "../support/other-version.ts";
+import { withChangedEchoService } from "../support/other-version.ts";
 import { recordPing } from "../support/ping-session.ts";
 
 const folder = new TempFolder();
@@ -24,7 +24,7 @@ beforeAll(() => {
 	recordPing(handInPath("bob/run.quorate"), { seedOfEvents: 2 });
 	writeFileSync(handInPath("broken.quorate"), "hello");
 	writeFileSync(handInPath("letter.txt"), "no session");
-	withOtherEcho("different", () => recordPing(handInPath("echo-changed.quorate")));
+	withChangedEchoService("different", () => recordPing(handInPath("echo-changed.quorate")));
 });
 
 describe("with several sessions", () => {
@@ -103,7 +103,8 @@ describe("a session that cannot be fully re-run", () => {
 
 	test("is not reported as matching, in text or JSON", async () => {
 		mkdirSync(folder.file("unsure"));
-		for (const [name, [session]] of Object.entries(unverifiable)) withOtherEcho("different", () => recordPing(folder.file(`unsure/${name}.quorate`), session));
+		for (const [name, [session]] of Object.entries(unverifiable))
+			withChangedEchoService("different", () => recordPing(folder.file(`unsure/${name}.quorate`), session));
 		const textOutput = await quorate(["verify", folder.file("unsure")]);
 		expect(textOutput.code).toBe(6);
 		expect(splitLines(textOutput.out)).toEqual(Object.values(unverifiable).map(([, , message]) => expect.stringMatching(message)));

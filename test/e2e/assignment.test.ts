@@ -9,7 +9,7 @@ import { markHandIn } from "../../src/main/assignment/mark-hand-in.ts";
 import { createPlanCache } from "../../src/main/run/lesson-catalog.ts";
 import { LessonSimulator } from "../../src/main/run/lesson-simulator.ts";
 import { readKey } from "../../src/shared/assignment/assignment.ts";
-import { totalOf } from "../../src/shared/assignment/marked-hand-in.ts";
+import { computeTotal } from "../../src/shared/assignment/marked-hand-in.ts";
 import { pingLesson } from "../support/assignment.ts";
 import { openBrowser } from "../support/browser.ts";
 import { targets } from "./targets.ts";
@@ -108,7 +108,7 @@ test.each(availableTargets)("on %s, a student hands in one file, and the teacher
 	expect(sessionCount()).toBe(before + 1);
 	await page.keyboard.press("ArrowUp");
 	await page.getByText("Your marks are saved.").waitFor();
-	const { points } = totalOf(marked);
+	const { points } = computeTotal(marked);
 	expect(await page.locator(".marking-sum").innerText()).toContain(String((points ?? 0) + 5));
 
 	// Moodle's grading worksheet is filled in.

@@ -4,13 +4,13 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { strings } from "../../src/renderer/strings.ts";
 import { pingLesson } from "../support/assignment.ts";
-import { withOtherEcho } from "../support/other-version.ts";
+import { withChangedEchoService } from "../support/other-version.ts";
 import { recordPing } from "../support/ping-session.ts";
 import { setUpWindow } from "./window-fixture.ts";
 
 const fixture = setUpWindow({
 	async prepare({ library }) {
-		withOtherEcho("different", () => recordPing(join(library, "old.quorate"), { stopUs: 1_500_000 }));
+		withChangedEchoService("different", () => recordPing(join(library, "old.quorate"), { stopUs: 1_500_000 }));
 	},
 });
 const { driver } = fixture;

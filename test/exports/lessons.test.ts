@@ -77,7 +77,7 @@ Why?
 `;
 
 function parse(source = lessonText): ParsedLesson {
-	return parseLesson({ text: source, fileName: "lesson.md", id: "odd-names", language: "en", planOf: createPlanCache() });
+	return parseLesson({ text: source, fileName: "lesson.md", id: "odd-names", language: "en", compilePlan: createPlanCache() });
 }
 
 const strictParser = new DOMParser({

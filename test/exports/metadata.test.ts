@@ -5,7 +5,7 @@ import { DOMParser } from "@xmldom/xmldom";
 import { parse } from "csv-parse/sync";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { type ExportFilter, type ExportFormat, type ExportSource, exportFormats } from "../../src/main/export/export.ts";
-import { type ExportMetadata, metadataAscii, metadataLine } from "../../src/shared/export-metadata.ts";
+import { type ExportMetadata, formatMetadataLine, serialiseMetadataAscii } from "../../src/shared/export-metadata.ts";
 import { parseSearch, type SearchQuery } from "../../src/shared/search-query.ts";
 import { TempFolder } from "../support/command-line.ts";
 import { exportBytes, exportText, recordFaultySession, withSession } from "../support/export-helpers.ts";
@@ -174,9 +174,12 @@ describe("export metadata", () => {
 	test("has a single-line form and an ASCII form with a size limit", async () => {
 		const source = new MemorySource({ ...syntheticPlan(), title: hostile });
 		const metadata = (await readMetadata(source, "jsonl")) as ExportMetadata;
-		expect(metadataLine({ ...metadata, session: hostile, search: hostile })).not.toMatch(/[\p{Cc}\u2028\u2029]/u);
-		expect(metadataAscii(metadata)).toMatch(/^[\x20-\x7e]+$/);
-		const short = metadataAscii({ ...metadata, nodes: [hostile], kinds: [hostile], search: hostile, session: hostile, lab: hostile, holds: hostile }, 3_900);
+		expect(formatMetadataLine({ ...metadata, session: hostile, search: hostile })).not.toMatch(/[\p{Cc}\u2028\u2029]/u);
+		expect(serialiseMetadataAscii(metadata)).toMatch(/^[\x20-\x7e]+$/);
+		const short = serialiseMetadataAscii(
+			{ ...metadata, nodes: [hostile], kinds: [hostile], search: hostile, session: hostile, lab: hostile, holds: hostile },
+			3_900,
+		);
 		expect(short.length).toBeLessThanOrEqual(3_900);
 		expect(parseMetadata(short)).toMatchObject({ program: "Quorate", seed: 7, whole: true });
 	});

@@ -117,7 +117,7 @@ describe("an export job of the lab service", () => {
 		const started = new Promise<void>((resolve) => {
 			markStarted = resolve;
 		});
-		const jobs = new Jobs({ files, tell: ({ done }) => done > 0 && markStarted(), errorView: serialiseError });
+		const jobs = new Jobs({ files, onChange: ({ done }) => done > 0 && markStarted(), errorView: serialiseError });
 		const location = { path: largeSessionPath, branch: 0, salvage: false, committedEvents: Number.MAX_SAFE_INTEGER };
 		const request = { format: "trace", fromUs: null, toUs: null, kinds: null, nodes: null, search: null, drawing: null } as const;
 		const { job } = jobs.export({ request: { location, request }, name: "x", mediaType: "text/plain" });
@@ -135,7 +135,7 @@ describe("an export job of the lab service", () => {
 		const failed = new Promise<string>((resolve) => {
 			fail = resolve;
 		});
-		const jobs = new Jobs({ files, tell: ({ error }) => error !== null && fail(error.message), errorView: serialiseError });
+		const jobs = new Jobs({ files, onChange: ({ error }) => error !== null && fail(error.message), errorView: serialiseError });
 		const location = { path, branch: 0, salvage: false, committedEvents: Number.MAX_SAFE_INTEGER };
 		const request = { format: "csv", fromUs: null, toUs: null, kinds: null, nodes: null, search: "node=nobody", drawing: null } as const;
 		jobs.export({ request: { location, request }, name: "x", mediaType: "text/plain" });

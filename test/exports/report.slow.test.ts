@@ -8,7 +8,7 @@ import { HtmlValidate } from "html-validate";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { toHex } from "../../src/core/digest.ts";
 import type { ExportSource } from "../../src/main/export/export.ts";
-import { questionsOf } from "../../src/main/export/report-answers.ts";
+import { readGuideQuestions } from "../../src/main/export/report-answers.ts";
 import { rerunCommand } from "../../src/main/export/rerun-command.ts";
 import { readLab } from "../../src/main/run/lab-catalog.ts";
 import { SessionWriter } from "../../src/main/session-store/writer.ts";
@@ -250,7 +250,7 @@ describe("the report", () => {
 	});
 
 	test("reads no questions from outside the labs folder", () => {
-		expect(questionsOf(Object.assign(new MemorySource({ ...syntheticPlan(), labId: "../labs/ping" }), { labText: "" }))).toEqual([]);
+		expect(readGuideQuestions(Object.assign(new MemorySource({ ...syntheticPlan(), labId: "../labs/ping" }), { labText: "" }))).toEqual([]);
 	});
 
 	test("escapes all text from the session", async () => {

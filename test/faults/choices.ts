@@ -1,5 +1,5 @@
 /** Seeded random choices for the fault search. */
-import { belowOf, Philox } from "../../src/core/random.ts";
+import { Philox, wordToIntBelow } from "../../src/core/random.ts";
 
 /** Separates this stream from the kernel's streams of the same seed. */
 const searchPurpose = 99;
@@ -17,7 +17,7 @@ export class Choices {
 	/** An integer in [0, count). */
 	below(count: number): number {
 		this.#philox.draw(searchPurpose, ++this.#draws, this.variation, 0);
-		return belowOf(this.#philox.w0, count);
+		return wordToIntBelow(this.#philox.w0, count);
 	}
 
 	pick<T>(items: readonly T[]): T {

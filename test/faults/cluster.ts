@@ -19,7 +19,7 @@ export interface ClusterUnderTest {
 	/** Targets of faults, including the links between them. */
 	readonly nodes: readonly string[];
 	/** Nodes and switches that are never crashed, but whose links to `nodes` are fault targets. */
-	readonly neighbours?: readonly string[];
+	readonly linkOnlyTargets?: readonly string[];
 	/** Links that are exempt from faults. */
 	readonly safeLinks?: readonly (readonly [a: string, b: string])[];
 	readonly kinds: readonly FaultKind[];
@@ -36,9 +36,9 @@ export interface ClusterUnderTest {
 	/** Invariants that this cluster is allowed to violate. */
 	readonly waivedInvariants?: readonly string[];
 	/** Whether a program failure with this message is intended. */
-	isExpected?(failure: string): boolean;
+	isExpectedFailure?(failure: string): boolean;
 	/** Additional checks at the end of a run. Returns one message per problem. */
-	problemsIn?(run: EndedRun): readonly string[];
+	checkEndState?(run: EndedRun): readonly string[];
 }
 
 export interface EndedRun {
@@ -54,7 +54,7 @@ export interface ServiceUnderTest {
 	 * Describes the faults outside the service's fault model, and names the document that defines the model. Printed in the usage
 	 * text.
 	 */
-	readonly excluded: string;
+	readonly excludedFaults: string;
 	/**
 	 * Maximum runs per seed. If a node loses data that others may rely on, the seed is retried with different faults after that point.
 	 * Use 1 where this happens in most runs, to try more seeds instead.

@@ -103,8 +103,8 @@ function isLinked(cluster: ClusterUnderTest, a: string, b: string): boolean {
 }
 
 function linkedPeers(cluster: ClusterUnderTest, name: string): readonly string[] {
-	const { nodes, neighbours = [] } = cluster;
-	return [...nodes, ...neighbours].filter((other) => other !== name && isLinked(cluster, name, other));
+	const { nodes, linkOnlyTargets = [] } = cluster;
+	return [...nodes, ...linkOnlyTargets].filter((other) => other !== name && isLinked(cluster, name, other));
 }
 
 /**
@@ -202,9 +202,9 @@ interface Fault {
 
 function buildFaultCommands(run: RunningCluster, { kind, node, peer, atUs, endUs }: Fault): readonly TimedCommand[] {
 	const { cluster, choices } = run;
-	const { nodes, neighbours = [], plan } = cluster;
+	const { nodes, linkOnlyTargets = [], plan } = cluster;
 	const allNodes = nodes.join(" ");
-	const groupable = plan.nodes.map(({ name }) => name).filter((name) => nodes.includes(name) || neighbours.includes(name));
+	const groupable = plan.nodes.map(({ name }) => name).filter((name) => nodes.includes(name) || linkOnlyTargets.includes(name));
 	const during = (begin: string, end: string): readonly TimedCommand[] => [
 		[atUs, begin],
 		[endUs, end],

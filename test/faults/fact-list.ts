@@ -12,7 +12,7 @@ export interface PublishedFact<Name extends string = string> {
 	readonly value: FactValue<Name>;
 }
 
-export interface Question {
+export interface AskExchange {
 	readonly line: string;
 	/** Null if unanswered. */
 	answer: string | null;
@@ -40,7 +40,7 @@ export class FactList implements EventObserver {
 	readonly #plan: Plan;
 	readonly #facts = new Map<number, EncodedFact[]>();
 	/** By ask sequence number. */
-	readonly #exchanges = new Map<number, Question & { readonly node: number }>();
+	readonly #exchanges = new Map<number, AskExchange & { readonly node: number }>();
 
 	constructor(plan: Plan) {
 		this.#plan = plan;
@@ -74,7 +74,7 @@ export class FactList implements EventObserver {
 	}
 
 	/** The `ask` requests to a node with their answers, in order. */
-	questionsAt(name: string): readonly Question[] {
+	exchangesWith(name: string): readonly AskExchange[] {
 		return [...this.#exchanges.values()].filter(({ node }) => this.#plan.nodes[node]?.name === name);
 	}
 

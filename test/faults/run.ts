@@ -1,6 +1,6 @@
 /** One run of a service under faults. Faults are generated during the run and recorded, so that it can be replayed. */
 import { InlineExecutor } from "../../src/core/inline-executor.ts";
-import { InvariantMonitor, type InvariantResult, invariantsOf } from "../../src/core/invariants.ts";
+import { collectInvariants, InvariantMonitor, type InvariantResult } from "../../src/core/invariants.ts";
 import { Kernel, type RecordedCommand } from "../../src/core/kernel.ts";
 import type { EventObserver } from "../../src/core/log-sink.ts";
 import type { Inspection } from "../../src/core/node-api.ts";
@@ -55,7 +55,7 @@ class FaultInjector implements RunningCluster {
 		this.cluster = cluster;
 		this.choices = new Choices(seed);
 		this.#kernel = kernel;
-		this.#triggers.onFound = () => kernel.requestStop();
+		this.#triggers.onMatch = () => kernel.requestStop();
 		this.#triggers.onDataLost = () => {
 			this.hasLostData = true;
 			this.choices.variation = variation;
@@ -101,7 +101,7 @@ export interface RunOptions {
 	readonly variation?: number;
 	readonly observers?: readonly EventObserver[];
 	/** Called at the end with the result of each invariant. */
-	readonly onVerdicts?: (results: readonly InvariantResult[]) => void;
+	readonly onInvariantResults?: (results: readonly InvariantResult[]) => void;
 }
 
 export function runUnderFaults(options: RunOptions): FaultRun {
@@ -110,7 +110,7 @@ export function runUnderFaults(options: RunOptions): FaultRun {
 	const commands = (options.faults ?? []).flat().map(([atUs, line]): RecordedCommand => ({ atUs, line, origin: "user" }));
 	const kernel = new Kernel({ plan, seed, executor: new InlineExecutor(registry), commands });
 	const facts = new FactList(plan);
-	const invariants = new InvariantMonitor(plan, invariantsOf(plan, registry));
+	const invariants = new InvariantMonitor(plan, collectInvariants(plan, registry));
 	for (const observer of [invariants, facts, ...observers]) kernel.log.observe(observer);
 	const injector = new FaultInjector(options, kernel);
 	if (options.faults === undefined) injector.run();
@@ -120,13 +120,13 @@ export function runUnderFaults(options: RunOptions): FaultRun {
 	kernel.advance({ untilUs: plan.untilUs });
 	const inspect = (node: string, service: string): Inspection => (kernel.inspect(nodeIndex(plan, node))?.[service] ?? {}) as Inspection;
 	const invariantResults = invariants.verdicts();
-	options.onVerdicts?.(invariantResults);
+	options.onInvariantResults?.(invariantResults);
 	const problems = [
-		...facts.failures.filter((failure) => cluster.isExpected?.(failure) !== true),
+		...facts.failures.filter((failure) => cluster.isExpectedFailure?.(failure) !== true),
 		...invariantResults.flatMap(({ name, violation }) =>
-			violation === null || cluster.waivedInvariants?.includes(name) === true ? [] : [`${name}: ${violation.what}`],
+			violation === null || cluster.waivedInvariants?.includes(name) === true ? [] : [`${name}: ${violation.description}`],
 		),
-		...(cluster.problemsIn?.({ facts, inspect }) ?? []),
+		...(cluster.checkEndState?.({ facts, inspect }) ?? []),
 	];
 	kernel.close();
 	return { problems, faults, hasLostData: injector.hasLostData };

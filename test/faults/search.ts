@@ -11,7 +11,7 @@ export interface Failure {
 const runsMaxDefault = 8;
 
 /** Runs the faults of one seed. @returns null if no problem was found */
-export function search(service: ServiceUnderTest, seed: number, hooks: Pick<RunOptions, "observers" | "onVerdicts"> = {}): Failure | null {
+export function search(service: ServiceUnderTest, seed: number, hooks: Pick<RunOptions, "observers" | "onInvariantResults"> = {}): Failure | null {
 	for (let variation = 0; variation < (service.runsMax ?? runsMaxDefault); variation++) {
 		const { problems, faults, hasLostData } = runUnderFaults({ cluster: service.cluster(seed), seed, variation, ...hooks });
 		if (problems.length > 0) return { seed, problems, faults };
@@ -21,20 +21,20 @@ export function search(service: ServiceUnderTest, seed: number, hooks: Pick<RunO
 }
 
 /** The message up to its first colon; for a violation, the invariant's name. */
-export function kindOf(problem: string): string {
+export function problemKind(problem: string): string {
 	return problem.split(":")[0] ?? problem;
 }
 
 /** Removes whole faults, then single commands, as long as the first problem still occurs. */
 export function shrink(service: ServiceUnderTest, failure: Failure, runsMax = 400): Failure {
-	const kind = kindOf(failure.problems[0] ?? "");
+	const kind = problemKind(failure.problems[0] ?? "");
 	let smallest = failure;
 	let runs = 0;
 	const stillFails = (faults: readonly Fault[]): boolean => {
 		if (runs++ >= runsMax) return false;
 		const { seed } = failure;
 		const { problems } = runUnderFaults({ cluster: service.cluster(seed), seed, faults });
-		if (!problems.some((problem) => kindOf(problem) === kind)) return false;
+		if (!problems.some((problem) => problemKind(problem) === kind)) return false;
 		smallest = { seed, problems, faults };
 		return true;
 	};

@@ -49,7 +49,7 @@ export class TriggerWatch implements EventObserver {
 	/** Whether the most recently crashed node had sent messages while it had unsynced writes. */
 	#hadSentBeforeSync = false;
 	/** Called when an event matches the predicate given to `waitFor`. */
-	onFound: () => void = () => {};
+	onMatch: () => void = () => {};
 	/** Called when a node loses disk data that its sent messages may depend on. */
 	onDataLost: () => void = () => {};
 
@@ -117,6 +117,6 @@ export class TriggerWatch implements EventObserver {
 		const trigger = { kind, node, receiver };
 		if (!this.#matches(trigger)) return;
 		this.#matched = trigger;
-		this.onFound();
+		this.onMatch();
 	}
 }

@@ -18,7 +18,7 @@ afterEach(async () => {
 });
 
 test("with answers off, the lab service rejects exports, keys and marking, but still serves lessons", async () => {
-	const client = lab.window();
+	const client = lab.connectClient();
 	expect((await client.welcome).areAnswersOff).toBe(true);
 	const rejection = { code: "not-here", message: expect.stringContaining("turned off") };
 	for (const format of lessonFormats) await expect(client.call("lessons.export", { lesson, language: "en", format })).rejects.toMatchObject(rejection);

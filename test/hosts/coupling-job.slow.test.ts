@@ -9,7 +9,7 @@ beforeEach(() => {
 afterEach(() => lab.close());
 
 test("the benchmark runs in the background, and every window receives its result", async () => {
-	const [client, other] = [lab.window(), lab.window()];
+	const [client, other] = [lab.connectClient(), lab.connectClient()];
 	await Promise.all([client.welcome, other.welcome]);
 	const firstProgress = nextPush(other, "job", ({ job }) => job.kind === "coupling" && job.state === "running" && job.done > 0);
 	const finished = nextPush(other, "job", ({ job }) => job.kind === "coupling" && job.state !== "running");
@@ -40,7 +40,7 @@ test("the benchmark runs in the background, and every window receives its result
 });
 
 test("a cancelled benchmark reports its state, and another can start", async () => {
-	const client = lab.window();
+	const client = lab.connectClient();
 	await client.welcome;
 	const { job: started } = await client.call("jobs.coupling", {});
 	const { job: ended } = await client.call("jobs.cancel", { job: started.job });

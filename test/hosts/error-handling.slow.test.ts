@@ -10,7 +10,7 @@ let client: LabClient;
 
 beforeEach(async () => {
 	lab = testLab();
-	client = lab.window();
+	client = lab.connectClient();
 	await client.welcome;
 });
 
@@ -145,7 +145,7 @@ describe("external changes to session files", () => {
 		const file = join(lab.folder, "a-file");
 		writeFileSync(file, "");
 		const other = testLab(join(file, "library"));
-		const window = other.window();
+		const window = other.connectClient();
 		await window.welcome;
 		await expect(window.call("runs.start", startRequest("ping"))).rejects.toMatchObject({ code: "not-here", kept: "Quorate was not started." });
 		expect((await window.call("runs.list", {})).runs).toEqual([]);
@@ -159,7 +159,7 @@ describe("window connections", () => {
 		await client.call("runs.watch", { run: run.run });
 		const before = await nextPush(client, "status");
 		client.close();
-		const reloadedClient = lab.window();
+		const reloadedClient = lab.connectClient();
 		await reloadedClient.welcome;
 		await reloadedClient.call("runs.watch", { run: run.run });
 		const after = await nextPush(reloadedClient, "status", ({ now }) => now.view.virtualUs > before.now.view.virtualUs);
@@ -168,7 +168,7 @@ describe("window connections", () => {
 
 	test("an upload is private to its window and must match its declared size", async () => {
 		const { upload } = await client.call("uploads.begin", { name: "a.quorate", bytes: 10 });
-		const other = lab.window();
+		const other = lab.connectClient();
 		await other.welcome;
 		await expect(other.call("uploads.part", { upload, part: new Uint8Array(1) })).rejects.toMatchObject({ code: "request-invalid" });
 		await expect(client.call("uploads.part", { upload, part: new Uint8Array(11) })).rejects.toMatchObject({ code: "request-invalid" });
@@ -178,7 +178,7 @@ describe("window connections", () => {
 
 test("an internal error is logged with its stack, and the window is given the log's path", async () => {
 	const brokenLab = testLab(undefined, { saveFile: () => Promise.reject(new TypeError("the dialog is undefined")) });
-	const window = brokenLab.window();
+	const window = brokenLab.connectClient();
 	const { ticket } = await window.call("files.keep", { name: "a.txt", mediaType: "text/plain", bytes: new Uint8Array(1) });
 	const logPath = join(brokenLab.folder, "quorate-errors.log");
 	await expect(window.call("files.save", { ticket })).rejects.toMatchObject({ code: "internal", advice: expect.stringContaining(logPath) });

@@ -184,7 +184,7 @@ class FakeContents extends EventEmitter {
 test("the Electron host survives hostile IPC messages", async () => {
 	const lab = testLab(join(folder, "library"), { name: "electron", showOpenDialog: async () => null, saveFile: async () => ({ kind: "cancelled" }) });
 	try {
-		const client = lab.window();
+		const client = lab.connectClient();
 		await client.welcome;
 		const run = await startRuns(client);
 		const { ElectronWindows } = await import("../../src/main/window/electron-windows.ts");
@@ -213,7 +213,7 @@ test("the Electron host survives hostile IPC messages", async () => {
 test("reloading a page in Electron resets its connection and subscriptions", async () => {
 	const lab = testLab(join(folder, "library"));
 	try {
-		const client = lab.window();
+		const client = lab.connectClient();
 		await client.welcome;
 		const { run } = await client.call("runs.start", startRequest("ping", { startPaused: true }));
 		const { ElectronWindows } = await import("../../src/main/window/electron-windows.ts");

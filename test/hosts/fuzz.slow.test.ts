@@ -152,7 +152,7 @@ describe("hostile frames", () => {
 	test("each get exactly one response, do not affect another run and leak nothing", {
 		timeout: 300_000,
 	}, async () => {
-		const client = lab.window();
+		const client = lab.connectClient();
 		await client.welcome;
 		await client.call("runs.start", startRequest("ping", { startPaused: true, session: "victim" })); // r1, the id that the frames use
 		const { run } = await client.call("runs.start", startRequest("ping", { startPaused: true, session: "precious" }));

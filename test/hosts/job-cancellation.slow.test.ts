@@ -11,7 +11,7 @@ let run = "";
 
 beforeEach(async () => {
 	lab = testLab();
-	client = lab.window();
+	client = lab.connectClient();
 	await client.welcome;
 	const ended = nextPush(client, "run", (push) => push.run.mode === "ended");
 	await client.call("runs.start", startRequest("front-door", { session: "long" }));

@@ -8,7 +8,7 @@ let client: LabClient;
 
 beforeEach(async () => {
 	lab = testLab();
-	client = lab.window();
+	client = lab.connectClient();
 	await client.welcome;
 });
 
@@ -236,7 +236,7 @@ describe("jobs", () => {
 
 describe("two windows on one service", () => {
 	test("see the same run, and one can close without affecting it", async () => {
-		const other = lab.window();
+		const other = lab.connectClient();
 		await other.welcome;
 		const announced = nextPush(other, "run");
 		const { run } = await client.call("runs.start", startRequest("ping", { startPaused: true, speed: 1 }));
@@ -250,7 +250,7 @@ describe("two windows on one service", () => {
 	});
 
 	test("receive pushes until each watch has been matched by an unwatch", async () => {
-		const other = lab.window();
+		const other = lab.connectClient();
 		await other.welcome;
 		const { run } = await client.call("runs.start", startRequest("ping", { startPaused: true, speed: 1 }));
 		const runRef = { run: run.run };
@@ -273,7 +273,7 @@ describe("two windows on one service", () => {
 	});
 
 	test("see each other's commands and the end of the run", async () => {
-		const other = lab.window();
+		const other = lab.connectClient();
 		await other.welcome;
 		const { run } = await client.call("runs.start", startRequest("front-door", { startPaused: true, speed: 1 }));
 		for (const window of [client, other]) await window.call("runs.watch", { run: run.run });

@@ -7,7 +7,7 @@ import { testLab } from "../support/lab-window.ts";
 test("emptying the trash frees its bytes and deletes nothing else", async () => {
 	const lab = testLab();
 	onTestFinished(() => lab.close());
-	const client = lab.window();
+	const client = lab.connectClient();
 	await client.welcome;
 	await client.call("sessions.emptyTrash", {});
 	expect(await client.call("sessions.usage", {})).toEqual({ sessionBytes: 0, markingBytes: 0, trashBytes: 0, trashedSessions: 0 });

@@ -12,7 +12,7 @@ let client: LabClient;
 
 beforeEach(async () => {
 	lab = testLab();
-	client = lab.window();
+	client = lab.connectClient();
 	await client.welcome;
 });
 

@@ -12,7 +12,7 @@ let client: LabClient;
 
 beforeEach(async () => {
 	lab = testLab();
-	client = lab.window();
+	client = lab.connectClient();
 	await client.welcome;
 });
 
@@ -155,7 +155,7 @@ describe("log queries", () => {
 	test("report progress on the first scan of a long log, to the caller only", async () => {
 		const { run, events } = await runToEnd(client, "front-door", { untilUs: 8_000_000 });
 		expect(events).toBeGreaterThan(33_000); // more than one scan slice
-		const other = lab.window();
+		const other = lab.connectClient();
 		await other.welcome;
 		const [progress, otherProgress]: [Push<"reading">[], unknown[]] = [[], []];
 		client.on("reading", (reading) => void progress.push(reading));

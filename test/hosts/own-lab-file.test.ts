@@ -17,7 +17,7 @@ let path: string;
 beforeAll(async () => {
 	lab = testLab();
 	path = join(lab.folder, "mine.yaml");
-	client = lab.window();
+	client = lab.connectClient();
 	await client.welcome;
 });
 

@@ -33,7 +33,7 @@ function saveSession(name: string, text: string, guide?: string): void {
 beforeAll(async () => {
 	lab = testLab();
 	saveSession("own", customLabText, "# What I ask of you\n");
-	client = lab.window();
+	client = lab.connectClient();
 	await client.welcome;
 });
 

@@ -11,7 +11,7 @@ let run = "";
 
 beforeEach(async () => {
 	lab = testLab();
-	client = lab.window();
+	client = lab.connectClient();
 	await client.welcome;
 	({ run } = (await client.call("runs.start", startRequest("ping", { session: "monday", startPaused: true }))).run);
 });

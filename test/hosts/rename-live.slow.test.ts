@@ -11,7 +11,7 @@ let run = "";
 
 beforeEach(async () => {
 	lab = testLab();
-	client = lab.window();
+	client = lab.connectClient();
 	await client.welcome;
 	({ run } = (await client.call("runs.start", startRequest("front-door", { session: "before", startPaused: true, untilUs: 3_000_000 }))).run);
 	await client.call("runs.watch", { run });

@@ -9,7 +9,7 @@ let client: LabClient;
 
 beforeEach(async () => {
 	lab = testLab();
-	client = lab.window();
+	client = lab.connectClient();
 	await client.welcome;
 });
 
@@ -24,7 +24,7 @@ test.each(["elections", "leader-election"])("in %s, the run pauses at the first 
 		await client.call("runs.runUntil", { run: run.run, untilUs: null, waitFor: { kind: "leader" } });
 		const { virtualUs } = await paused;
 		const { now } = await nextPush(client, "status", ({ run: { mode } }) => mode === "paused");
-		const nameIndexes = serviceStanding.namesIn(plan as never);
+		const nameIndexes = serviceStanding.factNameIndexes(plan as never);
 		const { entries } = await client.call("log.board", { run: run.run, atUs: null, names: nameIndexes });
 		return { atUs: virtualUs, leaders: [...serviceStanding.resolve(plan as never, entries, now.view.nodes).leaders] };
 	};

@@ -13,7 +13,7 @@ let client: LabClient;
 
 beforeEach(async () => {
 	lab = testLab();
-	client = lab.window();
+	client = lab.connectClient();
 	await client.welcome;
 });
 
@@ -61,7 +61,7 @@ test("a scratch run is not listed, and stopping deletes it", async () => {
 });
 
 test("a disconnect deletes only that window's scratch runs, and shutdown deletes the rest", async () => {
-	const other = lab.window();
+	const other = lab.connectClient();
 	const [ownRun, otherRun] = await Promise.all([startScratch(), startScratch({}, other)]);
 	const closed = nextPush(client, "runClosed");
 	other.close();

@@ -17,7 +17,7 @@ test.each([
 	["system", { trashFile: (path: string) => rm(path) }],
 ])("a session that another process records cannot be renamed or moved to the %s trash", async (_, hostOptions) => {
 	lab = testLab(undefined, hostOptions);
-	const client = lab.window();
+	const client = lab.connectClient();
 	const other = await startHost({ library: lab.folder });
 	const session = "theirs";
 	const { run } = await other.client.call("runs.start", startRequest("ping", { session, startPaused: true }));

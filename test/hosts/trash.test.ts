@@ -30,7 +30,7 @@ const moveToSystemTrash = async (path: string): Promise<void> => renameSync(path
 
 async function connect(kind: "own" | "outside"): Promise<LabClient> {
 	lab = testLab(library, kind === "own" ? {} : { trashFile: moveToSystemTrash });
-	const client = lab.window();
+	const client = lab.connectClient();
 	await client.welcome;
 	return client;
 }

@@ -4,7 +4,7 @@ import { ValueFold } from "../../src/core/checks/value-fold.ts";
 import { InlineExecutor } from "../../src/core/inline-executor.ts";
 import { Kernel } from "../../src/core/kernel.ts";
 import { rerunCommand } from "../../src/main/export/rerun-command.ts";
-import { thumbnailOf } from "../../src/main/log-queries/thumbnails.ts";
+import { buildThumbnail } from "../../src/main/log-queries/thumbnails.ts";
 import { openSession } from "../../src/main/session-store/reader.ts";
 import { registry } from "../../src/os/registry.ts";
 import { parseValueExpression } from "../../src/shared/check/value-expression.ts";
@@ -68,11 +68,11 @@ test("a recorded run verifies and has a re-run command, even when the fault had 
 	expect(run.err).toBe("");
 	const session = openSession(file);
 	const commands = [...session.commands(0)];
-	expect(session.laterFields).toEqual([]);
+	expect(session.unknownFields).toEqual([]);
 	expect(session.plan.hiddenFaults).toHaveLength(2);
 	expect(rerunCommand(session, 0)).toContain("--at '6s to 10s crash one of web-1 web-2 web-3 db-1 db-2 db-3'");
 	// The session thumbnail does not reveal hidden faults.
-	expect(thumbnailOf(session, 0).marks).toEqual([{ atUs: 1_000_000, verb: "crash" }]);
+	expect(buildThumbnail(session, 0).marks).toEqual([{ atUs: 1_000_000, verb: "crash" }]);
 	session.close();
 	expect(commands.map(({ origin }) => origin)).toEqual(["lab", "lab", "lab"]);
 	expect(commands[1]?.line).toMatch(/^crash web-\d$/);

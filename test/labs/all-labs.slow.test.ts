@@ -4,7 +4,7 @@
  */
 import { describe, test } from "vitest";
 import { labPlan, runPlan } from "../support/lab-run.ts";
-import { casesOf, expectOutcome, inProcessLabs, longLabs } from "./lab-cases.ts";
+import { buildLabCases, expectOutcome, inProcessLabs, longLabs } from "./lab-cases.ts";
 import { expectSameWithThreads } from "./same-with-threads.ts";
 
 const seedsMax = Math.max(2, Number(process.env.QUORATE_SEEDS ?? 5));
@@ -15,15 +15,18 @@ const eventsMax = (isLongSearch ? 4_000 : 2_500) * seedsMax;
 describe.each(inProcessLabs)("%s", (lab) => {
 	const isLong = longLabs.has(lab);
 
-	test.each(casesOf(lab, { isFullSize: isLongSearch }).filter(([, { breaks }]) => breaks !== null || !isLong || isLongSearch))("%s", async (_, labCase) => {
-		const plan = labPlan(lab, labCase.overrides);
-		for (let seed = isLong ? 1 : 2, eventCount = 0; seed <= seedsMax && eventCount < eventsMax; seed++) {
-			const outcome = runPlan(plan, seed);
-			expectOutcome(labCase, outcome, seed);
-			eventCount += outcome.events;
-		}
-		if (isLongSearch) await expectSameWithThreads(plan);
-	});
+	test.each(buildLabCases(lab, { isFullSize: isLongSearch }).filter(([, { breaks }]) => breaks !== null || !isLong || isLongSearch))(
+		"%s",
+		async (_, labCase) => {
+			const plan = labPlan(lab, labCase.overrides);
+			for (let seed = isLong ? 1 : 2, eventCount = 0; seed <= seedsMax && eventCount < eventsMax; seed++) {
+				const outcome = runPlan(plan, seed);
+				expectOutcome(labCase, outcome, seed);
+				eventCount += outcome.events;
+			}
+			if (isLongSearch) await expectSameWithThreads(plan);
+		},
+	);
 
 	test("the threads executor gives the same events as the inline executor", () => expectSameWithThreads(labPlan(lab)));
 });

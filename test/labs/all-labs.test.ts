@@ -1,7 +1,7 @@
 /** With seed 1, every lab passes its checks and each variant fails the check that it names. all-labs.slow.test.ts has the rest. */
 import { describe, expect, test } from "vitest";
 import { labIds, labPlan, runPlan, variantsOf } from "../support/lab-run.ts";
-import { casesOf, expectOutcome, inProcessLabs, longLabs } from "./lab-cases.ts";
+import { buildLabCases, expectOutcome, inProcessLabs, longLabs } from "./lab-cases.ts";
 import { expectSameWithThreads } from "./same-with-threads.ts";
 
 test("every lab has at least one variant", () => {
@@ -10,7 +10,7 @@ test("every lab has at least one variant", () => {
 });
 
 describe.each(inProcessLabs)("%s", (lab) => {
-	test.each(casesOf(lab).filter(([, { breaks }]) => breaks === null || !longLabs.has(lab)))("%s", (_, labCase) => {
+	test.each(buildLabCases(lab).filter(([, { breaks }]) => breaks === null || !longLabs.has(lab)))("%s", (_, labCase) => {
 		expectOutcome(labCase, runPlan(labPlan(lab, labCase.overrides), 1), 1);
 	});
 });

@@ -7,7 +7,7 @@ import { describe, expect, test } from "vitest";
 import { CheckSet } from "../../src/core/checks/check-set.ts";
 import { InlineExecutor } from "../../src/core/inline-executor.ts";
 import { Kernel } from "../../src/core/kernel.ts";
-import { belowOf, Philox } from "../../src/core/random.ts";
+import { Philox, wordToIntBelow } from "../../src/core/random.ts";
 import type { cartAnswered } from "../../src/os/carts/fact-names.ts";
 import { segmentLoaded, segmentPlayed } from "../../src/os/edge/fact-names.ts";
 import { distanceKm, type Place, placeOf, propagationUs } from "../../src/os/edge/places.ts";
@@ -177,7 +177,7 @@ function randomFaults(
 	let drawCount = 0;
 	const randomBelow = (count: number): number => {
 		philox.draw(scenarioPurpose, ++drawCount, 0, 0);
-		return belowOf(philox.w0, count);
+		return wordToIntBelow(philox.w0, count);
 	};
 	const story: { readonly atUs: number; readonly line: string }[] = [];
 	for (let fault = 0; fault < faults; fault++) {
@@ -221,7 +221,7 @@ describe("under random server and link faults", () => {
 			links: [...chicago.links, ...ohio.links, "chicago texas", "ohio texas"],
 		};
 		for (const seed of seedRange(filmSeedCount)) {
-			const { story } = new EdgeFaults(seed).addFaults(allTargets, { fromUs: 4_500_000, untilUs: 25_000_000, faults: 16, longestUs: 3_000_000 });
+			const { story } = new EdgeFaults(seed).addFaults(allTargets, { fromUs: 4_500_000, untilUs: 25_000_000, faults: 16, durationUsMax: 3_000_000 });
 			const text = withScenario(readLabText("movie-night"), ['3s ask laptop "play movie"', ...story]);
 			const parameters = {
 				...{ filmSeconds: "30", viewers: "2", renditions: String(1 + (seed % 4)) },
@@ -239,7 +239,7 @@ describe("under random server and link faults", () => {
 		for (const seed of seedRange(filmSeedCount)) {
 			const faults = new EdgeFaults(seed);
 			// Name servers cannot see a cut between the laptop and a region, so surviving one needs DNS responses with two addresses.
-			const halfway = seed % 2 === 0;
+			const isPartialPartition = seed % 2 === 0;
 			const order = faults.below(2) === 0 ? (["chicago", "ohio", "chicago"] as const) : (["ohio", "chicago", "ohio"] as const);
 			// Each region has 9 s of faults, then 8 s without, in which names update and the buffer refills.
 			for (const [turn, region] of order.entries())
@@ -247,10 +247,10 @@ describe("under random server and link faults", () => {
 					fromUs: 8_000_000 + turn * 17_000_000,
 					untilUs: 17_000_000 + turn * 17_000_000,
 					faults: 8,
-					longestUs: 9_000_000,
-					halfway,
+					durationUsMax: 9_000_000,
+					isPartialPartition,
 				});
-			const lab = halfway ? withTwoAddresses(readLabText("movie-night")) : readLabText("movie-night");
+			const lab = isPartialPartition ? withTwoAddresses(readLabText("movie-night")) : readLabText("movie-night");
 			const text = withScenario(lab, ['3s ask laptop "play movie"', ...faults.story]);
 			const { failures } = run("movie-night", seed, { parameters: { viewers: "2" }, untilUs: 75_000_000 }, { text });
 			expect(

@@ -24,7 +24,7 @@ interface LabCase {
 	readonly breaks: string | null;
 }
 
-export function casesOf(lab: string, { isFullSize = false } = {}): readonly (readonly [title: string, LabCase])[] {
+export function buildLabCases(lab: string, { isFullSize = false } = {}): readonly (readonly [title: string, LabCase])[] {
 	const variants = variantsOf(lab).map(({ id, breaks }) => {
 		// Thresholds assume the full size, so only an expected failure can be tested on a smaller cluster.
 		const parameters = isFullSize || breaks === "" ? {} : (reducedParameters[lab] ?? {});

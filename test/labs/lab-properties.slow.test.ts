@@ -3,10 +3,10 @@ import { describe, expect, test } from "vitest";
 import { CheckSet } from "../../src/core/checks/check-set.ts";
 import { RecordBuffer, recordLengthWord } from "../../src/shared/event-record.ts";
 import { EventList } from "../support/event-list.ts";
-import { failuresOf, labPlan, labText, reducedParameters, runPlan } from "../support/lab-run.ts";
+import { labPlan, labText, reducedParameters, runAndListFailures, runPlan } from "../support/lab-run.ts";
 
 test("front-door: overload is shed, which affects users but not servers", () => {
-	expect(failuresOf("front-door", 1, { parameters: { ratePerSecond: "1000" } })).toEqual(["users-unaffected"]);
+	expect(runAndListFailures("front-door", 1, { parameters: { ratePerSecond: "1000" } })).toEqual(["users-unaffected"]);
 });
 
 test("checks give the same results on a stored log as on the live run", () => {
@@ -54,6 +54,7 @@ test.each([{ copies: "6+3" }, { placement: "copysets" }, { copies: "6+3", placem
 	"ten-thousand-drives loses nothing with %o",
 	(parameters) => {
 		const lab = "ten-thousand-drives";
-		for (const seed of [1, 2]) expect(failuresOf(lab, seed, { parameters: { ...reducedParameters[lab], ...parameters } })).not.toContain("no-data-lost");
+		for (const seed of [1, 2])
+			expect(runAndListFailures(lab, seed, { parameters: { ...reducedParameters[lab], ...parameters } })).not.toContain("no-data-lost");
 	},
 );

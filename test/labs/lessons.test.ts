@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { createPlanCache, lessonIds, listLessons, readLesson } from "../../src/main/run/lesson-catalog.ts";
 import { walkLesson } from "../../src/main/run/lesson-walk.ts";
-import { containers, headSchema, leaves } from "../../src/shared/lesson/directives.ts";
+import { containerSchemas, headSchema, leafSchemas } from "../../src/shared/lesson/directives.ts";
 import { parseLesson } from "../../src/shared/lesson/parse-lesson.ts";
 
 const wordsMax = 340;
@@ -46,9 +46,9 @@ describe("a false claim", () => {
 	const text = readFileSync(new URL("../../resources/lessons/load-balancer/lesson.md", import.meta.url), "utf8");
 	const findings = (original: string, replacement: string): readonly string[] => {
 		expect(text).toContain(original);
-		const planOf = createPlanCache();
-		const parsed = parseLesson({ text: text.replace(original, replacement), fileName: "lesson.md", id: "wrong", language: "en", planOf });
-		return walkLesson(parsed, { seed: 42, planOf }).map(({ line, message }) => `${line}: ${message}`);
+		const compilePlan = createPlanCache();
+		const parsed = parseLesson({ text: text.replace(original, replacement), fileName: "lesson.md", id: "wrong", language: "en", compilePlan });
+		return walkLesson(parsed, { seed: 42, planOf: compilePlan }).map(({ line, message }) => `${line}: ${message}`);
 	};
 	const lineOf = (lineStart: string): number => text.split("\n").findIndex((line) => line.startsWith(lineStart)) + 1;
 
@@ -75,14 +75,14 @@ describe("docs/lesson-format.md", () => {
 
 	test("has a valid example", () => {
 		const [, text = ""] = /^```markdown\n(.*?)^```$/ms.exec(page) ?? [];
-		const planOf = createPlanCache();
-		const parsed = parseLesson({ text, fileName: "example", id: "example", language: "en", planOf });
+		const compilePlan = createPlanCache();
+		const parsed = parseLesson({ text, fileName: "example", id: "example", language: "en", compilePlan });
 		expect(parsed.lesson.steps.length).toBeGreaterThan(3);
-		expect(walkLesson(parsed, { seed: 42, planOf })).toEqual([]);
+		expect(walkLesson(parsed, { seed: 42, planOf: compilePlan })).toEqual([]);
 	});
 
 	test("documents every directive and attribute", () => {
-		const missing = Object.entries({ ...leaves, ...containers }).flatMap(([name, schema]) => {
+		const missing = Object.entries({ ...leafSchemas, ...containerSchemas }).flatMap(([name, schema]) => {
 			const keys = Object.keys(schema.shape).filter((key) => key !== "id" && !new RegExp(`\\b${key}\\b`).test(page));
 			return page.includes(`:${name}`) ? keys : [name, ...keys];
 		});
@@ -108,6 +108,6 @@ lab: front-door
 
 The server has crashed.
 `;
-	const planOf = createPlanCache();
-	expect(walkLesson(parseLesson({ text, fileName: "lesson.md", id: "crash", language: "en", planOf }), { seed: 42, planOf })).toEqual([]);
+	const compilePlan = createPlanCache();
+	expect(walkLesson(parseLesson({ text, fileName: "lesson.md", id: "crash", language: "en", compilePlan }), { seed: 42, planOf: compilePlan })).toEqual([]);
 });

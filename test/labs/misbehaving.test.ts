@@ -1,9 +1,9 @@
 /** The lab whose programs hang and exhaust memory. It runs in child processes. */
 import { expect, test } from "vitest";
 import { parseLastJson, quorate, type RunJson } from "../support/command-line.ts";
-import { casesOf, expectOutcome } from "./lab-cases.ts";
+import { buildLabCases, expectOutcome } from "./lab-cases.ts";
 
-test.each(casesOf("misbehaving"))("%s, with the same digest under both executors", async (_, labCase) => {
+test.each(buildLabCases("misbehaving"))("%s, with the same digest under both executors", async (_, labCase) => {
 	const { variant } = labCase.overrides;
 	// Exhausting memory takes a while, so only the endless loop gets a short watchdog timeout.
 	const watchdog = variant === "loops" ? "700ms" : "60s";

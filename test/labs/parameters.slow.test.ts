@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { CheckSet } from "../../src/core/checks/check-set.ts";
 import { registry } from "../../src/os/registry.ts";
-import { failuresOf, labPlan, runPlan } from "../support/lab-run.ts";
+import { labPlan, runAndListFailures, runPlan } from "../support/lab-run.ts";
 
 test.each([
 	["front-door", { algorithm: "weighted" }],
@@ -27,7 +27,7 @@ test.each([
 	["leader-election", { electionTimeout: "400ms", heartbeat: "20ms" }],
 ])("%s passes every check with %o", (lab, parameters) => {
 	const seeds = lab === "front-door" || lab === "leader-election" ? [4] : [1, 2, 3, 4, 5];
-	for (const seed of seeds) expect(failuresOf(lab, seed, { parameters }), `seed ${seed}`).toEqual([]);
+	for (const seed of seeds) expect(runAndListFailures(lab, seed, { parameters }), `seed ${seed}`).toEqual([]);
 });
 
 test.each([

@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { listLessons, readLesson } from "../../src/main/run/lesson-catalog.ts";
 import { shuffleSalt } from "../../src/renderer/state/lesson/lesson-state.ts";
-import { textsOf } from "../../src/shared/lesson/expressions.ts";
+import { blockTexts } from "../../src/shared/lesson/expressions.ts";
 import type { BlockOf, Lesson, LessonBlock } from "../../src/shared/lesson/lesson.ts";
 import { shuffledOptions } from "../../src/shared/lesson/shuffle.ts";
 import { defaultLessonSeed } from "../../src/shared/lesson/simulation.ts";
@@ -61,7 +61,7 @@ function buildOutline({ steps }: Lesson): readonly string[] {
 
 /** Whether the lesson defines the term and shows it in bold in its required part. */
 function teaches({ steps, terms }: Lesson, term: string): boolean {
-	const texts = steps.flatMap(({ isOptional, blocks }) => (isOptional ? [] : blocks.flatMap((block) => Object.values(textsOf(block)).flat())));
+	const texts = steps.flatMap(({ isOptional, blocks }) => (isOptional ? [] : blocks.flatMap((block) => Object.values(blockTexts(block)).flat())));
 	return term in terms && new RegExp(`\\*\\*${term}s?\\*\\*`, "i").test(texts.join("\n"));
 }
 

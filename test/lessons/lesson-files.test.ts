@@ -2,7 +2,7 @@
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
 import { makeAssignment } from "../../src/main/assignment/new-assignment.ts";
-import { work } from "../../src/main/assignment/work.ts";
+import { workerTasks } from "../../src/main/assignment/worker-tasks.ts";
 import { readLab } from "../../src/main/run/lab-catalog.ts";
 import { lessonIds, lessonsFolder, readLessonFile, readLessonText } from "../../src/main/run/lesson-catalog.ts";
 import { parseLesson } from "../../src/shared/lesson/parse-lesson.ts";
@@ -40,10 +40,10 @@ test("a lab file beside the lesson is embedded in the assignment and used for ma
 	rmSync(folder.file("ping.yaml"));
 	const key = await makeAssignment(
 		{ title: "Own lab", seeds: 1, points: {}, lessons: [{ text, isOpen: false, questions: [] }] },
-		{ testSeed: async (lesson, seed) => work.testSeed({ lesson, seed }), threads: 1, onProgress: () => {} },
+		{ testSeed: async (lesson, seed) => workerTasks.testSeed({ lesson, seed }), threads: 1, onProgress: () => {} },
 	);
 	const path = createHandIn({ folder: folder.path, key, student: { name: "Student A", number: "" }, answers: { cut: "cut client-1 host-1" } });
-	const { flags, questions } = work.markHandIn({ file: { path, file: "a", hash: "", platformId: null, name: "" }, key });
+	const { flags, questions } = workerTasks.markHandIn({ file: { path, file: "a", hash: "", platformId: null, name: "" }, key });
 	expect([flags, questions.at(-1)?.state]).toEqual([[], "right"]);
 });
 

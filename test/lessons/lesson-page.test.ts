@@ -7,7 +7,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi 
 import { parseWithLabs } from "../../src/main/run/lesson-catalog.ts";
 import { openSession } from "../../src/main/session-store/reader.ts";
 import { flushJournals, hasPendingActions } from "../../src/renderer/state/lesson/action-journal.ts";
-import { canIssueCommands, inputOf, isLocked, mainAction } from "../../src/renderer/state/lesson/lesson-state.ts";
+import { canIssueCommands, currentInput, isPlaybackLocked, mainAction } from "../../src/renderer/state/lesson/lesson-state.ts";
 import { StoredRuns } from "../../src/renderer/state/stored-runs.ts";
 import type { AssignmentKey } from "../../src/shared/assignment/assignment.ts";
 import { handInField } from "../../src/shared/assignment/hand-in.ts";
@@ -97,7 +97,7 @@ describe("a task", () => {
 	test("is rebuilt with the student's commands after a reload in the next step", async () => {
 		await tab.practise("commit", 4);
 		for (const line of ["crash participant-2", "restart coordinator", "restart participant-2"]) await tab.lesson.command(line);
-		await tab.lesson.act();
+		await tab.lesson.performMainAction();
 		const eventCountBefore = runState()?.run.events;
 		await tab.reload();
 		expect([tab.lesson.state.step.index, crashedNodes(), runState()?.run.events]).toEqual([4, [], eventCountBefore]);
@@ -134,7 +134,7 @@ describe("in practice mode", () => {
 		await tab.practise("commit", 3);
 		const stale = await tab.duplicate();
 		tab.lesson.player.seek(0);
-		expect([isLocked(tab.lesson.state), runState()?.cursorUs]).toEqual([true, null]);
+		expect([isPlaybackLocked(tab.lesson.state), runState()?.cursorUs]).toEqual([true, null]);
 		await tab.answer({ chosen: [0] });
 		await stale.answer({ chosen: [1] });
 		expect(stale.block("silent").answer?.chosen).toEqual([0]);
@@ -177,13 +177,13 @@ describe("in practice mode", () => {
 		tab.close();
 		expect([hasPendingActions(), await flushJournals(), hasPendingActions()]).toEqual([true, true, false]);
 		await tab.reload();
-		expect(inputOf(tab.lesson.state, tab.block("sent")).text).toBe("12");
+		expect(currentInput(tab.lesson.state, tab.block("sent")).text).toBe("12");
 	});
 
 	test("lessons leave nothing in the session list", async () => {
 		const before = await tab.host.client.call("sessions.list", {});
 		await tab.practise(parseTestLesson(taskLesson));
-		await tab.lesson.act();
+		await tab.lesson.performMainAction();
 		expect((await tab.host.client.call("sessions.list", {})).sessions).toEqual(before.sessions);
 	});
 
@@ -209,12 +209,12 @@ describe("in an assignment", () => {
 		key = await makeTestAssignment({ lesson: taskLesson, seeds: 2 });
 	});
 	beforeEach(async () => {
-		await tab.work(key);
-		await tab.lesson.act();
+		await tab.openAssignment(key);
+		await tab.lesson.performMainAction();
 	});
 	const typeShownNumber = async (): Promise<void> => {
-		await tab.lesson.act();
-		await tab.answer({ text: tab.shown("{count messageSent of client-1}", 0) });
+		await tab.lesson.performMainAction();
+		await tab.answer({ text: tab.renderText("{count messageSent of client-1}", 0) });
 	};
 	const handInAndGetStates = async (studentTab: LessonTab): Promise<readonly string[]> => {
 		const { questions, flags } = await studentTab.handIn(key);

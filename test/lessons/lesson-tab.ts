@@ -5,15 +5,15 @@ import { LessonSimulator } from "../../src/main/run/lesson-simulator.ts";
 import { type HandInContent, loadHandIn } from "../../src/renderer/state/hand-in-content.ts";
 import { Learners } from "../../src/renderer/state/learner.ts";
 import { LessonController } from "../../src/renderer/state/lesson/lesson-controller.ts";
-import { withValues } from "../../src/renderer/state/lesson/step-view.ts";
+import { interpolateValues } from "../../src/renderer/state/lesson/step-view.ts";
 import type { RunHost } from "../../src/renderer/state/run-host.ts";
 import type { AssignmentKey } from "../../src/shared/assignment/assignment.ts";
 import type { MarkedHandIn } from "../../src/shared/assignment/marked-hand-in.ts";
-import { casesOf } from "../../src/shared/assignment/student.ts";
+import { assignCases } from "../../src/shared/assignment/student.ts";
 import { assert } from "../../src/shared/errors.ts";
 import type { AnswerInput } from "../../src/shared/lesson/action-log.ts";
 import type { Lesson } from "../../src/shared/lesson/lesson.ts";
-import { type BlockProgress, type LessonCase, openBlockOf } from "../../src/shared/lesson/progress.ts";
+import { type BlockProgress, findOpenBlock, type LessonCase } from "../../src/shared/lesson/progress.ts";
 import { defaultLessonSeed } from "../../src/shared/lesson/simulation.ts";
 import type { TestLab } from "../support/lab-window.ts";
 
@@ -30,7 +30,7 @@ export class LessonTab {
 	#assignment: string | null = null;
 
 	constructor(lab: TestLab) {
-		const client = lab.window();
+		const client = lab.connectClient();
 		const fail = (error: unknown): undefined => void this.errors.push(error);
 		this.#lab = lab;
 		this.host = {
@@ -50,7 +50,7 @@ export class LessonTab {
 	}
 
 	get openBlock(): BlockProgress | undefined {
-		return openBlockOf(this.lesson.state.step);
+		return findOpenBlock(this.lesson.state.step);
 	}
 
 	block(key: string): BlockProgress {
@@ -60,9 +60,9 @@ export class LessonTab {
 	}
 
 	/** Fills the run's values into a text of the current step, as the page does. */
-	shown(markdown: string, position: number): string {
+	renderText(markdown: string, position: number): string {
 		const { values, lesson } = this.lesson.state;
-		return withValues(markdown, values.byPosition[position], lesson);
+		return interpolateValues(markdown, values.byBlockIndex[position], lesson);
 	}
 
 	/**
@@ -77,9 +77,9 @@ export class LessonTab {
 	}
 
 	/** Opens the first lesson of an assignment. */
-	async work({ assignment }: AssignmentKey): Promise<void> {
+	async openAssignment({ assignment }: AssignmentKey): Promise<void> {
 		if (this.learners.assignedWork(assignment.id) === null) await this.learners.beginAssignedWork(assignment.id, student);
-		const [assigned] = casesOf(assignment, this.learners.assignedWork(assignment.id)?.student ?? student);
+		const [assigned] = assignCases(assignment, this.learners.assignedWork(assignment.id)?.student ?? student);
 		assert(assigned !== undefined, "the assignment has a lesson");
 		this.#assignment = assignment.id;
 		await this.#open({ ...assigned, isAssigned: true });
@@ -102,7 +102,7 @@ export class LessonTab {
 	async answer(input: Partial<AnswerInput>): Promise<void> {
 		assert(this.openBlock !== undefined, "a question is open");
 		void this.lesson.edit(this.openBlock, input);
-		await this.lesson.act();
+		await this.lesson.performMainAction();
 	}
 
 	handInContent({ assignment }: AssignmentKey): Promise<HandInContent> {

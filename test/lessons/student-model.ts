@@ -11,11 +11,11 @@ import { RunPlayer } from "../../src/renderer/state/lesson/run-player.ts";
 import type { AssignmentKey } from "../../src/shared/assignment/assignment.ts";
 import { questionsOf } from "../../src/shared/assignment/questions.ts";
 import type { AnswerInput } from "../../src/shared/lesson/action-log.ts";
-import { delayOf } from "../../src/shared/lesson/delay.ts";
+import { parseDelayedCommand } from "../../src/shared/lesson/delay.ts";
 import type { Lesson, LessonBlock } from "../../src/shared/lesson/lesson.ts";
 import { isRight } from "../../src/shared/lesson/marking.ts";
 import { type BlockProgress, isRunBlock, isTaskBlock } from "../../src/shared/lesson/progress.ts";
-import { hashOf } from "../../src/shared/lesson/shuffle.ts";
+import { stableHash } from "../../src/shared/lesson/shuffle.ts";
 import { defaultLessonSeed } from "../../src/shared/lesson/simulation.ts";
 import { type TestLab, testLab } from "../support/lab-window.ts";
 import { LessonTab } from "./lesson-tab.ts";
@@ -59,12 +59,12 @@ async function attempt(
 	const { step, isOnSummary } = tab.lesson.state;
 	const openBlock = tab.openBlock;
 	if (isOnSummary) return step.isOptional ? tab.lesson.back() : tab.lesson.openOptional();
-	if (openBlock === undefined || isRunBlock(openBlock.block)) return tab.lesson.act();
+	if (openBlock === undefined || isRunBlock(openBlock.block)) return tab.lesson.performMainAction();
 	const solved = lesson.steps[step.index]?.blocks[step.blocks.indexOf(openBlock)] ?? openBlock.block;
 	if (solved.kind === "wait" || solved.kind === "task") {
 		const nodes = openBlock.before === null ? [] : planOf(openBlock.before.setup).nodes;
 		if (options.isMistake) return tab.lesson.command(`${options.choice % 2 === 0 ? "crash" : "pause"} ${nodes[options.choice % nodes.length]?.name}`);
-		for (const line of solved.solution) if (tab.openBlock?.key === openBlock.key) await tab.lesson.command(delayOf(line).command);
+		for (const line of solved.solution) if (tab.openBlock?.key === openBlock.key) await tab.lesson.command(parseDelayedCommand(line).command);
 	} else {
 		const input = buildInput(solved, openBlock.block, options);
 		await (solved.kind === "select" ? tab.lesson.submit(openBlock, input) : tab.answer(input));
@@ -85,7 +85,7 @@ const behaviours = {
 	restart: (_, tab) => tab.lesson.restartStep(),
 	wait: (_, tab) => (tab.openBlock?.clock == null ? Promise.resolve() : tab.lesson.command()),
 	skip: (_, tab) => (isTaskBlock(tab.openBlock?.block) || isAssignedQuestion(tab) ? tab.lesson.skip() : Promise.resolve()),
-	reveal: (_, tab) => (isTaskBlock(tab.openBlock?.block) && !tab.lesson.state.isAssigned ? tab.lesson.showMe() : Promise.resolve()),
+	reveal: (_, tab) => (isTaskBlock(tab.openBlock?.block) && !tab.lesson.state.isAssigned ? tab.lesson.revealSolution() : Promise.resolve()),
 	/** "Change my answer" withdraws an acknowledged answer. */
 	async reopen({ acknowledged }, tab) {
 		const target = tab.lesson.state.step.blocks.findLast(({ block, status }) => questionKinds.includes(block.kind) && status !== "open");
@@ -149,7 +149,7 @@ async function checkLesson(lab: TestLab, id: string, { seed }: { readonly seed: 
 	const property = fc.asyncProperty(fc.array(command, { minLength: 45, maxLength: 60 }), async (commands) => {
 		for (const isAssigned of [false, true]) {
 			const first = new LessonTab(lab);
-			await (isAssigned ? first.work(key) : first.practise(solved));
+			await (isAssigned ? first.openAssignment(key) : first.practise(solved));
 			const second = await first.duplicate();
 			const model: Model = { solved, acknowledged: new Map() };
 			try {
@@ -185,6 +185,6 @@ export function testLessons(ids: readonly string[]): void {
 		await lab.close();
 	});
 	test.each(ids)("%s can always be finished, loses no answer, and its marks match what the page shows", (id) =>
-		checkLesson(lab, id, { seed: hashOf(id) % 2 ** 31 }),
+		checkLesson(lab, id, { seed: stableHash(id) % 2 ** 31 }),
 	);
 }

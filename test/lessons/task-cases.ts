@@ -9,14 +9,14 @@ export interface TaskCase {
 	 * Why the natural solution is not also tested after the lab's end. `expires`: the task can only be solved early, so a hint must
 	 * offer a restart. `costly`: the simulation takes too long.
 	 */
-	readonly noDawdling?: "expires" | "costly";
+	readonly lateSolutionSkipReason?: "expires" | "costly";
 }
 
-export const typed = (line: string): string => `ask laptop "${line}"`;
+export const laptopCommand = (line: string): string => `ask laptop "${line}"`;
 export const waits = (count: number): Inputs => Array.from({ length: count }, () => "wait");
 
-const openBudget = typed("open budget.pdf");
-const openPhoto = typed("open photo.jpg");
+const openBudget = laptopCommand("open budget.pdf");
+const openPhoto = laptopCommand("open photo.jpg");
 const destroyRegion = (region: string): string => `crash ${region}-*; wipe ${region}-*; restart ${region}-*`;
 const destroyRacks = (...racks: string[]): Inputs => [...racks.map((rack) => `crash ${rack}-*; wipe ${rack}-*`), "wait"];
 
@@ -26,8 +26,8 @@ export const slowLessons: readonly string[] = ["fifty-servers", "files-on-cheap-
 export const taskCases: { readonly [lesson: string]: { readonly [task: string]: TaskCase } } = {
 	"who-has-my-file": {
 		"wait:1": {
-			solutions: [[typed("whereis budget.pdf")], [typed("where is budget.pdf"), typed("whereis budget.pdf")]],
-			mistakes: [[typed("whereis budgte.pdf")], [typed("whereis")], [openBudget]],
+			solutions: [[laptopCommand("whereis budget.pdf")], [laptopCommand("where is budget.pdf"), laptopCommand("whereis budget.pdf")]],
+			mistakes: [[laptopCommand("whereis budgte.pdf")], [laptopCommand("whereis")], [openBudget]],
 		},
 		"wait:2": {
 			solutions: [
@@ -38,11 +38,11 @@ export const taskCases: { readonly [lesson: string]: { readonly [task: string]: 
 			mistakes: [
 				[openBudget],
 				["crash ireland-1", "wait"],
-				["crash ireland-1", typed("open budgte.pdf")],
-				[typed("open budgte.pdf"), "crash ireland-1"],
+				["crash ireland-1", laptopCommand("open budgte.pdf")],
+				[laptopCommand("open budgte.pdf"), "crash ireland-1"],
 				["crash ireland-1", "crash tokyo-1", openBudget],
 				["cut laptop ireland-1", "cut laptop tokyo-1", openBudget],
-				[typed("rm budget.pdf"), openBudget],
+				[laptopCommand("rm budget.pdf"), openBudget],
 			],
 		},
 		repair: {
@@ -50,13 +50,13 @@ export const taskCases: { readonly [lesson: string]: { readonly [task: string]: 
 				["restart texas-1", openBudget],
 				["restart ireland-1", openBudget],
 			],
-			mistakes: [[openBudget], ["restart texas-1", typed("open budgte.pdf")]],
+			mistakes: [[openBudget], ["restart texas-1", laptopCommand("open budgte.pdf")]],
 		},
 	},
 	"shared-memory-or-messages": { nodes: { solutions: [["8"], ["4", "12", "8"]], mistakes: [["7"], ["9"]] } },
 	"which-event-came-first": {
 		error: { solutions: [["499"]], mistakes: [["500"], ["100"]] },
-		same: { solutions: [["cut A B"]], mistakes: [["crash B"], ["crash A"], ["pause B"], ["pause A", "resume A"]], noDawdling: "expires" },
+		same: { solutions: [["cut A B"]], mistakes: [["crash B"], ["crash A"], ["pause B"], ["pause A", "resume A"]], lateSolutionSkipReason: "expires" },
 	},
 	"load-balancer": {
 		"wait:1": {
@@ -86,7 +86,7 @@ export const taskCases: { readonly [lesson: string]: { readonly [task: string]: 
 				["crash machine-1", "wait"],
 				["crash machine-3", "crash machine-4"],
 			],
-			noDawdling: "expires",
+			lateSolutionSkipReason: "expires",
 		},
 	},
 	"copies-in-three-regions": {
@@ -114,7 +114,7 @@ export const taskCases: { readonly [lesson: string]: { readonly [task: string]: 
 		racks: {
 			solutions: [destroyRacks("texas-a", "ireland-a", "tokyo-a"), destroyRacks("tokyo-b", "kenya-a", "ireland-a")],
 			mistakes: [destroyRacks("texas-a", "texas-b")],
-			noDawdling: "costly",
+			lateSolutionSkipReason: "costly",
 		},
 	},
 	"stateless-servers": {
@@ -131,7 +131,7 @@ export const taskCases: { readonly [lesson: string]: { readonly [task: string]: 
 				["crash db-3", "wait"],
 				["crash web-1", "crash web-2", "crash web-3"],
 			],
-			noDawdling: "expires",
+			lateSolutionSkipReason: "expires",
 		},
 	},
 	"split-brain": {
@@ -206,7 +206,7 @@ export const taskCases: { readonly [lesson: string]: { readonly [task: string]: 
 		stop: {
 			solutions: [["crash node-1"], ["pause node-1", "crash node-1"]],
 			mistakes: [["pause node-1"], ["crash node-2", "crash node-1"]],
-			noDawdling: "expires",
+			lateSolutionSkipReason: "expires",
 		},
 	},
 	"clock-sync": {
@@ -216,8 +216,8 @@ export const taskCases: { readonly [lesson: string]: { readonly [task: string]: 
 		},
 	},
 	"causal-order": {
-		"wait:1": { solutions: [["cut node-1 node-3"]], mistakes: [["crash node-3"], ["cut node-2 node-3"], ["pause node-3"]], noDawdling: "expires" },
-		many: { solutions: [["cut node-1 node-2"], ["cut node-3 node-4"]], mistakes: [["pause node-1", "wait"]], noDawdling: "expires" },
+		"wait:1": { solutions: [["cut node-1 node-3"]], mistakes: [["crash node-3"], ["cut node-2 node-3"], ["pause node-3"]], lateSolutionSkipReason: "expires" },
+		many: { solutions: [["cut node-1 node-2"], ["cut node-3 node-4"]], mistakes: [["pause node-1", "wait"]], lateSolutionSkipReason: "expires" },
 	},
 	snapshot: {
 		"wait:1": {
@@ -310,7 +310,7 @@ export const taskCases: { readonly [lesson: string]: { readonly [task: string]: 
 				["crash coordinator", "crash participant-1", "crash participant-2", ...waits(4)],
 				["wait", "crash coordinator", "crash participant-3", ...waits(2)],
 			],
-			noDawdling: "expires",
+			lateSolutionSkipReason: "expires",
 		},
 	},
 	leaderless: {
@@ -324,7 +324,7 @@ export const taskCases: { readonly [lesson: string]: { readonly [task: string]: 
 				["crash store-2", "wait"],
 				["crash ann", "crash bob"],
 			],
-			noDawdling: "expires",
+			lateSolutionSkipReason: "expires",
 		},
 	},
 	misbehaving: {

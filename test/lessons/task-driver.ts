@@ -20,7 +20,7 @@ function parsedLesson(id: string): ParsedLesson {
 }
 
 /** The wait, task, try and select blocks of a lesson. A key is the block's id, or `wait:1`, `wait:2`, ... */
-export function tasksOf(lesson: string): readonly { readonly key: string; readonly step: number }[] {
+export function listTasks(lesson: string): readonly { readonly key: string; readonly step: number }[] {
 	let waitCount = 0;
 	return parsedLesson(lesson).lesson.steps.flatMap(({ blocks }, step) =>
 		blocks.flatMap((block) => {
@@ -54,7 +54,7 @@ export function attemptTask({ lesson: id, task, inputs, seed = defaultLessonSeed
 	const parsed = parsedLesson(id);
 	const { lesson } = parsed;
 	const watch = checkedExpressions(parsed);
-	const taskStep = tasksOf(id).find(({ key }) => key === task)?.step;
+	const taskStep = listTasks(id).find(({ key }) => key === task)?.step;
 	if (taskStep === undefined) throw new Error(`${id} has no task ${task}`);
 	const log: LessonAction[] = [{ kind: "next", to: taskStep }];
 	const deriveStep = (index: number): StepProgress => stepAt(simulator.run(deriveProgress({ lesson, seed, isAssigned: false }, foldLog(log)), watch), index);

@@ -9,7 +9,7 @@ const waitsPastLabEnd = waits(11);
 
 export function describeTasks(lesson: string): void {
 	const blocks = readLesson(lesson).lesson.steps.flatMap((step) => step.blocks);
-	describe.each(Object.entries(taskCases[lesson] ?? {}))(`${lesson} %s`, (task, { solutions, mistakes, noDawdling }) => {
+	describe.each(Object.entries(taskCases[lesson] ?? {}))(`${lesson} %s`, (task, { solutions, mistakes, lateSolutionSkipReason }) => {
 		const outcome = (inputs: readonly string[]): "open" | "solved" | readonly string[] => {
 			const { isSolved, findings } = attemptTask({ lesson, task, inputs });
 			if (findings.length > 0) return findings;
@@ -22,11 +22,12 @@ export function describeTasks(lesson: string): void {
 		const hasClock = task.startsWith("wait:") || blocks.some((block) => block.kind === "task" && block.id === task);
 		if (!hasClock) return;
 
-		test("stays open if the student only waits", () => expect(outcome(noDawdling === "costly" ? waits(1) : waitsPastLabEnd)).toBe("open"));
+		test("stays open if the student only waits", () => expect(outcome(lateSolutionSkipReason === "costly" ? waits(1) : waitsPastLabEnd)).toBe("open"));
 
-		if (noDawdling === undefined) test("can be solved after the lab's end", () => expect(outcome([...waitsPastLabEnd, ...solutions[0]])).toBe("solved"));
+		if (lateSolutionSkipReason === undefined)
+			test("can be solved after the lab's end", () => expect(outcome([...waitsPastLabEnd, ...solutions[0]])).toBe("solved"));
 
-		if (noDawdling === "expires")
+		if (lateSolutionSkipReason === "expires")
 			test("has a hint that offers a restart", () => {
 				const { block } = attemptTask({ lesson, task, inputs: [] }).progress;
 				expect(block).toMatchObject({ hints: expect.arrayContaining([expect.stringContaining('"Restart this step"')]) });

@@ -1,19 +1,19 @@
 /** Every task accepts its valid solutions, however late, and rejects plausible mistakes. */
 import { describe, expect, test } from "vitest";
 import { lessonIds } from "../../src/main/run/lesson-catalog.ts";
-import { slowLessons, taskCases, typed, waits } from "./task-cases.ts";
-import { attemptTask, tasksOf } from "./task-driver.ts";
+import { laptopCommand, slowLessons, taskCases, waits } from "./task-cases.ts";
+import { attemptTask, listTasks } from "./task-driver.ts";
 import { describeTasks } from "./task-suite.ts";
 
 test("every wait, task, try and select block has test cases", () => {
-	const tasks = lessonIds().flatMap((lesson) => tasksOf(lesson).map(({ key }) => `${lesson} ${key}`));
+	const tasks = lessonIds().flatMap((lesson) => listTasks(lesson).map(({ key }) => `${lesson} ${key}`));
 	const covered = Object.entries(taskCases).flatMap(([lesson, cases]) => Object.keys(cases).map((key) => `${lesson} ${key}`));
 	expect(covered.toSorted()).toEqual(tasks.toSorted());
 });
 
 describe("regressions", () => {
 	test.each([
-		{ lesson: "who-has-my-file", task: "wait:2", inputs: ["crash ireland-1", ...waits(4), typed("open budget.pdf"), typed("open budget.pdf")] },
+		{ lesson: "who-has-my-file", task: "wait:2", inputs: ["crash ireland-1", ...waits(4), laptopCommand("open budget.pdf"), laptopCommand("open budget.pdf")] },
 		{ lesson: "load-balancer", task: "wait:1", inputs: ["crash web-1", ...waits(4), "crash web-2"] },
 		{ lesson: "raft", task: "wait:1", inputs: ["crash server-2", ...waits(5), "crash server-3"] },
 	])("$lesson: a crash still counts after a pause past the lab's end", (attempt) => {
@@ -21,7 +21,7 @@ describe("regressions", () => {
 	});
 
 	test("who-has-my-file: a mistyped file name does not count as an outage", () => {
-		expect(attemptTask({ lesson: "who-has-my-file", task: "wait:2", inputs: [typed("open budgte.pdf")] }).isSolved).toBe(false);
+		expect(attemptTask({ lesson: "who-has-my-file", task: "wait:2", inputs: [laptopCommand("open budgte.pdf")] }).isSolved).toBe(false);
 	});
 
 	test("commit: the wait ends when a participant restarts after the coordinator", () => {

@@ -1,19 +1,19 @@
 import { expect, test } from "vitest";
 import { correctKeyFile } from "../../src/main/marking/key-file.ts";
 import { questionsOf, withoutAnswers } from "../../src/shared/assignment/questions.ts";
-import { Course, handIn, key } from "./course.ts";
+import { buildHandIn, Course, key } from "./course.ts";
 
 test("an invalid command in an answer sheet is rejected with the name of its task", () => {
-	expect(() => handIn("Student 1", { cut: "snip server-1" })).toThrow(/^one-link\/cut: .*snip/);
+	expect(() => buildHandIn("Student 1", { cut: "snip server-1" })).toThrow(/^one-link\/cut: .*snip/);
 });
 
 test("a decimal comma, a leading point and a fraction get the points, and a word is rejected", async () => {
 	const numberFormats = ["0,125", ".125", "1/8"];
-	const course = new Course(Object.fromEntries(numberFormats.map((answers, index) => [index, handIn(`Student ${index}`, { answers })])));
+	const course = new Course(Object.fromEntries(numberFormats.map((answers, index) => [index, buildHandIn(`Student ${index}`, { answers })])));
 	correctKeyFile(course.file("key.json"), { question: "one-link/answers", answer: "0.125" });
 	await course.mark();
 	expect(course.columns(["one-link/answers"])).toEqual(["2", "2", "2"]);
-	expect(() => handIn("Student 1", { answers: "an eighth" })).toThrow('cannot read "an eighth"');
+	expect(() => buildHandIn("Student 1", { answers: "an eighth" })).toThrow('cannot read "an eighth"');
 });
 
 test("an assignment never shows the items of an order question already sorted", () => {

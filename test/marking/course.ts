@@ -4,7 +4,7 @@ import { dirname, join } from "node:path";
 import type { WriteStream } from "node:tty";
 import { parse } from "csv-parse/sync";
 import { onTestFinished } from "vitest";
-import { work } from "../../src/main/assignment/work.ts";
+import { workerTasks } from "../../src/main/assignment/worker-tasks.ts";
 import { type MarkFlags, markCommand, type PoolFactory } from "../../src/main/cli/mark-command.ts";
 import { Terminal } from "../../src/main/cli/terminal.ts";
 import { shortDigest } from "../../src/shared/marking/uploads.ts";
@@ -28,7 +28,7 @@ const handInCache = createCache<Uint8Array>();
 const resultCache = createCache<unknown>();
 
 /** Builds a hand-in file. By default it earns 4 of 10 points and has one free-text answer; `answers` overrides single answers. */
-export function handIn(name: string, answers: Cells = {}, number = ""): Uint8Array {
+export function buildHandIn(name: string, answers: Cells = {}, number = ""): Uint8Array {
 	return handInCache([name, answers, number], () => {
 		const folder = new TempFolder();
 		const changes = { work: shortDigest(JSON.stringify([name, answers, number])) };
@@ -40,12 +40,12 @@ export function handIn(name: string, answers: Cells = {}, number = ""): Uint8Arr
 
 export const pool = {
 	threads: 1,
-	run: async (_: string, input: Parameters<typeof work.markHandIn>[0]) => resultCache([input.file.hash, input.key], () => work.markHandIn(input)),
+	run: async (_: string, input: Parameters<typeof workerTasks.markHandIn>[0]) => resultCache([input.file.hash, input.key], () => workerTasks.markHandIn(input)),
 	close: async () => {},
 } as ReturnType<PoolFactory>;
 
 /** The path of a student's file in a Moodle download. */
-export const moodle = (name: string, id: number, file = "a.quorate"): string => `${name}_${id}_assignsubmission_file/${file}`;
+export const moodlePath = (name: string, id: number, file = "a.quorate"): string => `${name}_${id}_assignsubmission_file/${file}`;
 
 export const worksheetHeader = "Identifier,Full name,Group,Grade,Maximum grade,Last modified (grade),Feedback comments";
 

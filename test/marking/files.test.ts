@@ -2,18 +2,18 @@ import { readdirSync } from "node:fs";
 import { zipSync } from "fflate/browser";
 import { expect, test } from "vitest";
 import { QuorateError } from "../../src/shared/errors.ts";
-import { uploaderOf } from "../../src/shared/marking/platform-names.ts";
-import { Course, handIn, moodle, pool } from "./course.ts";
+import { parseUploader } from "../../src/shared/marking/platform-names.ts";
+import { buildHandIn, Course, moodlePath, pool } from "./course.ts";
 
-const sampleHandIn = handIn("Student 1");
+const sampleHandIn = buildHandIn("Student 1");
 
 test("every file gets a status based on its content, including files in nested archives", async () => {
 	const course = new Course();
 	const entries = {
-		[moodle("Student 1", 1, "w.zip")]: zipSync({ "why?.txt": sampleHandIn, "../weak": handIn("Student 1", { who: "1" }) }),
-		[moodle("Student 2", 2, "w.zip")]: Buffer.from("broken"),
-		[moodle("Student 3", 3, "essay.docx")]: zipSync({ "[Content_Types].xml": Buffer.from("x") }),
-		[moodle("Student 4", 4, "deep.zip")]: [1, 2, 3, 4].reduce((inner) => zipSync({ "a.zip": inner }), sampleHandIn),
+		[moodlePath("Student 1", 1, "w.zip")]: zipSync({ "why?.txt": sampleHandIn, "../weak": buildHandIn("Student 1", { who: "1" }) }),
+		[moodlePath("Student 2", 2, "w.zip")]: Buffer.from("broken"),
+		[moodlePath("Student 3", 3, "essay.docx")]: zipSync({ "[Content_Types].xml": Buffer.from("x") }),
+		[moodlePath("Student 4", 4, "deep.zip")]: [1, 2, 3, 4].reduce((inner) => zipSync({ "a.zip": inner }), sampleHandIn),
 		"__MACOSX/._a.quorate": Buffer.from("x"),
 	};
 	course.write("class.zip", zipSync(entries));
@@ -50,7 +50,7 @@ test("a hand-in that hit a resource limit is retried, and a finished result is n
 });
 
 test("merging reports a missing part, and a folder without hand-ins is rejected", async () => {
-	const course = new Course({ "a.quorate": sampleHandIn, "b.quorate": handIn("Student 2"), "other/notes.txt": "x" });
+	const course = new Course({ "a.quorate": sampleHandIn, "b.quorate": buildHandIn("Student 2"), "other/notes.txt": "x" });
 	await course.mark({ part: "1/2" });
 	expect(await course.mark({ merge: true })).toMatch(/b\.quorate.*a part is missing/);
 	await expect(course.mark({ input: "in/other" })).rejects.toThrow("No hand-ins");
@@ -63,7 +63,7 @@ test.each([
 	["student_7_text.html", "7"],
 	["anon_12345_99_a.quorate", undefined],
 	["week_3_2024_class/a.quorate", undefined],
-])("the uploader of %s is %s", (path, id) => expect(uploaderOf(path)?.id).toBe(id));
+])("the uploader of %s is %s", (path, id) => expect(parseUploader(path)?.id).toBe(id));
 
 test("hand-ins in the output folder are marked, and Quorate's own files are not listed", async () => {
 	const course = new Course({ "a.quorate": sampleHandIn });
@@ -78,7 +78,7 @@ test.each(["key.json", "in/a.quorate"])("--out does not replace the input %s", a
 test("a student's archive is rejected by its declared size, before it is unpacked", async () => {
 	const archive = Buffer.from(zipSync({ a: sampleHandIn, b: sampleHandIn }));
 	for (const find of ["indexOf", "lastIndexOf"] as const) archive.writeUInt32LE(2 ** 30, archive[find]("PK\u0001\u0002") + 24);
-	const course = new Course({ [moodle("Student 1", 1)]: sampleHandIn, [moodle("Student 2", 2, "big.zip")]: archive });
+	const course = new Course({ [moodlePath("Student 1", 1)]: sampleHandIn, [moodlePath("Student 2", 2, "big.zip")]: archive });
 	expect(await course.mark()).toMatch(/Student 2.*unpacks to 2147483648 bytes, and the limit is 1073741824/);
 	expect(course.columns(["points"])).toEqual(["4", ""]);
 });

@@ -4,7 +4,7 @@ import { pathToFileURL } from "node:url";
 import fc from "fast-check";
 import { zipSync } from "fflate/browser";
 import { expect, test } from "vitest";
-import { Course, handIn, moodle, worksheetHeader } from "./course.ts";
+import { buildHandIn, Course, moodlePath, worksheetHeader } from "./course.ts";
 
 const teamShape = fc.record({
 	kind: fc.constantFrom("single", "namesake", "pair", "group"),
@@ -27,11 +27,11 @@ test("for randomly generated classes, every output matches independently compute
 		const course = new Course();
 		for (const { kind, index, members, files, why } of teams)
 			for (const [position, { content, depth }] of files.entries()) {
-				const intactHandIn = handIn(members.map(({ name }) => name).join(", "), { why, who: content === "weak" ? "1" : "2" });
+				const intactHandIn = buildHandIn(members.map(({ name }) => name).join(", "), { why, who: content === "weak" ? "1" : "2" });
 				let bytes = content === "essay" ? Buffer.from(why) : content === "damaged" ? intactHandIn.subarray(0, 5_000) : intactHandIn;
 				for (let level = 0; level < depth; level++) bytes = zipSync({ inner: bytes }, { level: 0 });
 				course.write(
-					`in/${kind === "group" ? moodle(`Team ${index}`, 2 * ((index + 1) % teams.length) + 2, `${position}`) : moodle(members[0]?.name ?? "", 2 * index + 1, `${position}`)}`,
+					`in/${kind === "group" ? moodlePath(`Team ${index}`, 2 * ((index + 1) % teams.length) + 2, `${position}`) : moodlePath(members[0]?.name ?? "", 2 * index + 1, `${position}`)}`,
 					bytes,
 				);
 			}
@@ -92,7 +92,7 @@ const hasLibreOffice = spawnSync("soffice", ["--version"]).status === 0;
 
 test.runIf(hasLibreOffice)("texts.csv survives LibreOffice with a German locale", async () => {
 	const comments = ["=1+1", '- schön;\n- "gut"', "007", "1/2", "12 Mai", "(5)", "falsch"];
-	const course = new Course(Object.fromEntries(comments.map((_, index) => [index, handIn(`Student ${index}`)])));
+	const course = new Course(Object.fromEntries(comments.map((_, index) => [index, buildHandIn(`Student ${index}`)])));
 	await course.mark();
 	course.editTexts(({ file }) => ({ points: "1,5", comment: comments[Number(file)] ?? "", Notiz: "prüfen", Raum: "007" }));
 	await course.mark();

@@ -1,9 +1,9 @@
 import { readdirSync } from "node:fs";
 import { expect, test } from "vitest";
 import { readCanvasGradebook, readMoodleWorksheet } from "../support/gradebook-readers.ts";
-import { Course, handIn, moodle, worksheetHeader } from "./course.ts";
+import { buildHandIn, Course, moodlePath, worksheetHeader } from "./course.ts";
 
-const [soloHandIn, pairHandIn] = [handIn("Student 1"), handIn("Student 1, Student 2")];
+const [soloHandIn, pairHandIn] = [buildHandIn("Student 1"), buildHandIn("Student 1, Student 2")];
 const worksheet = `${worksheetHeader}
 Participant 1,Student 1,Team B,,10.00,-,See me
 Participant 2,Student 2,Team B,,10.00,-,
@@ -12,9 +12,9 @@ const fillGradebook = (course: Course, text = worksheet, flags = {}): Promise<st
 	course.mark({ for: "moodle", fill: course.write("fill.csv", text), ...flags });
 
 test.each([
-	["a group's folder", [moodle("Team B", 3)]],
-	["one partner's folder", [moodle("Student 1", 1)]],
-	["a copy for each member", [moodle("Team B-Student 1", 1), moodle("Team B-Student 2", 2)]],
+	["a group's folder", [moodlePath("Team B", 3)]],
+	["one partner's folder", [moodlePath("Student 1", 1)]],
+	["a copy for each member", [moodlePath("Team B-Student 1", 1), moodlePath("Team B-Student 2", 2)]],
 ])("both students of a pair get the points from %s", async (_, paths) => {
 	const course = new Course(Object.fromEntries(paths.map((path) => [path, pairHandIn])));
 	const printed = await fillGradebook(course);
@@ -24,19 +24,19 @@ test.each([
 });
 
 test("a group id is not exported as a participant id without a roster", async () => {
-	const course = new Course({ [moodle("Team B", 3)]: pairHandIn });
+	const course = new Course({ [moodlePath("Team B", 3)]: pairHandIn });
 	expect(await course.mark({ for: "moodle" })).toContain("Student 2 is left out");
 	expect(course.rows()).toEqual([]);
 });
 
 test("a copied file is flagged, and its marks are separate", async () => {
-	const course = new Course({ [moodle("Student 1", 1)]: soloHandIn, [moodle("Student 3", 3)]: soloHandIn });
+	const course = new Course({ [moodlePath("Student 1", 1)]: soloHandIn, [moodlePath("Student 3", 3)]: soloHandIn });
 	expect(await course.mark({ set: ["Student 3:one-link/who=0"] })).toMatch(/LOOK Student 3.*same work as that of Student 1/);
 	expect(course.columns(["name", "points"])).toEqual(["Student 1|4", "Student 3|2"]);
 });
 
 test("being named as a partner does not replace a student's own work", async () => {
-	const course = new Course({ [moodle("Student 1", 1)]: handIn("Student 1", { who: "1" }), [moodle("Student 2", 2)]: pairHandIn });
+	const course = new Course({ [moodlePath("Student 1", 1)]: buildHandIn("Student 1", { who: "1" }), [moodlePath("Student 2", 2)]: pairHandIn });
 	expect(await fillGradebook(course)).toContain("Also named in");
 	expect(course.columns(["Grade"])).toEqual(["2", "4", ""]);
 });
@@ -52,7 +52,7 @@ test("when two students share a name, a file earns points only after the teacher
 });
 
 test("filling again replaces Quorate's own grade and summary, and keeps the comment", async () => {
-	const course = new Course({ [moodle("Student 1", 1)]: soloHandIn });
+	const course = new Course({ [moodlePath("Student 1", 1)]: soloHandIn });
 	await fillGradebook(course);
 	await fillGradebook(course, course.read("marks.csv"), { set: ["Student 1:one-link/why=1"] });
 	expect(course.columns(["Grade", "Feedback comments"])[0]).toMatch(/^5\|See me<br>5 of 10 points(<br>\w+: \d of 2){5}$/);
@@ -67,7 +67,7 @@ test.each([
 	["Student 1", "ID,氏名,ステータス,評点,最大評点,最終更新日時,コメント\n参加者1,Student 1,提出,,10.00,-,", "評点"],
 	["Teilnehmerin", 'ID,Status,Bewertung,Bestwertung,Geändert,Kommentar\nTeilnehmer/in1,Abgegeben,,"10,00",-,', "Bewertung"],
 ])("translated and anonymous worksheets are filled (%#)", async (uploader, text, column) => {
-	const course = new Course({ [moodle(uploader, 1)]: soloHandIn });
+	const course = new Course({ [moodlePath(uploader, 1)]: soloHandIn });
 	expect(await fillGradebook(course, text)).not.toContain("LOOK");
 	expect(course.columns([column])).toEqual(["4"]);
 	expect(course.read("marks.csv")).toContain(",-,4 of 10 points");
@@ -87,14 +87,14 @@ test("filling a Canvas gradebook keeps EX (excused) and existing points, and rej
 });
 
 test("the Moodle gradebook export has one row per student and escapes formulas", async () => {
-	const course = new Course({ a: handIn("=5+5", {}, "41"), b: handIn("=5+5", { who: "1" }, "41") });
+	const course = new Course({ a: buildHandIn("=5+5", {}, "41"), b: buildHandIn("=5+5", { who: "1" }, "41") });
 	const roster = course.write("list.csv", "name;number\n=5+5;41\nStudent 2;42");
 	expect(await course.mark({ for: "moodle-gradebook", roster })).toContain("NO SUBMISSION Student 2");
 	expect(course.columns(["ID number", "Full name", "One link"])).toEqual(["41|'=5+5|4"]);
 });
 
 test("new gradebooks have the columns and ids that each platform imports", async () => {
-	const course = new Course({ [moodle("Student 1", 1)]: soloHandIn, "nunezjose_LATE_7_9_a.quorate": handIn("Núñez, José") });
+	const course = new Course({ [moodlePath("Student 1", 1)]: soloHandIn, "nunezjose_LATE_7_9_a.quorate": buildHandIn("Núñez, José") });
 	await course.mark({ for: "canvas" });
 	expect([...readCanvasGradebook(course.read("marks.csv"), "One link")]).toEqual([["7", { name: "Núñez, José", points: 4 }]]);
 	await course.mark({ for: "moodle" });
@@ -102,13 +102,13 @@ test("new gradebooks have the columns and ids that each platform imports", async
 });
 
 test("a worksheet may have spaces after separators and an empty last column", async () => {
-	const course = new Course({ [moodle("Student 1", 1)]: soloHandIn });
+	const course = new Course({ [moodlePath("Student 1", 1)]: soloHandIn });
 	await fillGradebook(course, 'ID, Name, Note, Maximum, Datum, Kommentar, \nTeilnehmer/in1, Student 1, , "10,00", -, gut, ');
 	expect(course.columns(["Note", "Kommentar"])[0]).toContain("4|gut<br>4 of 10");
 });
 
 test("an export names unreadable and flagged students, and a grade whose file was excluded", async () => {
-	const course = new Course({ [moodle("Student 1", 1)]: soloHandIn, [moodle("Student 2", 2)]: "", [moodle("Student 3", 3, "copy")]: soloHandIn });
+	const course = new Course({ [moodlePath("Student 1", 1)]: soloHandIn, [moodlePath("Student 2", 2)]: "", [moodlePath("Student 3", 3, "copy")]: soloHandIn });
 	expect(await fillGradebook(course)).toMatch(/no file could be marked: Student 2\..*before you upload: Student 1; Student 3\./s);
 	expect(await fillGradebook(course, course.read("marks.csv"), { assign: ["copy=nobody"] })).toContain(
 		"Student 3 keeps “4” from the file, but has no marked hand-in",
@@ -116,7 +116,7 @@ test("an export names unreadable and flagged students, and a grade whose file wa
 });
 
 test("feedback for a group assignment uses no participant id, which Moodle would read as a group's", async () => {
-	const course = new Course({ [moodle("Team B", 3)]: pairHandIn });
+	const course = new Course({ [moodlePath("Team B", 3)]: pairHandIn });
 	await fillGradebook(course, worksheet, { set: ["Student 3=1"] });
 	expect(readdirSync(course.file("marks/feedback")).sort()).toEqual(["Student 3.html", "Team B_3_assignsubmission_file"]);
 });
@@ -127,7 +127,7 @@ test("a copied file is flagged even without a platform's folder names", async ()
 });
 
 test("the Moodle gradebook export warns about student numbers that no class list confirms", async () => {
-	const course = new Course({ a: handIn("=5+5", {}, "41") });
+	const course = new Course({ a: buildHandIn("=5+5", {}, "41") });
 	const exportWith = (list: string) => course.mark({ for: "moodle-gradebook", roster: course.write("list.csv", list) });
 	expect(await course.mark({ for: "moodle-gradebook" })).toContain("as the students typed them");
 	expect(await exportWith("name\n=5+5")).toContain("not on the class list: =5+5.");
@@ -151,7 +151,7 @@ test("Canvas's export with split names, a posting row and decimal commas is fill
 
 // Layouts of Moodle's mod/assign/gradingtable.php and classes/downloader.php: the default group's folder has no id.
 test("a translated worksheet with groups, marking workflow and online text is filled", async () => {
-	const course = new Course({ "Standardgruppe_assignsubmission_file/a.quorate": soloHandIn, [moodle("Team B", 1)]: handIn("Student 2") });
+	const course = new Course({ "Standardgruppe_assignsubmission_file/a.quorate": soloHandIn, [moodlePath("Team B", 1)]: buildHandIn("Student 2") });
 	const row = (id: number, group: string) =>
 		`Teilnehmer/in${id},Student ${id},4${id},Abgegeben,${group},,,"10,00",Unbewertet,Ja,"Montag, 2. Juni 2025, 09:05",Text,-,`;
 	const header = "ID,Name,ID-Nummer,Status,Gruppe,Bewerter/in,Bewertung,Bestwertung,Workflow,Änderbar,Abgabe,Texteingabe,Geändert,Kommentar";

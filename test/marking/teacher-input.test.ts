@@ -6,15 +6,15 @@ import { describe, expect, test } from "vitest";
 import { correctKeyFile, readKeyFile } from "../../src/main/marking/key-file.ts";
 import { MarkingFolder } from "../../src/main/marking/marking-folder.ts";
 import { guardCell, guardOwnCell, guardText, unguard } from "../../src/main/marking/tables.ts";
-import { deriveClass } from "../../src/shared/marking/class-results.ts";
+import { deriveClassResults } from "../../src/shared/marking/class-results.ts";
 import { emptyMark, type MarkValue } from "../../src/shared/marking/records.ts";
-import { Course, handIn, key, moodle, pool } from "./course.ts";
+import { buildHandIn, Course, key, moodlePath, pool } from "./course.ts";
 
-const sampleHandIn = handIn("Student 1");
-const handInPath = moodle("Student 1", 1);
+const sampleHandIn = buildHandIn("Student 1");
+const handInPath = moodlePath("Student 1", 1);
 const textsPath = "marks/texts.csv";
 const options = { pool, onProgress: () => {}, onBug: (error: unknown) => expect.unreachable(String(error)) };
-const totals = (folder: MarkingFolder) => deriveClass(folder.view().records).students.map(({ points }) => points);
+const totals = (folder: MarkingFolder) => deriveClassResults(folder.view().records).students.map(({ points }) => points);
 
 async function markedCourse(content = sampleHandIn): Promise<Course> {
 	const course = new Course({ [handInPath]: content });
@@ -58,12 +58,12 @@ describe("texts.csv", () => {
 	});
 
 	test("applies its points to a resubmitted answer only if the text is unchanged", async () => {
-		const course = await markedCourse(handIn("Student 1", { who: "1" }));
+		const course = await markedCourse(buildHandIn("Student 1", { who: "1" }));
 		course.editTexts(() => ({ points: "2", comment: "Good" }));
 		course.write(`in/${handInPath}`, sampleHandIn);
 		await course.mark();
 		expect(course.columns(["points"])).toEqual(["6"]);
-		course.write(`in/${handInPath}`, handIn("Student 1", { why: "Other." }));
+		course.write(`in/${handInPath}`, buildHandIn("Student 1", { why: "Other." }));
 		await course.mark();
 		expect(course.columns(["points", "comment"], textsPath)).toEqual(["|Good", "2|Good"]);
 	});
@@ -117,7 +117,7 @@ describe("correcting the key", () => {
 		["answers", { tolerance: "1000" }, "6|10"],
 		["cut", { drop: true }, "2|8"],
 	])("of question %s with %j changes the marks and backs up the old key", async (question, correction, total) => {
-		const course = await markedCourse(handIn("Student 1", { answers: "0.5" }));
+		const course = await markedCourse(buildHandIn("Student 1", { answers: "0.5" }));
 		const backup = correctKeyFile(course.file("key.json"), { question: `one-link/${question}`, ...correction });
 		expect(await course.mark()).toContain(`CHANGED Student 1: 4 -> ${total[0]} points`);
 		expect(course.columns(["points", "of", "remarks"])).toEqual([`${total}|`]);
@@ -153,7 +153,10 @@ test("two windows on one marking folder share uploads with the same name, marks 
 		[firstWindow, 1],
 		[secondWindow, 2],
 	] as const)
-		await folder.add(course.write("upload", zipSync({ [moodle(`Student ${id}`, id, "w.zip")]: zipSync({ a: handIn(`Student ${id}`) }) })), "class.zip");
+		await folder.add(
+			course.write("upload", zipSync({ [moodlePath(`Student ${id}`, id, "w.zip")]: zipSync({ a: buildHandIn(`Student ${id}`) }) })),
+			"class.zip",
+		);
 	expect(firstWindow.view().isComplete).toBe(false);
 	await secondWindow.mark(options);
 	const [attempt] = firstWindow.load().results().contenders;

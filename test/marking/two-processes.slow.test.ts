@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import { quorate } from "../support/command-line.ts";
-import { Course, handIn, moodle } from "./course.ts";
+import { buildHandIn, Course, moodlePath } from "./course.ts";
 
 test("concurrent processes keep each other's marks", async () => {
 	const ids = [1, 2, 3];
-	const course = new Course(Object.fromEntries(ids.map((id) => [moodle(`Student ${id}`, id), handIn(`Student ${id}`)])));
+	const course = new Course(Object.fromEntries(ids.map((id) => [moodlePath(`Student ${id}`, id), buildHandIn(`Student ${id}`)])));
 	await course.mark();
 	course.editTexts(({ name }) => ({ comment: `For ${name}` }));
 	const merge = ["mark", "--merge", "--key", "key.json", "--out", "marks.csv"];

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { continueWithFile } from "../../src/renderer/state/continue-with-file.ts";
 import { Learners } from "../../src/renderer/state/learner.ts";
-import { hasWork, knownStudents, searchLearners } from "../../src/renderer/state/learner-names.ts";
+import { findKnownStudents, hasWork, searchLearners } from "../../src/renderer/state/learner-names.ts";
 import { type TestLab, testLab } from "../support/lab-window.ts";
 import { answer, copySampleLibrary } from "./fixtures.ts";
 
@@ -23,7 +23,7 @@ afterEach(async () => {
 });
 
 async function openTab(learner: string | null = null): Promise<Learners> {
-	const learners = new Learners({ client: lab.window(), fail: (error) => errors.push(error), remembered: { get: () => learner, set: () => {} } });
+	const learners = new Learners({ client: lab.connectClient(), fail: (error) => errors.push(error), remembered: { get: () => learner, set: () => {} } });
 	await learners.load();
 	return learners;
 }
@@ -58,7 +58,7 @@ test("after a restart, assigned work is found by the student's name or number", 
 	lab = testLab(lab.folder);
 	const tabAfterRestart = await openTab();
 	const { all } = tabAfterRestart.store.get();
-	const find = (name: string, number = "") => knownStudents(all, assignment, { name, number });
+	const find = (name: string, number = "") => findKnownStudents(all, assignment, { name, number });
 	expect([find("example,  ZOE"), find("Z.", "7"), find("Bo")]).toMatchObject([[{ work: { student } }], [{ work: { student } }], []]);
 	expect(["exam zoe", "7", "bo"].map((query) => searchLearners(all, query).length)).toEqual([1, 1, 0]);
 	tabAfterRestart.choose(all[0]?.id ?? null);

@@ -9,12 +9,12 @@ import { RaftState } from "../../src/os/raft/state.ts";
 import { registry } from "../../src/os/registry.ts";
 import type { ClusterUnderTest, ServiceUnderTest } from "../faults/cluster.ts";
 import { FaultTally } from "../faults/fault-tally.ts";
-import { kindOf, reproCommand, search, shrink } from "../faults/search.ts";
+import { problemKind, reproCommand, search, shrink } from "../faults/search.ts";
 import { commitUnderFaults } from "../faults/services/commit.ts";
 import { filesUnderFaults } from "../faults/services/files.ts";
 import { pairUnderFaults } from "../faults/services/pair.ts";
 import { quorumUnderFaults } from "../faults/services/quorum-store.ts";
-import { changingServers } from "../faults/services/raft.ts";
+import { changingMembership } from "../faults/services/raft.ts";
 import { servicesNotTested, servicesUnderTest } from "../faults/services.ts";
 
 /** A proxy of `real` with some properties overridden. */
@@ -36,7 +36,7 @@ const tally = new FaultTally();
 const tested = new Set<string>();
 /** Invariants that were decided in at least one run. */
 const decided = new Set<string>();
-function onVerdicts(results: readonly InvariantResult[]): void {
+function onInvariantResults(results: readonly InvariantResult[]): void {
 	for (const { name, undecided } of results) if (undecided === "") decided.add(name);
 }
 
@@ -44,7 +44,7 @@ test.each(servicesUnderTest)("$name violates no invariant under faults", (servic
 	const failures: string[] = [];
 	for (let seed = 1; seed <= (seedCounts[service.name] ?? defaultSeedCount); seed++) {
 		for (const { services } of service.cluster(seed).plan.nodes) for (const servicePlan of services) tested.add(servicePlan.service);
-		const failure = search(service, seed, { observers: [tally], onVerdicts });
+		const failure = search(service, seed, { observers: [tally], onInvariantResults });
 		if (failure !== null) failures.push(`${failure.problems.join(", ")}\n${reproCommand(service.name, shrink(service, failure))}`);
 	}
 	expect(failures).toEqual([]);
@@ -71,9 +71,9 @@ describe("the search finds a violation in", () => {
 
 	/** Whether one of 100 seeds violates the invariant. */
 	function findsViolation(invariant: string, cluster: (seed: number) => ClusterUnderTest, firstSeed = 1): boolean {
-		const service: ServiceUnderTest = { name: invariant, excluded: "", cluster };
+		const service: ServiceUnderTest = { name: invariant, excludedFaults: "", cluster };
 		for (let seed = firstSeed; seed < firstSeed + 100; seed++) {
-			if (search(service, seed)?.problems.some((problem) => kindOf(problem) === invariant)) return true;
+			if (search(service, seed)?.problems.some((problem) => problemKind(problem) === invariant)) return true;
 		}
 		return false;
 	}
@@ -99,7 +99,7 @@ describe("the search finds a violation in", () => {
 		["voters that answer before their disks have synced", "pair.oneLeader", (seed) => withoutOutputCommit(pairUnderFaults(seed, "quorum")), 41],
 		["voters that do not notice a wiped disk", "pair.oneLeader", (seed) => withoutWipeDetection(pairUnderFaults(seed, "quorum"))],
 		["Paxos Commit that does not notice a wiped disk", "commit.atomic", (seed) => withoutWipeDetection(commitUnderFaults(seed, { protocol: "paxos" }))],
-		["Raft servers that do not notice a wiped disk", "raft.leaderCompleteness", (seed) => withoutWipeDetection(changingServers(seed))],
+		["Raft servers that do not notice a wiped disk", "raft.leaderCompleteness", (seed) => withoutWipeDetection(changingMembership(seed))],
 		["stores of shopping carts that do not notice a wiped disk", "quorum.readsSeeWrites", (seed) => withoutWipeDetection(quorumUnderFaults(seed))],
 		["shopping carts that are not synced", "quorum.nothingLost", (seed) => quorumUnderFaults(seed, { sync: "off" }), 51],
 		["files that are not synced", "files.acknowledgedStands", (seed) => filesUnderFaults(seed, { sync: "off" })],
@@ -120,6 +120,6 @@ describe("the search finds a violation in", () => {
 		vi.spyOn(RaftState.prototype, "send").mockImplementation(function (this: RaftState, to, message) {
 			this.outbox.push({ to, message });
 		});
-		expect(findsViolation("raft.leaderCompleteness", changingServers, 201)).toBe(true);
+		expect(findsViolation("raft.leaderCompleteness", changingMembership, 201)).toBe(true);
 	});
 });

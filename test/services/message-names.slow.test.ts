@@ -6,7 +6,7 @@ import { electionBodies } from "../../src/os/elections/elections.ts";
 import { bodyOfWrite, writeShape } from "../../src/os/logical-clocks/stamp.ts";
 import { encodeUpdates, updatesShape } from "../../src/os/membership/updates.ts";
 import { registry } from "../../src/os/registry.ts";
-import { type BodyShape, nameBody } from "../../src/shared/body-shape.ts";
+import { type BodyShape, labelBody } from "../../src/shared/body-shape.ts";
 import type { PlainValue } from "../../src/shared/codec.ts";
 import { messageShapes } from "../../src/shared/contract/views.ts";
 import { decodeRecord, kindId } from "../../src/shared/event-record.ts";
@@ -59,17 +59,17 @@ test("every part of every message of every lab, and of its variants, has a name"
 
 test("names are in the order in which the code writes the parts", () => {
 	const update = { member: 3, state: "suspected", life: 5, incarnation: 7 } as const;
-	expect(nameBody(encodeUpdates([update]), { name: "updates", ...updatesShape })).toEqual({ updates: [update] });
+	expect(labelBody(encodeUpdates([update]), { name: "updates", ...updatesShape })).toEqual({ updates: [update] });
 	const accepted = encodeAccepted([{ participant: 2, ballot: 9, value: "prepared" }]);
-	expect(nameBody(accepted, { name: "accepted", ...acceptedShape })).toEqual({ accepted: [{ participant: 2, ballot: 9, isPrepared: true }] });
+	expect(labelBody(accepted, { name: "accepted", ...acceptedShape })).toEqual({ accepted: [{ participant: 2, ballot: 9, isPrepared: true }] });
 	const write = { writer: 1, sequence: 2, text: "x", stamp: [7, 8, 1] as const, wallUs: 3, lamport: 4, hybrid: { physicalUs: 5, count: 6 }, vector: [9, 9] };
-	expect(nameBody(bodyOfWrite(write), writeShape)).toEqual({
+	expect(labelBody(bodyOfWrite(write), writeShape)).toEqual({
 		write: { writer: 1, sequence: 2, wallUs: 3, lamport: 4, hybridUs: 5, hybridCount: 6 },
 		stamp: { high: 7, low: 8, writer: 1 },
 		vector: [9, 9],
 		text: "x",
 	});
-	expect(nameBody([4, 77, 2], electionBodies["election.election"]?.body)).toEqual({ round: 4, identity: 77, hops: 2 });
+	expect(labelBody([4, 77, 2], electionBodies["election.election"]?.body)).toEqual({ round: 4, identity: 77, hops: 2 });
 });
 
 test("services describe only existing messages, each one only once, and the window can receive all descriptions", () => {
@@ -81,9 +81,9 @@ test("services describe only existing messages, each one only once, and the wind
 });
 
 test("data that does not match the shape is returned unchanged", () => {
-	expect(nameBody([1, 2], { parts: ["a", "b", "c"] })).toEqual([1, 2]);
-	expect(nameBody("text", { parts: ["a"] })).toBe("text");
-	expect(nameBody({ rows: 3 }, { within: { rows: { each: "row" } } })).toEqual({ rows: 3 });
-	expect(nameBody(null, "key")).toBeNull();
-	expect(nameBody(7, { name: "state", words: ["up"] })).toEqual({ state: 7 });
+	expect(labelBody([1, 2], { parts: ["a", "b", "c"] })).toEqual([1, 2]);
+	expect(labelBody("text", { parts: ["a"] })).toBe("text");
+	expect(labelBody({ rows: 3 }, { within: { rows: { each: "row" } } })).toEqual({ rows: 3 });
+	expect(labelBody(null, "key")).toBeNull();
+	expect(labelBody(7, { name: "state", words: ["up"] })).toEqual({ state: 7 });
 });

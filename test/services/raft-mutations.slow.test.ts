@@ -11,7 +11,7 @@ import type * as Safety from "../../src/os/raft/safety.ts";
 import type { RaftOptions } from "../../src/os/raft/types.ts";
 import type { FaultKind } from "../faults/cluster.ts";
 import { runUnderFaults } from "../faults/run.ts";
-import { kindOf } from "../faults/search.ts";
+import { problemKind } from "../faults/search.ts";
 import { RaftCluster } from "../support/raft-cluster.ts";
 import { type Mutations, walk } from "../support/raft-walk.ts";
 import { type StoreLab, serverNames, storePlan, storeRegistry } from "../support/store-run.ts";
@@ -48,7 +48,7 @@ const load = { clients: 4, think: "5ms", keys: 2, patience: "600ms" };
 function violatedInvariants(seed: number, lab: StoreLab, kinds: readonly FaultKind[]): readonly string[] {
 	const plan = storePlan({ untilUs: 2_400_000, lossRatio: 0.02, load, ...lab });
 	const cluster = { plan, registry: storeRegistry, nodes: serverNames(3), kinds, fromUs: 30_000, healUs: 2_000_000 };
-	return runUnderFaults({ cluster, seed }).problems.map(kindOf);
+	return runUnderFaults({ cluster, seed }).problems.map(problemKind);
 }
 
 /** Whether one of the runs violates the invariant. */

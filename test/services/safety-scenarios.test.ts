@@ -4,7 +4,7 @@
  */
 import { expect, test } from "vitest";
 import type { LabOverrides } from "../../src/shared/lab/compile.ts";
-import { failuresOf } from "../support/lab-run.ts";
+import { runAndListFailures } from "../support/lab-run.ts";
 
 interface Scenario {
 	readonly lab: string;
@@ -82,6 +82,6 @@ test.each<[string, Scenario]>([
 		},
 	],
 ])("%s", (_, { lab, overrides, safetyChecks }) => {
-	const failures = failuresOf(lab, 1, overrides);
+	const failures = runAndListFailures(lab, 1, overrides);
 	expect(safetyChecks.filter((check) => failures.includes(check))).toEqual([]);
 });

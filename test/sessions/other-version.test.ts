@@ -8,7 +8,7 @@ import { openSession } from "../../src/main/session-store/reader.ts";
 import { registry } from "../../src/os/registry.ts";
 import { parseLastJson, quorate, type RunJson, TempFolder } from "../support/command-line.ts";
 import { testLab } from "../support/lab-window.ts";
-import { withOtherEcho } from "../support/other-version.ts";
+import { withChangedEchoService } from "../support/other-version.ts";
 import { recordPing } from "../support/ping-session.ts";
 
 const folder = new TempFolder();
@@ -16,7 +16,7 @@ afterAll(() => folder.remove());
 
 function saveWithOtherVersion(name: string, events: "same" | "different"): string {
 	const path = join(folder.path, `${name}.quorate`);
-	withOtherEcho(events, () => recordPing(path, { detail: "messages", commands: [{ atUs: 1_500_000, line: "crash server-1", origin: "user" }] }));
+	withChangedEchoService(events, () => recordPing(path, { detail: "messages", commands: [{ atUs: 1_500_000, line: "crash server-1", origin: "user" }] }));
 	return path;
 }
 
@@ -43,8 +43,8 @@ test("an outdated session cannot be branched, but runs again with its lab, seed 
 test("the window runs a finished outdated session again, and can branch from the new one", async () => {
 	const lab = testLab();
 	onTestFinished(() => lab.close());
-	withOtherEcho("different", () => recordPing(join(lab.folder, "old.quorate")));
-	const client = lab.window();
+	withChangedEchoService("different", () => recordPing(join(lab.folder, "old.quorate")));
+	const client = lab.connectClient();
 	const { run } = await client.call("runs.again", { session: "old", branch: 0 });
 	await expect.poll(async () => (await client.call("runs.describe", { run: run.run })).run.virtualUs).toBe(2_000_000);
 	const request = { run: run.run, atUs: 1_000_000, commands: [], untilUs: null, separate: false, speed: 1, startPaused: true };

@@ -4,14 +4,14 @@ import { join } from "node:path";
 import { AnswerSheet } from "../../src/main/assignment/answer-sheet.ts";
 import { makeAssignment } from "../../src/main/assignment/new-assignment.ts";
 import { saveHandIn } from "../../src/main/assignment/save-hand-in.ts";
-import { work } from "../../src/main/assignment/work.ts";
-import { workThrough } from "../../src/main/assignment/work-through.ts";
+import { applyAnswerSheet } from "../../src/main/assignment/work-through.ts";
+import { workerTasks } from "../../src/main/assignment/worker-tasks.ts";
 import { createPlanCache } from "../../src/main/run/lesson-catalog.ts";
 import { LessonSimulator } from "../../src/main/run/lesson-simulator.ts";
 import type { AssignmentKey } from "../../src/shared/assignment/assignment.ts";
 import { type HandInHeader, handInFileName } from "../../src/shared/assignment/hand-in.ts";
-import { casesOf, type Student } from "../../src/shared/assignment/student.ts";
-import { hashOf } from "../../src/shared/lesson/shuffle.ts";
+import { assignCases, type Student } from "../../src/shared/assignment/student.ts";
+import { stableHash } from "../../src/shared/lesson/shuffle.ts";
 
 const simulator = new LessonSimulator(createPlanCache());
 
@@ -69,7 +69,7 @@ export function makeTestAssignment(options: { readonly title?: string; readonly 
 			points: {},
 			lessons: [{ text: { text: lesson, fileName: "one-link/lesson.md", id: "one-link", language: "en" }, isOpen: false, questions: [] }],
 		},
-		{ testSeed: async (text, seed) => work.testSeed({ lesson: text, seed }), threads: 1, onProgress: () => {} },
+		{ testSeed: async (text, seed) => workerTasks.testSeed({ lesson: text, seed }), threads: 1, onProgress: () => {} },
 	);
 }
 
@@ -92,13 +92,13 @@ export interface HandInOptions {
 
 /** Works through the assignment and saves the hand-in. Returns its path. */
 export function createHandIn({ folder, key, student, answers = goodAnswers, changes = {}, casesOfStudent = student, fileName }: HandInOptions): string {
-	const workFolder = join(folder, `.work-${hashOf(student.name + (fileName ?? ""))}`);
+	const workFolder = join(folder, `.work-${stableHash(student.name + (fileName ?? ""))}`);
 	mkdirSync(workFolder, { recursive: true });
 	const sheet = join(workFolder, "answers.yaml");
 	writeFileSync(sheet, JSON.stringify({ "one-link": answers }));
 	const { assignment } = key;
-	const { lessons } = workThrough({ cases: casesOf(assignment, casesOfStudent), sheet: AnswerSheet.read(sheet), simulator, print: () => {} });
-	const workId = hashOf(`work ${student.name} ${student.number}`).toString(16).padStart(16, "0");
+	const { lessons } = applyAnswerSheet({ cases: assignCases(assignment, casesOfStudent), sheet: AnswerSheet.read(sheet), simulator, print: () => {} });
+	const workId = stableHash(`work ${student.name} ${student.number}`).toString(16).padStart(16, "0");
 	const header: HandInHeader = {
 		assignment: assignment.id,
 		title: assignment.title,

@@ -26,7 +26,7 @@ export function runCluster(definitions: readonly ServiceDefinition[], tiny: Tiny
 	const { kernel, invariants } = runWithInvariants({ plan, registry, seed }, list, ...observers);
 	return {
 		list,
-		violations: invariants.verdicts().flatMap(({ name, violation }) => (violation === null ? [] : [`${name}: ${violation.what}`])),
+		violations: invariants.verdicts().flatMap(({ name, violation }) => (violation === null ? [] : [`${name}: ${violation.description}`])),
 		exceptions: list.of("nodeCrashed").flatMap(({ fields, body }) => (fields.reason === "exception" ? [String(body)] : [])),
 		facts: (name, node) => list.facts(name, node),
 		inspect: (node, service) =>

@@ -67,7 +67,7 @@ export class DriveRun {
 		this.#invariants = invariants;
 	}
 
-	get view(): { readonly [field: string]: PlainValue } {
+	get coordinatorState(): { readonly [field: string]: PlainValue } {
 		return this.kernel.inspect(0)?.["drives-coordinator"] as { readonly [field: string]: PlainValue };
 	}
 
@@ -104,7 +104,7 @@ export class DriveRun {
 		const storedUnits = this.catalogues().flatMap((drive) => [...drive.units]);
 		const unitCountByStripe = new Map<number, number>();
 		for (const unit of new Set(storedUnits)) unitCountByStripe.set(Math.floor(unit / units), (unitCountByStripe.get(Math.floor(unit / units)) ?? 0) + 1);
-		const stripeCount = this.view.stripes as number;
+		const stripeCount = this.coordinatorState.stripes as number;
 		const counts = Array.from({ length: stripeCount }, (_, stripe) => unitCountByStripe.get(stripe) ?? 0);
 		return {
 			lost: counts.filter((count) => count < needed).length,

@@ -140,9 +140,9 @@ export class DriverHarness {
 	}
 }
 
-export async function runDriver(options: HarnessOptions = {}): Promise<{ readonly driving: DriverHarness; readonly outcome: RunOutcome }> {
+export async function runDriver(options: HarnessOptions = {}): Promise<{ readonly harness: DriverHarness; readonly outcome: RunOutcome }> {
 	const harness = new DriverHarness(options);
-	return { driving: harness, outcome: await harness.driver.run() };
+	return { harness, outcome: await harness.driver.run() };
 }
 
 interface Step {
@@ -163,11 +163,11 @@ export const send =
 	(harness: DriverHarness): void => {
 		for (const request of requests) harness.send(request);
 	};
-export const paused =
+export const hasPaused =
 	(count: number) =>
 	(harness: DriverHarness): boolean =>
 		harness.of("paused").length === count;
-export const past =
+export const isPast =
 	(virtualUs: number) =>
 	({ driver }: DriverHarness): boolean =>
 		driver.nowUs > virtualUs;

@@ -1,5 +1,5 @@
 /** Generates seeded random fault scenarios for the movie-night lab: crashes, pauses, cuts, partitions and packet loss. */
-import { belowOf, Philox } from "../../src/core/random.ts";
+import { Philox, wordToIntBelow } from "../../src/core/random.ts";
 
 /** Philox purpose word for scenario draws; distinct from the kernel's purposes. */
 const scenarioPurpose = 99;
@@ -31,8 +31,8 @@ export interface FaultOptions {
 	readonly fromUs: number;
 	readonly untilUs: number;
 	readonly faults: number;
-	readonly longestUs: number;
-	readonly halfway?: boolean;
+	readonly durationUsMax: number;
+	readonly isPartialPartition?: boolean;
 }
 
 const viewers = ["laptop", "viewers-chicago", "texas-origin"];
@@ -49,7 +49,7 @@ export class EdgeFaults {
 
 	below(count: number): number {
 		this.#philox.draw(scenarioPurpose, ++this.#draws, 0, 0);
-		return belowOf(this.#philox.w0, count);
+		return wordToIntBelow(this.#philox.w0, count);
 	}
 
 	/**
@@ -57,11 +57,11 @@ export class EdgeFaults {
 	 * from all others or, with `isPartialPartition`, only from the viewers and the origin, so that the nodes that monitor them notice
 	 * nothing.
 	 */
-	addFaults({ machines, links }: FaultTargets, { fromUs, untilUs, faults, longestUs, halfway = false }: FaultOptions): this {
+	addFaults({ machines, links }: FaultTargets, { fromUs, untilUs, faults, durationUsMax, isPartialPartition = false }: FaultOptions): this {
 		const hasPartition = this.below(3) === 0;
 		for (let fault = 0; fault < faults; fault++) {
 			const atUs = fromUs + this.below(untilUs - fromUs - 10_000);
-			const endUs = Math.min(untilUs - 1_000, atUs + 1_000 + this.below(longestUs));
+			const endUs = Math.min(untilUs - 1_000, atUs + 1_000 + this.below(durationUsMax));
 			const machine = machines[this.below(machines.length)] as string;
 			const link = links[this.below(links.length)] as string;
 			const [begin, end] = [
@@ -74,7 +74,7 @@ export class EdgeFaults {
 		}
 		if (hasPartition) {
 			const atUs = fromUs + this.below((untilUs - fromUs) / 2);
-			const others = (halfway ? viewers : allNodes).filter((node) => !machines.includes(node));
+			const others = (isPartialPartition ? viewers : allNodes).filter((node) => !machines.includes(node));
 			if (others.length > 0) this.#commands.push({ atUs, line: `partition {${machines.join(" ")}} {${others.join(" ")}}` });
 		}
 		for (const machine of machines) this.#commands.push({ atUs: untilUs, line: `resume ${machine}` }, { atUs: untilUs, line: `restart ${machine}` });

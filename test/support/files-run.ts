@@ -44,7 +44,7 @@ export interface FilesLab {
 const regions = ["texas", "ireland", "tokyo"] as const;
 
 /** Service configs with short timeouts for fast tests. `FilesLab` can override those of blocks and steward. */
-export const quickFiles = {
+export const fastFilesConfig = {
 	blocks: { beat: "150ms", report: "600ms", scrub: "150ms", idle: "1s" },
 	steward: {
 		round: "150ms",
@@ -76,15 +76,15 @@ export function filesPlan(lab: FilesLab): { readonly plan: Plan; readonly regist
 	const metadataNode = (region: number): TinyNode => ({
 		region,
 		services: [
-			{ service: "files-steward", config: { ...quickFiles.steward, ...lab.steward } },
-			{ service: "store", config: quickFiles.store },
+			{ service: "files-steward", config: { ...fastFilesConfig.steward, ...lab.steward } },
+			{ service: "store", config: fastFilesConfig.store },
 		],
 		disk: { ...disk, drives: 1, capacityBytes: 64_000_000, readErrorRatio: 0 },
 		bootDelayUs: 20_000,
 	});
 	const blockServer = (index: number): TinyNode => ({
 		region: index % 3,
-		services: [{ service: "files-blocks", config: { ...quickFiles.blocks, rack: `rack-${index % 2}`, ...lab.blocks } }],
+		services: [{ service: "files-blocks", config: { ...fastFilesConfig.blocks, rack: `rack-${index % 2}`, ...lab.blocks } }],
 		disk,
 		bootDelayUs: 20_000,
 	});
@@ -99,7 +99,7 @@ export function filesPlan(lab: FilesLab): { readonly plan: Plan; readonly regist
 }
 
 function userServices({ user }: FilesLab): TinyNode["services"] {
-	const shell = { service: "shell", config: quickFiles.shell };
+	const shell = { service: "shell", config: fastFilesConfig.shell };
 	return user === undefined ? [shell] : [shell, { service: "files-user", config: user }];
 }
 
@@ -124,5 +124,5 @@ export function runFiles(lab: FilesLab, seed: number, ...observers: readonly ((p
 }
 
 export function violationsOf({ verdicts }: FilesRun): readonly string[] {
-	return verdicts.flatMap(({ name, violation }) => (violation === null ? [] : [`${name}: ${violation.what}`]));
+	return verdicts.flatMap(({ name, violation }) => (violation === null ? [] : [`${name}: ${violation.description}`]));
 }

@@ -57,7 +57,7 @@ export function recordRelease(): void {
 	writeFileSync(releasedFile, `${JSON.stringify(versions, null, "\t")}\n`);
 }
 
-export function adviceFor({ run, parts, event }: Change): string {
+export function formatAdvice({ run, parts, event }: Change): string {
 	const summary = `${parts.join(" or ")} changed its behaviour. First differing event in run ${run}: ${event}`;
 	const command = "node scripts/keep-fixed-runs.ts";
 	if (parts.some(isVersionBumped)) return `${summary}\nIts version is already bumped. Store the new events: ${command}`;
@@ -107,7 +107,7 @@ function readRun(run: string): FixedRun {
 	return JSON.parse(readFileSync(runFileUrl(run), "utf8")) as FixedRun;
 }
 
-export function servicesOf(run: string): readonly string[] {
+export function readRunServices(run: string): readonly string[] {
 	return readRun(run).plan.nodes.flatMap(({ services }) => services.map(({ service }) => service));
 }
 
@@ -150,7 +150,9 @@ function firstDifference(before: string, after: string): { readonly node: number
 	for (const node of new Set([...oldByNode.keys(), ...newByNode.keys()])) {
 		const oldEvents = oldByNode.get(node) ?? [];
 		const newEvents = newByNode.get(node) ?? [];
-		const mismatch = Array.from({ length: Math.max(oldEvents.length, newEvents.length) }).findIndex((_, i) => oldEvents[i]?.sign !== newEvents[i]?.sign);
+		const mismatch = Array.from({ length: Math.max(oldEvents.length, newEvents.length) }).findIndex(
+			(_, i) => oldEvents[i]?.hashChar !== newEvents[i]?.hashChar,
+		);
 		if (mismatch < 0) continue;
 		const position = Math.min(oldEvents[mismatch]?.index ?? Number.POSITIVE_INFINITY, newEvents[mismatch]?.index ?? Number.POSITIVE_INFINITY);
 		if (position < first.position) first = { position, node, index: newEvents[mismatch]?.index ?? -1 };
@@ -158,13 +160,13 @@ function firstDifference(before: string, after: string): { readonly node: number
 	return first;
 }
 
-function groupByNode(text: string): Map<number, { readonly index: number; readonly sign: string }[]> {
-	const byNode = new Map<number, { readonly index: number; readonly sign: string }[]>();
+function groupByNode(text: string): Map<number, { readonly index: number; readonly hashChar: string }[]> {
+	const byNode = new Map<number, { readonly index: number; readonly hashChar: string }[]>();
 	for (let offset = 0; offset < text.length; offset += charsPerEvent) {
 		const node = alphabet.indexOf(text[offset] as string) - 1;
 		const nodeEvents = byNode.get(node) ?? [];
 		byNode.set(node, nodeEvents);
-		nodeEvents.push({ index: offset / charsPerEvent, sign: text[offset + 1] as string });
+		nodeEvents.push({ index: offset / charsPerEvent, hashChar: text[offset + 1] as string });
 	}
 	return byNode;
 }

@@ -1,7 +1,7 @@
 /** Tampers with hand-in files, for tests of tamper detection: by editing the database, or by rewriting the file with a valid seal. */
 import { renameSync } from "node:fs";
 import { blockEvents } from "../../src/core/log-sink.ts";
-import { packRun } from "../../src/main/session-store/compression.ts";
+import { packRecords } from "../../src/main/session-store/compression.ts";
 import { Database } from "../../src/main/session-store/database.ts";
 import { openSession } from "../../src/main/session-store/reader.ts";
 import { SessionWriter } from "../../src/main/session-store/writer.ts";
@@ -41,7 +41,7 @@ export function forge(path: string, { header = {}, commands = (all) => all, reco
 			blockEventList.flatMap((event) => [...event.words.subarray(event.start, event.start + (event.words[event.start + recordLengthWord] as number))]),
 		);
 		records(words, block);
-		const parts = packRun({ words, wordCount: words.length, storedCount: eventCount, prefixed: false });
+		const parts = packRecords({ words, wordCount: words.length, storedCount: eventCount, prefixed: false });
 		writer.writeBlock(0, { block, eventCount, fromUs, untilUs, digest, complete: eventCount === blockEvents, storedCount: eventCount, parts });
 	}
 	const { untilUs, finished, verdicts } = session.head();

@@ -9,7 +9,7 @@ import { decode, type PlainValue } from "../../src/shared/codec.ts";
 import { bodyOf, kindId, offsetOf, recordNodeWord } from "../../src/shared/event-record.ts";
 import type { Plan } from "../../src/shared/plan.ts";
 import { runWithInvariants } from "./checked-run.ts";
-import { quickFiles, type Scenario } from "./files-run.ts";
+import { fastFilesConfig, type Scenario } from "./files-run.ts";
 import { lossyLinkModel } from "./lossy-links.ts";
 import { entriesWithPrefix, parseProbeAnswer, probeDefinition } from "./probe.ts";
 import { type TinyNode, tinyPlan } from "./tiny-plan.ts";
@@ -43,15 +43,15 @@ const storeNodes = ["k1", "k2", "k3"] as const;
 export function jobsPlan(lab: JobsFaultLab): Plan {
 	const { hasFiles, lossRatio = 0, tornRatio = 0, readErrorRatio = 0, capacityBytes = 1_000_000 } = lab;
 	const disk = { drives: 2, capacityBytes, writeUs: 20, readUs: 50, syncUs: 1_000, bytesPerSecond: 0, readErrorRatio, tornRatio };
-	const store = { service: "store", config: quickFiles.store };
+	const store = { service: "store", config: fastFilesConfig.store };
 	const metadataNode: TinyNode = {
-		services: hasFiles ? [{ service: "files-steward", config: { ...quickFiles.steward, copies: 2 } }, store] : [store],
+		services: hasFiles ? [{ service: "files-steward", config: { ...fastFilesConfig.steward, copies: 2 } }, store] : [store],
 		disk: { ...disk, drives: 1, capacityBytes: 64_000_000, readErrorRatio: 0 },
 		bootDelayUs: 20_000,
 	};
 	const jobs = { service: "jobs", config: { beat: "100ms", silence: "400ms", sweep: "500ms", ...lab.jobs } };
 	const machine: TinyNode = {
-		services: hasFiles ? [{ service: "files-blocks", config: quickFiles.blocks }, jobs] : [jobs],
+		services: hasFiles ? [{ service: "files-blocks", config: fastFilesConfig.blocks }, jobs] : [jobs],
 		disk,
 		bootDelayUs: 20_000,
 	};
@@ -135,7 +135,7 @@ export function runJobsFaults(lab: JobsFaultLab, seed: number): JobsFaultRun {
 	const plan = jobsPlan(lab);
 	const observer = new JobsObserver(plan);
 	const { invariants } = runWithInvariants({ plan, registry: jobsRegistry, seed }, observer);
-	const violations = invariants.verdicts().flatMap(({ name, violation }) => (violation === null ? [] : [`${name}: ${violation.what}`]));
+	const violations = invariants.verdicts().flatMap(({ name, violation }) => (violation === null ? [] : [`${name}: ${violation.description}`]));
 	const { exchanges, databaseDump, lostCheckpoints } = observer;
 	return { problems: [...observer.problems, ...violations, ...checkFinalState(databaseDump)], exchanges: [...exchanges.values()], lostCheckpoints };
 }

@@ -55,7 +55,7 @@ export function runJobs(lab: JobsLab): JobsRun {
 				.flatMap(({ node, atUs, fields, body }) => (fields.name === name ? [{ node, atUs, value: body as { readonly [field: string]: PlainValue } }] : [])),
 		violations: [
 			...crashes.map(({ node, body }) => `the program of ${node} failed: ${String(body)}`),
-			...invariants.verdicts().flatMap(({ violation }) => (violation === null ? [] : [violation.what])),
+			...invariants.verdicts().flatMap(({ violation }) => (violation === null ? [] : [violation.description])),
 		],
 	};
 }

@@ -71,6 +71,6 @@ export const reducedParameters: { readonly [lab: string]: NonNullable<LabOverrid
 	"ten-thousand-drives": { machinesEach: "3", drivesEach: "110", sparesEach: "10" },
 };
 
-export function failuresOf(lab: string, seed: number, overrides: LabOverrides = {}): readonly string[] {
+export function runAndListFailures(lab: string, seed: number, overrides: LabOverrides = {}): readonly string[] {
 	return runPlan(labPlan(lab, overrides), seed).failures;
 }

@@ -44,7 +44,7 @@ export interface TestLab {
 	readonly service: LabService;
 	readonly folder: string;
 	/** Connects a new client, as a window would. */
-	window(): LabClient;
+	connectClient(): LabClient;
 	close(): Promise<void>;
 }
 
@@ -64,7 +64,7 @@ export function testLab(folder = mkdtempSync(join(tmpdir(), "quorate-lab-")), ca
 	return {
 		service,
 		folder,
-		window: () => new LabClient(new DirectTransport(service)),
+		connectClient: () => new LabClient(new DirectTransport(service)),
 		async close() {
 			await service.close();
 			rmSync(folder, { recursive: true, force: true });

@@ -1,6 +1,6 @@
 /** Test harness for the network alone, without nodes: injects messages, advances time as the kernel does, and records the outcome. */
 
-import { InFlightMessage } from "../../src/core/network/flight.ts";
+import { InFlightMessage } from "../../src/core/network/in-flight-message.ts";
 import { Network } from "../../src/core/network/network.ts";
 import type { NetworkLog } from "../../src/core/network/network-log.ts";
 import { fullRange } from "../../src/shared/byte-range.ts";

@@ -16,7 +16,7 @@ function withEcho<Result>(changes: Partial<Definition>, work: () => Result): Res
 }
 
 /** Runs `work` as if this build had another version of `echo`, which produces the same or different events. */
-export function withOtherEcho<Result>(events: "same" | "different", work: () => Result): Result {
+export function withChangedEchoService<Result>(events: "same" | "different", work: () => Result): Result {
 	return withEcho({ version: 99, ...(events === "different" && { start: () => ({ on: {} }) }) }, work);
 }
 

@@ -12,7 +12,7 @@ export interface QuorumLab {
 	readonly store?: Config;
 	readonly client?: Config;
 	/** Config overrides for the shoppers on c2. */
-	readonly second?: Config;
+	readonly secondClient?: Config;
 	readonly story?: Scenario;
 	readonly untilUs?: number;
 	readonly physics?: TinyPlan["physics"];
@@ -38,7 +38,7 @@ export function quorumCluster(lab: QuorumLab): TinyPlan {
 	};
 	const config: Config = { shoppers: 2, think: "60ms", timeout: "150ms", lasts: `${untilUs - 1_500_000}us`, adds: 1_000, ...lab.client };
 	const clientWith = (overrides: Config = {}) => ({ services: [{ service: "quorum-client", config: { ...config, ...overrides } }] });
-	const nodes = { ...Object.fromEntries(quorumStores.map((name) => [name, store])), c1: clientWith(), c2: clientWith(lab.second) };
+	const nodes = { ...Object.fromEntries(quorumStores.map((name) => [name, store])), c1: clientWith(), c2: clientWith(lab.secondClient) };
 	const physics = { jitter: { kind: "uniform", maxUs: 2_000 }, ...lab.physics } as const;
 	return { nodes, physics, story: lab.story ?? [], untilUs };
 }

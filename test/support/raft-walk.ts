@@ -3,7 +3,7 @@
  * leadership transfers. The safety properties of thesis figure 3.2 are checked against the servers' logs. Without a kernel, it runs
  * thousands of steps per second.
  */
-import { belowOf, Philox } from "../../src/core/random.ts";
+import { Philox, wordToIntBelow } from "../../src/core/random.ts";
 import type { RaftLog } from "../../src/os/raft/log.ts";
 import type { Entry, RaftOptions } from "../../src/os/raft/types.ts";
 import { RaftCluster, type RoutedMessage } from "./raft-cluster.ts";
@@ -44,7 +44,7 @@ class RaftWalk {
 		let draws = 0;
 		this.#randomBelow = (count) => {
 			philox.draw(walkPurpose, ++draws, 0, 0);
-			return belowOf(philox.w0, count);
+			return wordToIntBelow(philox.w0, count);
 		};
 		this.names = Array.from({ length: servers }, (_, i) => String.fromCharCode(97 + i));
 		this.cluster = new RaftCluster(this.names, options, this.#randomBelow);

@@ -58,7 +58,7 @@ export function runStore(lab: StoreLab, seed: number, ...observers: readonly Eve
 }
 
 export function violationsOf({ verdicts }: StoreRun): readonly string[] {
-	return verdicts.flatMap(({ name, violation }) => (violation === null ? [] : [`${name}: ${violation.what}`]));
+	return verdicts.flatMap(({ name, violation }) => (violation === null ? [] : [`${name}: ${violation.description}`]));
 }
 
 export const serverNames = (servers: number): string[] => Array.from({ length: servers }, (_, i) => `s${i + 1}`);

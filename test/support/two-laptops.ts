@@ -6,7 +6,7 @@ import { expect } from "vitest";
 import { registry as builtInServices } from "../../src/os/registry.ts";
 import { runWithInvariants } from "./checked-run.ts";
 import { EventList } from "./event-list.ts";
-import { quickFiles, type Scenario } from "./files-run.ts";
+import { fastFilesConfig, type Scenario } from "./files-run.ts";
 import { type ProbeEntries, parseProbeAnswer, probeDefinition } from "./probe.ts";
 import { type TinyNode, tinyPlan } from "./tiny-plan.ts";
 
@@ -42,18 +42,18 @@ export function typeAtLaptops(
 	const disk = { drives: 1, capacityBytes, writeUs: 20, readUs: 50, syncUs: 1_000, bytesPerSecond: 0, readErrorRatio: 0, tornRatio: 0 };
 	const metadataNode: TinyNode = {
 		services: [
-			{ service: "files-steward", config: quickFiles.steward },
-			{ service: "store", config: quickFiles.store },
+			{ service: "files-steward", config: fastFilesConfig.steward },
+			{ service: "store", config: fastFilesConfig.store },
 		],
 	};
 	const machine: TinyNode = {
 		services: [
-			{ service: "files-blocks", config: quickFiles.blocks },
+			{ service: "files-blocks", config: fastFilesConfig.blocks },
 			{ service: "jobs", config: {} },
 		],
 		disk,
 	};
-	const laptop: TinyNode = { services: [{ service: "shell", config: quickFiles.shell }] };
+	const laptop: TinyNode = { services: [{ service: "shell", config: fastFilesConfig.shell }] };
 	const names = Array.from({ length: machines }, (_, index) => `m${index + 1}`);
 	const commands = lines.map(([atUs, line]) => {
 		const isBens = line.startsWith("ben: ");
@@ -82,7 +82,7 @@ export function typeAtLaptops(
 	const requests = list.of("asked").filter(({ node }) => node === "anna" || node === "ben");
 	const answers = requests.map(({ node, fields }) => answerById.get(`${node} ${fields.askSequence}`) ?? "(no answer)");
 	expect(list.of("nodeCrashed").filter(({ fields }) => fields.reason !== "command")).toEqual([]);
-	expect(invariants.verdicts().flatMap(({ violation }) => (violation === null ? [] : [violation.what]))).toEqual([]);
+	expect(invariants.verdicts().flatMap(({ violation }) => (violation === null ? [] : [violation.description]))).toEqual([]);
 	expect(answers.at(-1)).toBe(answers[0]?.replace(/ is saved \((.*), 3 of 3 copies, checksum (.*)\)/, ": $1, exactly as it was saved (checksum $2)"));
 	const replicaCounts = names.map((name) => {
 		const blocks = kernel.inspect(plan.nodes.findIndex((node) => node.name === name))?.["files-blocks"] as { readonly copies?: readonly unknown[] } | undefined;

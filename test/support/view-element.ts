@@ -21,7 +21,7 @@ const importFromRenderer = async <Module>(path: string): Promise<Module> => (awa
 
 export interface ViewFixture {
 	readonly plan: Plan;
-	readonly board: readonly FactEntry[];
+	readonly facts: readonly FactEntry[];
 	readonly untilUs: number;
 	readonly view: View;
 }
@@ -37,7 +37,7 @@ export async function loadViewFixture({ view: name, lab, variant, until }: ViewC
 	const untilUs = parseDurationUs(until);
 	runPlan(plan, 1, { untilUs, observers: [latestFacts] });
 	const names = new Set(view.factNames.map((fact) => plan.names.indexOf(fact)).filter((fact) => fact >= 0));
-	return { plan, board: latestFacts.entries(names, 4_000), untilUs, view };
+	return { plan, facts: latestFacts.entries(names, 4_000), untilUs, view };
 }
 
 /** Stub app, run and selection contexts, shared by all renders of a view. */
@@ -58,8 +58,8 @@ export async function createViewHost({ plan }: ViewFixture, selection: ReturnTyp
 	const selected = { causality: selection, select: () => {} };
 	const callbacks = { nameOf: ({ name }: FactEntry) => plan.names[name] ?? "", command: () => {} };
 	return {
-		element: ({ board, untilUs, view }) => {
-			const props = { plan, facts: board, atUs: untilUs, statusOf: () => "up" as const, ...callbacks };
+		element: ({ facts, untilUs, view }) => {
+			const props = { plan, facts, atUs: untilUs, statusOf: () => "up" as const, ...callbacks };
 			const viewElement = createElement(SelectionContext, { value: selected }, createElement(view.Component, props));
 			return createElement(AppContext, { value: app }, createElement(RunContext, { value: run }, viewElement));
 		},

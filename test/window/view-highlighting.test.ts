@@ -44,17 +44,17 @@ describe.each(viewCases.map((viewCase) => [viewCase.view, viewCase] as const))("
 	});
 
 	test("links every kind of drawn fact to the event that published it", async () => {
-		const { plan, board, view } = fixture;
+		const { plan, facts, view } = fixture;
 		const linked = new Set(factLinksIn(await render(fixture, null)).flatMap(({ events }) => events));
-		const known = new Set(board.map(({ index }) => index));
+		const known = new Set(facts.map(({ index }) => index));
 		expect([...linked].filter((index) => !known.has(index))).toEqual([]);
-		const published = view.factNames.filter((fact) => board.some((entry) => plan.names[entry.name] === fact) && !notDrawn[name]?.includes(fact));
+		const published = view.factNames.filter((fact) => facts.some((entry) => plan.names[entry.name] === fact) && !notDrawn[name]?.includes(fact));
 		expect(published.length).toBeGreaterThan(0);
-		expect(published.filter((fact) => !board.some((entry) => plan.names[entry.name] === fact && linked.has(entry.index)))).toEqual([]);
+		expect(published.filter((fact) => !facts.some((entry) => plan.names[entry.name] === fact && linked.has(entry.index)))).toEqual([]);
 	});
 
 	test("highlights causes and effects of the selected event, with a symbol and a label", async () => {
-		const indexes = fixture.board.map(({ index }) => index);
+		const indexes = fixture.facts.map(({ index }) => index);
 		expect(await render(fixture, null)).not.toMatch(/cone-/);
 		for (const [side, symbol, label, highlight] of [
 			["past", "◀", "a cause of the selected event", causality(-1, indexes, [])],

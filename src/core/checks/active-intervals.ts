@@ -102,7 +102,7 @@ export class ActiveIntervals {
 	}
 
 	/** Whether `onEvent` needs this kind. Called for every event, so it avoids a set lookup. */
-	watches(kind: number): boolean {
+	isRelevantKind(kind: number): boolean {
 		return this.#openingEvent?.kindId === kind || this.#closingEvent?.kindId === kind;
 	}
 

@@ -16,7 +16,7 @@ const ringMask = ringSteps - 1;
 export interface WindowSink {
 	/**
 	 * Called for each complete window that contains work.
-	 * @param lastStep the window's last step, for `lastIndexIn`
+	 * @param lastStep the window's last step, for `findLastLogIndex`
 	 * @param busyUs CPU time in the window, summed over all cores
 	 */
 	onWindow(lastStep: number, busyUs: number): void;
@@ -97,7 +97,7 @@ export class BusyWindow {
 	}
 
 	/** Log index of the last computation that finished in the window ending at `lastStep`, or -1. Valid only during `onWindow`. */
-	lastIndexIn(lastStep: number): number {
+	findLastLogIndex(lastStep: number): number {
 		for (let step = Math.min(lastStep, this.#latestBusyStep); step > lastStep - windowSteps && step >= 0; step--) {
 			const logIndex = this.#logIndexes[step & ringMask] as number;
 			if (logIndex >= 0) return logIndex;

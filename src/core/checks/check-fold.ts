@@ -52,7 +52,7 @@ export interface CheckFold extends EventObserver {
 export interface Evaluation {
 	readonly endUs: number;
 	/** Whether the observed value satisfies the check. */
-	readonly holds: boolean;
+	readonly isSatisfied: boolean;
 	/** Why there was no data to evaluate; empty if there was. */
 	readonly noDataReason: string;
 	/** No later event can change the outcome. */
@@ -63,11 +63,11 @@ export interface Evaluation {
 
 /** A check that is not satisfied but still could be is undecided until the lab's end time, and fails only then. */
 export function buildVerdict({ id, expression }: Pick<CheckPlan, "id" | "expression">, plan: Plan, evaluation: Evaluation): CheckVerdict {
-	const { endUs, holds, noDataReason, isFinal, observed, evidence } = evaluation;
+	const { endUs, isSatisfied, noDataReason, isFinal, observed, evidence } = evaluation;
 	const labUntilUs = plan.labUntilUs ?? plan.untilUs;
-	const canStillPass = !holds && !isFinal && endUs < labUntilUs;
+	const canStillPass = !isSatisfied && !isFinal && endUs < labUntilUs;
 	const reason = noDataReason !== "" ? noDataReason : canStillPass ? `the lab runs until ${formatDurationText(labUntilUs)}` : "";
-	const result = reason !== "" ? "undecided" : holds ? "passed" : "failed";
+	const result = reason !== "" ? "undecided" : isSatisfied ? "passed" : "failed";
 	return { id, ok: result === "passed", result, reason, final: isFinal, expression, observed, evidence: result === "passed" ? [] : evidence };
 }
 

@@ -5,7 +5,7 @@
 import { type Check, programErrorsCheck } from "../../shared/check/check.ts";
 import { parseCheck } from "../../shared/check/check-grammar.ts";
 import type { CheckPlan, Plan } from "../../shared/plan.ts";
-import { invariantsOf } from "../invariants.ts";
+import { collectInvariants } from "../invariants.ts";
 import type { EventObserver } from "../log-sink.ts";
 import type { ServiceRegistry } from "../node-api.ts";
 import type { CheckFold, CheckVerdict } from "./check-fold.ts";
@@ -33,7 +33,7 @@ export function createFoldForCheck(check: Check, checkPlan: CheckPlan, plan: Pla
 		case "invariant":
 			return new InvariantCheckFold(
 				checkPlan,
-				invariantsOf(plan, services).find(({ name }) => name === plan.names[subject.name]),
+				collectInvariants(plan, services).find(({ name }) => name === plan.names[subject.name]),
 				plan,
 			);
 		case "utilisation":

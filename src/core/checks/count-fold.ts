@@ -7,10 +7,10 @@ import type { CheckPlan, Plan } from "../../shared/plan.ts";
 import { usPerSecond } from "../../shared/units.ts";
 import type { ServiceRegistry } from "../node-api.ts";
 import { ActiveIntervals } from "./active-intervals.ts";
+import { CheckEventFilter } from "./check-event-filter.ts";
 import { buildVerdict, type CheckFold, type CheckVerdict, EvidenceList, isLowerBound, isUpperBound } from "./check-fold.ts";
 import { type CountPrecondition, countPrecondition } from "./count-precondition.ts";
 import { describeRecord } from "./evidence-text.ts";
-import { MatchedEvents } from "./matched-events.ts";
 import { type CountedSubject, createMatcher } from "./matchers.ts";
 
 export class CountFold implements CheckFold {
@@ -21,7 +21,7 @@ export class CountFold implements CheckFold {
 	readonly #services: ServiceRegistry;
 	readonly #check: Check & { readonly subject: CountedSubject };
 	readonly #isRate: boolean;
-	#filter: MatchedEvents;
+	#filter: CheckEventFilter;
 	#evidence = new EvidenceList();
 	/** One-based count from which matching events become evidence. */
 	readonly #evidenceFrom: number;
@@ -37,7 +37,7 @@ export class CountFold implements CheckFold {
 		this.#services = services;
 		this.#check = check;
 		this.#isRate = check.subject.kind === "throughput";
-		this.#filter = new MatchedEvents(createMatcher(check.subject, plan, services), new ActiveIntervals(check.when, plan));
+		this.#filter = new CheckEventFilter(createMatcher(check.subject, plan, services), new ActiveIntervals(check.when, plan));
 		this.#precondition = countPrecondition(check.subject, plan);
 		this.kindIds = new Set([...this.#filter.kindIds, ...(this.#precondition === null ? [] : [this.#precondition.kindId])]);
 		const isCountLimit = isUpperBound(check.operator) && !this.#isRate;
@@ -50,7 +50,7 @@ export class CountFold implements CheckFold {
 			this.#preconditionCount = 0;
 			this.#evidence = new EvidenceList();
 		}
-		const atUs = this.#filter.accept(words, start);
+		const atUs = this.#filter.matchTimeUs(words, start);
 		if (this.#preconditionCount === 0 && this.#precondition?.isMetBy(words, start, this.#filter.intervals)) this.#preconditionCount++;
 		if (atUs < 0) return;
 		this.#count++;
@@ -84,14 +84,14 @@ export class CountFold implements CheckFold {
 		const { operator, value } = this.#check;
 		const { intervals } = this.#filter;
 		const observedValue = this.value(endUs);
-		const holds = compare(observedValue, operator, value);
+		const isSatisfied = compare(observedValue, operator, value);
 		const isMonotonic = !this.#isRate && !this.#check.when.isLastOnly;
 		// For a monotonic count, an exceeded upper bound or a reached lower bound is final.
 		const isDecided =
-			isMonotonic && ((isUpperBound(operator) && !holds && this.#count > value - (operator === "<" ? 1 : 0)) || (isLowerBound(operator) && holds));
+			isMonotonic && ((isUpperBound(operator) && !isSatisfied && this.#count > value - (operator === "<" ? 1 : 0)) || (isLowerBound(operator) && isSatisfied));
 		return buildVerdict({ id: this.id, expression: this.#expression }, this.#plan, {
 			endUs,
-			holds,
+			isSatisfied,
 			noDataReason: this.#noDataReason(endUs),
 			isFinal: isDecided || intervals.isOver(endUs),
 			observed: this.#isRate ? `${Math.floor(observedValue * 100) / 100} per second` : String(this.#count),

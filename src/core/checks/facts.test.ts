@@ -6,7 +6,7 @@ import { parseValueExpression } from "../../shared/check/value-expression.ts";
 import type { PlainValue } from "../../shared/codec.ts";
 import type { CheckVerdict } from "./check-fold.ts";
 import { createCheckFold } from "./check-set.ts";
-import { type ReadValue, ValueFold } from "./value-fold.ts";
+import { ValueFold, type ValueReading } from "./value-fold.ts";
 
 const plan = frontPlan({ names: ["http.request", "role", "record", "visit"] });
 const second = 1_000_000;
@@ -23,7 +23,7 @@ function evaluate(expression: string, log: LogBuilder, endUs = 20 * second): Che
 	return cloneVerdict;
 }
 
-function readValue(expression: string, log: LogBuilder, endUs = 20 * second): ReadValue {
+function readValue(expression: string, log: LogBuilder, endUs = 20 * second): ValueReading {
 	const fold = new ValueFold(parseValueExpression(expression, plan), plan, new Map());
 	log.feed(fold);
 	return fold.read(endUs);

@@ -5,14 +5,14 @@
 import { type Check, compare, type Subject } from "../../shared/check/check.ts";
 import { bodyOf, kindId, offsetOf, readUs, recordAtWord } from "../../shared/event-record.ts";
 import { commandOrigins } from "../../shared/event-schema.ts";
-import { hiddenFaultAt } from "../../shared/hidden-fault.ts";
+import { hiddenFaultTarget } from "../../shared/hidden-fault.ts";
 import type { CheckPlan, Plan } from "../../shared/plan.ts";
 import { decodeOrNull } from "../../shared/projection/preview.ts";
 import { formatDurationText } from "../../shared/units.ts";
 import { ActiveIntervals } from "./active-intervals.ts";
+import { CheckEventFilter } from "./check-event-filter.ts";
 import { buildVerdict, type CheckFold, type CheckVerdict, type Evidence } from "./check-fold.ts";
 import { describeRecord } from "./evidence-text.ts";
-import { MatchedEvents } from "./matched-events.ts";
 import type { Matcher } from "./matcher.ts";
 import { NodeMask } from "./node-mask.ts";
 
@@ -27,7 +27,7 @@ function createHiddenFaultMatcher({ nodes }: HiddenFaultSubject, plan: Plan): Ma
 		kindId: kindId("commandApplied"),
 		matches(words, start) {
 			if (words[start + originOffset] !== labOrigin) return false;
-			const node = hiddenFaultAt({ atUs: readUs(words, start + recordAtWord), line: String(decodeOrNull(bodyOf(words, start))) }, plan);
+			const node = hiddenFaultTarget({ atUs: readUs(words, start + recordAtWord), line: String(decodeOrNull(bodyOf(words, start))) }, plan);
 			return node !== null && mask.has(node);
 		},
 	};
@@ -39,7 +39,7 @@ export class HiddenFaultFold implements CheckFold {
 	readonly #expression: string;
 	readonly #plan: Plan;
 	readonly #check: Check & { readonly subject: HiddenFaultSubject };
-	#filter: MatchedEvents;
+	#filter: CheckEventFilter;
 	#firstFault: Evidence | null = null;
 
 	constructor({ id, expression }: CheckPlan, check: Check & { readonly subject: HiddenFaultSubject }, plan: Plan) {
@@ -47,12 +47,12 @@ export class HiddenFaultFold implements CheckFold {
 		this.#expression = expression;
 		this.#plan = plan;
 		this.#check = check;
-		this.#filter = new MatchedEvents(createHiddenFaultMatcher(check.subject, plan), new ActiveIntervals(check.when, plan));
+		this.#filter = new CheckEventFilter(createHiddenFaultMatcher(check.subject, plan), new ActiveIntervals(check.when, plan));
 		this.kindIds = this.#filter.kindIds;
 	}
 
 	onEvent(words: Int32Array, start: number, index: number): void {
-		const atUs = this.#filter.accept(words, start);
+		const atUs = this.#filter.matchTimeUs(words, start);
 		if (atUs >= 0) this.#firstFault ??= { index, atUs, text: describeRecord(words, start, this.#plan) };
 	}
 
@@ -72,7 +72,7 @@ export class HiddenFaultFold implements CheckFold {
 		const noDataReason = this.#firstFault === null ? "no hidden fault hit these nodes" : "";
 		return buildVerdict({ id: this.id, expression: this.#expression }, this.#plan, {
 			endUs,
-			holds: this.#firstFault !== null && compare(this.#firstFault.atUs, operator, value),
+			isSatisfied: this.#firstFault !== null && compare(this.#firstFault.atUs, operator, value),
 			noDataReason: this.#filter.intervals.inactiveReason(endUs) || noDataReason,
 			isFinal: this.#firstFault !== null || this.#filter.intervals.isOver(endUs),
 			observed: this.#firstFault === null ? noDataReason : formatDurationText(this.#firstFault.atUs),

@@ -36,7 +36,7 @@ export class InvariantCheckFold implements CheckFold {
 		return new InvariantFoldView(this, this.#lastIndex);
 	}
 
-	isOver(endUs: number): boolean {
+	hasRunEnded(endUs: number): boolean {
 		return endUs >= this.#plan.untilUs;
 	}
 
@@ -46,7 +46,7 @@ export class InvariantCheckFold implements CheckFold {
 	}
 
 	verdict(endUs: number): CheckVerdict {
-		const hasRunEnded = this.isOver(endUs);
+		const hasRunEnded = this.hasRunEnded(endUs);
 		return this.#toVerdict(this.#monitor?.verdicts(hasRunEnded)[0] ?? unknownInvariantResult, hasRunEnded);
 	}
 
@@ -56,13 +56,13 @@ export class InvariantCheckFold implements CheckFold {
 	}
 
 	#toVerdict({ violation, undecided }: Pick<InvariantResult, "violation" | "undecided">, hasRunEnded: boolean): CheckVerdict {
-		const evidence = violation === null || violation.event < 0 ? [] : [{ index: violation.event, atUs: violation.atUs, text: violation.what }];
+		const evidence = violation === null || violation.eventIndex < 0 ? [] : [{ index: violation.eventIndex, atUs: violation.atUs, text: violation.description }];
 		return buildVerdict({ id: this.id, expression: this.#expression }, this.#plan, {
 			endUs: this.#plan.untilUs,
-			holds: violation === null,
+			isSatisfied: violation === null,
 			noDataReason: undecided,
 			isFinal: violation !== null || hasRunEnded || this.#monitor === null,
-			observed: violation?.what ?? (undecided === "" ? "no violation" : undecided),
+			observed: violation?.description ?? (undecided === "" ? "no violation" : undecided),
 			evidence,
 		});
 	}
@@ -94,7 +94,7 @@ class InvariantFoldView implements CheckFold {
 	}
 
 	verdict(endUs: number): CheckVerdict {
-		assert(!this.#original.isOver(endUs), "end-of-run verdicts come from the original fold");
+		assert(!this.#original.hasRunEnded(endUs), "end-of-run verdicts come from the original fold");
 		return this.#original.verdictAfter(this.#lastIndex);
 	}
 

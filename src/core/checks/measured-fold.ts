@@ -3,9 +3,9 @@ import { type Check, compare, type Subject } from "../../shared/check/check.ts";
 import { offsetOf, readUs } from "../../shared/event-record.ts";
 import type { CheckPlan, Plan } from "../../shared/plan.ts";
 import { ActiveIntervals } from "./active-intervals.ts";
+import { CheckEventFilter } from "./check-event-filter.ts";
 import { buildVerdict, type CheckFold, type CheckVerdict, type Evidence, EvidenceList } from "./check-fold.ts";
 import { describeRecord } from "./evidence-text.ts";
-import { MatchedEvents } from "./matched-events.ts";
 import { namedMatcher } from "./matchers.ts";
 
 type MeasuredSubject = Extract<Subject, { kind: "measured" }>;
@@ -19,7 +19,7 @@ export class MeasuredFold implements CheckFold {
 	readonly #plan: Plan;
 	readonly #check: Check & { readonly subject: MeasuredSubject };
 	readonly #subject: MeasuredSubject;
-	#filter: MatchedEvents;
+	#filter: CheckEventFilter;
 	#evidence = new EvidenceList();
 	#extreme: number | null = null;
 	#extremeEvidence: Evidence | null = null;
@@ -30,12 +30,12 @@ export class MeasuredFold implements CheckFold {
 		this.#plan = plan;
 		this.#check = check;
 		this.#subject = check.subject;
-		this.#filter = new MatchedEvents(namedMatcher("measured", check.subject, plan), new ActiveIntervals(check.when, plan));
+		this.#filter = new CheckEventFilter(namedMatcher("measured", check.subject, plan), new ActiveIntervals(check.when, plan));
 		this.kindIds = this.#filter.kindIds;
 	}
 
 	onEvent(words: Int32Array, start: number, index: number): void {
-		const atUs = this.#filter.accept(words, start);
+		const atUs = this.#filter.matchTimeUs(words, start);
 		if (atUs < 0) return;
 		const value = readUs(words, start + valueOffset);
 		const isExtreme = this.#extreme === null || (this.#subject.extreme === "highest" ? value > this.#extreme : value < this.#extreme);
@@ -69,14 +69,14 @@ export class MeasuredFold implements CheckFold {
 
 	verdict(endUs: number): CheckVerdict {
 		const { operator, value } = this.#check;
-		const holds = this.#extreme !== null && compare(this.#extreme, operator, value);
+		const isSatisfied = this.#extreme !== null && compare(this.#extreme, operator, value);
 		const noDataReason = this.#extreme === null ? `no ${this.#plan.names[this.#subject.name] ?? "number"} was reported` : "";
 		const evidence = this.#extremeEvidence === null ? [] : [this.#extremeEvidence];
 		return buildVerdict({ id: this.id, expression: this.#expression }, this.#plan, {
 			endUs,
-			holds,
+			isSatisfied,
 			noDataReason: this.#filter.intervals.inactiveReason(endUs) || noDataReason,
-			isFinal: (this.#appliesToEveryValue && !holds && this.#extreme !== null) || this.#filter.intervals.isOver(endUs),
+			isFinal: (this.#appliesToEveryValue && !isSatisfied && this.#extreme !== null) || this.#filter.intervals.isOver(endUs),
 			observed: this.#extreme === null ? noDataReason : String(this.#extreme),
 			evidence: this.#appliesToEveryValue ? [...this.#evidence.items] : evidence,
 		});

@@ -7,10 +7,10 @@ import { offsetOf, readUs } from "../../shared/event-record.ts";
 import type { CheckPlan, Plan } from "../../shared/plan.ts";
 import { formatCount, formatDurationText } from "../../shared/units.ts";
 import { ActiveIntervals } from "./active-intervals.ts";
+import { CheckEventFilter } from "./check-event-filter.ts";
 import { buildVerdict, type CheckFold, type CheckVerdict, EvidenceList, isLowerBound } from "./check-fold.ts";
 import { describeRecord } from "./evidence-text.ts";
 import { Histogram } from "./histogram.ts";
-import { MatchedEvents } from "./matched-events.ts";
 import { namedMatcher } from "./matchers.ts";
 
 type PercentileSubject = Extract<Subject, { kind: "percentile" }>;
@@ -24,7 +24,7 @@ export class PercentileFold implements CheckFold {
 	readonly #plan: Plan;
 	readonly #check: Check & { readonly subject: PercentileSubject };
 	readonly #subject: PercentileSubject;
-	#filter: MatchedEvents;
+	#filter: CheckEventFilter;
 	#histogram = new Histogram();
 	#evidence = new EvidenceList();
 	/** Numbers of spans shorter than the check's limit, and exactly at it. */
@@ -37,12 +37,12 @@ export class PercentileFold implements CheckFold {
 		this.#plan = plan;
 		this.#check = check;
 		this.#subject = check.subject;
-		this.#filter = new MatchedEvents(namedMatcher("spanFinished", check.subject, plan), new ActiveIntervals(check.when, plan));
+		this.#filter = new CheckEventFilter(namedMatcher("spanFinished", check.subject, plan), new ActiveIntervals(check.when, plan));
 		this.kindIds = this.#filter.kindIds;
 	}
 
 	onEvent(words: Int32Array, start: number, index: number): void {
-		const atUs = this.#filter.accept(words, start);
+		const atUs = this.#filter.matchTimeUs(words, start);
 		if (atUs < 0) return;
 		const durationUs = Math.max(0, atUs - readUs(words, start + startedOffset));
 		this.#histogram.add(durationUs);
@@ -105,13 +105,13 @@ export class PercentileFold implements CheckFold {
 	verdict(endUs: number): CheckVerdict {
 		const { count } = this.#histogram;
 		const name = this.#plan.names[this.#subject.name] ?? "span";
-		const holds = count > 0 && this.#isSatisfied();
+		const isSatisfied = count > 0 && this.#isSatisfied();
 		const noDataReason = count === 0 ? `no ${name} was finished` : "";
 		return buildVerdict({ id: this.id, expression: this.#expression }, this.#plan, {
 			endUs,
-			holds,
+			isSatisfied,
 			noDataReason: this.#filter.intervals.inactiveReason(endUs) || noDataReason,
-			isFinal: this.#isFinalFailure(holds) || this.#filter.intervals.isOver(endUs),
+			isFinal: this.#isFinalFailure(isSatisfied) || this.#filter.intervals.isOver(endUs),
 			observed: count === 0 ? noDataReason : `${formatDurationText(this.#histogram.atRank(this.#rank()))} (${formatCount(count, "span")})`,
 			evidence: [...this.#evidence.items],
 		});

@@ -4,7 +4,7 @@
  * must hold throughout its active intervals. Changes at the same time are applied atomically.
  */
 import { type Check, compare, type Subject } from "../../shared/check/check.ts";
-import { fieldOf, matchesFields } from "../../shared/check/fact-fields.ts";
+import { getFieldByPath, matchesFields } from "../../shared/check/fact-fields.ts";
 import { bodyOf, kindId, offsetOf, readUs, recordAtWord, recordKindWord, recordNodeWord } from "../../shared/event-record.ts";
 import type { CheckPlan, Plan } from "../../shared/plan.ts";
 import { decodeOrNull } from "../../shared/projection/preview.ts";
@@ -63,7 +63,7 @@ export class StateFold implements CheckFold {
 			this.#sinceUs = atUs;
 		}
 		const kind = words[start + recordKindWord] as number;
-		if (this.#intervals.watches(kind)) this.#intervals.onEvent(words, start);
+		if (this.#intervals.isRelevantKind(kind)) this.#intervals.onEvent(words, start);
 		const node = words[start + recordNodeWord] as number;
 		const previousValue = this.value();
 		if (kind === crashKindId) this.#matchingNodes.delete(node);
@@ -80,7 +80,7 @@ export class StateFold implements CheckFold {
 		if (!matchesFields(value, subject.fields)) return;
 		this.#matchingNodes.add(node);
 		if (subject.kind === "nodes") return;
-		const field = fieldOf(value, subject.field) ?? null;
+		const field = getFieldByPath(value, subject.field) ?? null;
 		this.#latestFieldValue = typeof field === "number" || field === null ? field : String(field);
 	}
 
@@ -89,7 +89,7 @@ export class StateFold implements CheckFold {
 	}
 
 	/** Whether the current state satisfies the comparison. */
-	holdsNow(): boolean {
+	isCurrentStateSatisfied(): boolean {
 		const state = this.value();
 		return typeof state === "number" && compare(state, this.#check.operator, this.#check.value);
 	}
@@ -97,7 +97,7 @@ export class StateFold implements CheckFold {
 	/** The violation, if the current state fails the check at an active time between `#sinceUs` and `toUs`. */
 	#violationUntil(toUs: number): StateViolation | null {
 		const state = this.value();
-		if (state === null || this.holdsNow() || !this.#intervals.overlaps(this.#sinceUs, toUs)) return null;
+		if (state === null || this.isCurrentStateSatisfied() || !this.#intervals.overlaps(this.#sinceUs, toUs)) return null;
 		return { atUs: this.#sinceUs, state, evidence: this.#cause };
 	}
 
@@ -118,7 +118,7 @@ export class StateFold implements CheckFold {
 		const noDataReason = this.#hasFacts ? "" : `no ${this.#plan.names[this.#check.subject.name] ?? "fact"} was published`;
 		return buildVerdict({ id: this.id, expression: this.#expression }, this.#plan, {
 			endUs,
-			holds: violation === null,
+			isSatisfied: violation === null,
 			noDataReason: this.#intervals.inactiveReason(endUs) || noDataReason,
 			isFinal: violation !== null || this.#intervals.isOver(endUs),
 			observed: violation === null ? String(this.value() ?? noDataReason) : `${violation.state} at ${formatDurationText(violation.atUs)}`,

@@ -24,7 +24,7 @@ class Peak {
 	toUs = 0;
 	evidence: Evidence[] = [];
 
-	copy(): Peak {
+	clone(): Peak {
 		const copy = new Peak();
 		copy.ratio = this.ratio;
 		copy.node = this.node;
@@ -40,7 +40,7 @@ class NodeTracker implements WindowSink {
 	readonly #node: number;
 	readonly #cores: number;
 	readonly #stepUs: number;
-	busy: BusyWindow;
+	busyWindow: BusyWindow;
 	peak: Peak;
 	/** End of the last evidence window; later evidence must not overlap it. */
 	#evidenceEndUs = 0;
@@ -50,21 +50,21 @@ class NodeTracker implements WindowSink {
 		this.#node = options.node;
 		this.#cores = options.cores;
 		this.#stepUs = options.stepUs;
-		this.busy = new BusyWindow(options.stepUs, options.cores);
+		this.busyWindow = new BusyWindow(options.stepUs, options.cores);
 		this.peak = peak;
 	}
 
 	cloneFor(fold: UtilisationFold, peak: Peak): NodeTracker {
 		const copy = new NodeTracker(fold, { node: this.#node, cores: this.#cores, stepUs: this.#stepUs }, peak);
-		copy.busy = this.busy.clone();
+		copy.busyWindow = this.busyWindow.clone();
 		copy.#evidenceEndUs = this.#evidenceEndUs;
 		return copy;
 	}
 
 	onWindow(lastStep: number, busyUs: number): void {
 		const toUs = (lastStep + 1) * this.#stepUs;
-		const ratio = busyUs / (this.#fold.overUs * this.#cores);
-		const isEvidence = toUs - this.#fold.overUs >= this.#evidenceEndUs && this.#fold.isViolatedBy(ratio);
+		const ratio = busyUs / (this.#fold.windowUs * this.#cores);
+		const isEvidence = toUs - this.#fold.windowUs >= this.#evidenceEndUs && this.#fold.isViolatedBy(ratio);
 		if (!isEvidence && ratio <= this.peak.ratio) return;
 		if (!this.#fold.isWindowActive(toUs)) return;
 		if (ratio > this.peak.ratio) {
@@ -74,14 +74,14 @@ class NodeTracker implements WindowSink {
 		}
 		if (!isEvidence || this.peak.evidence.length >= evidenceMax) return;
 		this.#evidenceEndUs = toUs;
-		this.peak.evidence.push({ index: this.busy.lastIndexIn(lastStep), atUs: toUs, text: this.#fold.describe(this.#node, ratio, toUs) });
+		this.peak.evidence.push({ index: this.busyWindow.findLastLogIndex(lastStep), atUs: toUs, text: this.#fold.describe(this.#node, ratio, toUs) });
 	}
 
 	/** Evaluates the non-final windows into `peak`, leaving this tracker unchanged. */
 	peek(endUs: number, peak: Peak): void {
 		const [savedPeak, evidenceEndUs] = [this.peak, this.#evidenceEndUs];
 		this.peak = peak;
-		this.busy.peek(endUs, this);
+		this.busyWindow.peek(endUs, this);
 		this.peak = savedPeak;
 		this.#evidenceEndUs = evidenceEndUs;
 	}
@@ -91,7 +91,7 @@ export class UtilisationFold implements CheckFold {
 	readonly id: string;
 	readonly kindIds: ReadonlySet<number>;
 	/** Length of the sliding window, from the check's `over` clause. */
-	readonly overUs: number;
+	readonly windowUs: number;
 	readonly #expression: string;
 	readonly #plan: Plan;
 	readonly #check: Check & { readonly subject: UtilisationSubject };
@@ -105,7 +105,7 @@ export class UtilisationFold implements CheckFold {
 		this.#expression = expression;
 		this.#plan = plan;
 		this.#check = check;
-		this.overUs = check.subject.overUs;
+		this.windowUs = check.subject.overUs;
 		this.#nodes = new NodeMask(check.subject.nodes, plan.nodes.length);
 		this.#intervals = new ActiveIntervals(check.when, plan);
 		this.#trackers = plan.nodes.map(() => undefined);
@@ -113,24 +113,24 @@ export class UtilisationFold implements CheckFold {
 	}
 
 	onEvent(words: Int32Array, start: number, index: number): void {
-		if (this.#intervals.watches(words[start] as number)) this.#intervals.onEvent(words, start);
+		if (this.#intervals.isRelevantKind(words[start] as number)) this.#intervals.onEvent(words, start);
 		if (words[start] !== computeKindId) return;
 		const node = words[start + recordNodeWord] as number;
 		if (!this.#nodes.has(node)) return;
 		const tracker = this.#trackers[node] ?? this.#createTracker(node);
-		tracker.busy.add(readUs(words, start + startedOffset), readUs(words, start + recordAtWord), index, tracker);
+		tracker.busyWindow.add(readUs(words, start + startedOffset), readUs(words, start + recordAtWord), index, tracker);
 	}
 
 	#createTracker(node: number): NodeTracker {
 		const cores = this.#plan.nodes[node]?.cores ?? 1;
-		const tracker = new NodeTracker(this, { node, cores, stepUs: this.overUs / windowSteps }, this.#peak);
+		const tracker = new NodeTracker(this, { node, cores, stepUs: this.windowUs / windowSteps }, this.#peak);
 		this.#trackers[node] = tracker;
 		return tracker;
 	}
 
 	clone(): UtilisationFold {
 		const copy = new UtilisationFold({ id: this.id, expression: this.#expression, shows: "" }, this.#check, this.#plan);
-		const peak = this.#peak.copy();
+		const peak = this.#peak.clone();
 		copy.#intervals = this.#intervals.clone();
 		copy.#peak = peak;
 		copy.#trackers = this.#trackers.map((tracker) => tracker?.cloneFor(copy, peak));
@@ -144,16 +144,16 @@ export class UtilisationFold implements CheckFold {
 
 	/** Whether the window ending at `toUs` lies within an active interval. */
 	isWindowActive(toUs: number): boolean {
-		return this.#intervals.covers(toUs - this.overUs, toUs);
+		return this.#intervals.covers(toUs - this.windowUs, toUs);
 	}
 
 	describe(node: number, ratio: number, toUs: number): string {
-		const periodText = `from ${formatDurationText(toUs - this.overUs)} to ${formatDurationText(toUs)}`;
+		const periodText = `from ${formatDurationText(toUs - this.windowUs)} to ${formatDurationText(toUs)}`;
 		return `${this.#plan.nodes[node]?.name ?? "a node"} was busy ${percentText(ratio)} of the time ${periodText}`;
 	}
 
 	#peakAt(endUs: number): Peak {
-		const peak = this.#peak.copy();
+		const peak = this.#peak.clone();
 		for (const tracker of this.#trackers) tracker?.peek(endUs, peak);
 		return peak;
 	}
@@ -164,14 +164,14 @@ export class UtilisationFold implements CheckFold {
 
 	verdict(endUs: number): CheckVerdict {
 		const peak = this.#peakAt(endUs);
-		const holds = compare(peak.ratio, this.#check.operator, this.#check.value);
-		const isTooShort = this.#intervals.longestUs(endUs) < this.overUs;
+		const isSatisfied = compare(peak.ratio, this.#check.operator, this.#check.value);
+		const isTooShort = this.#intervals.longestUs(endUs) < this.windowUs;
 		return buildVerdict({ id: this.id, expression: this.#expression }, this.#plan, {
 			endUs,
-			holds,
-			noDataReason: this.#intervals.inactiveReason(endUs) || (isTooShort ? `the checked period is shorter than ${formatDurationText(this.overUs)}` : ""),
-			isFinal: (isUpperBound(this.#check.operator) && !holds && peak.ratio >= this.#check.value) || this.#intervals.isOver(endUs),
-			observed: peak.node < 0 ? `no work in any ${formatDurationText(this.overUs)}` : this.describe(peak.node, peak.ratio, peak.toUs),
+			isSatisfied,
+			noDataReason: this.#intervals.inactiveReason(endUs) || (isTooShort ? `the checked period is shorter than ${formatDurationText(this.windowUs)}` : ""),
+			isFinal: (isUpperBound(this.#check.operator) && !isSatisfied && peak.ratio >= this.#check.value) || this.#intervals.isOver(endUs),
+			observed: peak.node < 0 ? `no work in any ${formatDurationText(this.windowUs)}` : this.describe(peak.node, peak.ratio, peak.toUs),
 			evidence: peak.evidence.sort((a, b) => a.atUs - b.atUs || a.index - b.index),
 		});
 	}

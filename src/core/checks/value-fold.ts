@@ -12,7 +12,7 @@ import type { ServiceRegistry } from "../node-api.ts";
 import type { CheckFold } from "./check-fold.ts";
 import { createFoldForCheck } from "./check-set.ts";
 
-export interface ReadValue {
+export interface ValueReading {
 	/** Empty if there is no data yet. */
 	readonly text: string;
 	/** Microseconds, a ratio from 0 to 1, or a plain number; null for text values and when there is no data. */
@@ -52,7 +52,7 @@ export class ValueFold implements EventObserver {
 	}
 
 	/** @param endUs the time up to which the log has been fed */
-	read(endUs: number): ReadValue {
+	read(endUs: number): ValueReading {
 		if (this.#expression.comparison !== null) {
 			const isTrue = this.#isTrue(endUs);
 			return { text: isTrue ? "yes" : "no", number: isTrue ? 1 : 0 };

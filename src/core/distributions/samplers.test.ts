@@ -143,9 +143,9 @@ test("samplers are monotonic across every octave boundary of the tables", () => 
 
 test("equal models share a sampler, different ones do not", () => {
 	const samplers = new JitterSamplers();
-	const first = samplers.of({ kind: "lognormal", medianUs: 100, sigma: 1 });
-	expect(samplers.of({ kind: "lognormal", medianUs: 100, sigma: 1 })).toBe(first);
-	expect(samplers.of({ kind: "lognormal", medianUs: 101, sigma: 1 })(0x8000_0000)).toBe(101);
+	const first = samplers.getOrCreate({ kind: "lognormal", medianUs: 100, sigma: 1 });
+	expect(samplers.getOrCreate({ kind: "lognormal", medianUs: 100, sigma: 1 })).toBe(first);
+	expect(samplers.getOrCreate({ kind: "lognormal", medianUs: 101, sigma: 1 })(0x8000_0000)).toBe(101);
 });
 
 test.each<JitterModel>([

@@ -51,7 +51,7 @@ export type JitterSampler = (word: number) => number;
 export class JitterSamplers {
 	readonly #byModel = new Map<string, JitterSampler>();
 
-	of(model: JitterModel): JitterSampler {
+	getOrCreate(model: JitterModel): JitterSampler {
 		const key = JSON.stringify(model);
 		const cached = this.#byModel.get(key);
 		if (cached !== undefined) return cached;

@@ -41,7 +41,7 @@ export function commandRejectionReason(command: Command, { cluster, network }: C
 export function applyCommand(command: Command, atUs: number, targets: CommandTargets): void {
 	if (isNetworkCommand(command)) {
 		logNetworkCommand(command, atUs, targets.events);
-		for (const change of targets.network.restoredBy(command)) targets.events.linkRestored(atUs, change);
+		for (const change of targets.network.propertiesRestoredBy(command)) targets.events.linkRestored(atUs, change);
 		targets.network.apply(command, atUs);
 	} else applyToNodes(command, atUs, targets.cluster);
 }

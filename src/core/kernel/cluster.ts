@@ -12,9 +12,9 @@ import type { LocalUs } from "../../shared/units.ts";
 import { NodeClock } from "../clock.ts";
 import type { DurableDisks } from "../durable-disks.ts";
 import type { Delivery, Executor, NodeControl, WindowResult } from "../executor.ts";
-import type { InFlightMessage } from "../network/flight.ts";
+import type { InFlightMessage } from "../network/in-flight-message.ts";
 import type { Network } from "../network/network.ts";
-import { type Philox, purposes, ratioOf } from "../random.ts";
+import { type Philox, purposes, wordToRatio } from "../random.ts";
 import type { ControlQueue } from "./control-queue.ts";
 import type { KernelEvents } from "./kernel-events.ts";
 import { type NodeState, type NodeStatus, newNodeState } from "./node-state.ts";
@@ -162,7 +162,7 @@ export class Cluster {
 	}
 
 	driveRejectionReason(node: number, drive: number): string | null {
-		return this.#dependencies.disks.isDead(node, drive) ? `drive ${drive} of ${this.#plan(node).name} is dead already` : null;
+		return this.#dependencies.disks.isFailed(node, drive) ? `drive ${drive} of ${this.#plan(node).name} is dead already` : null;
 	}
 
 	failDrive(atUs: number, node: number, drive: number, cause: DriveFailureCause): void {
@@ -172,8 +172,8 @@ export class Cluster {
 	}
 
 	/** Fails a drive at the end of its lifetime, unless it has already failed. */
-	wearOut(atUs: number, node: number, drive: number): void {
-		if (!this.#dependencies.disks.isDead(node, drive)) this.failDrive(atUs, node, drive, "wear");
+	failWornOutDrive(atUs: number, node: number, drive: number): void {
+		if (!this.#dependencies.disks.isFailed(node, drive)) this.failDrive(atUs, node, drive, "wear");
 	}
 
 	/** After a power loss, each drive fails to start with probability `startFailureRatio`, drawn per drive and boot. */
@@ -183,7 +183,7 @@ export class Cluster {
 		if (!this.#nodesWithPowerLoss.delete(node) || startFailureRatio === 0) return;
 		for (let drive = 0; drive < drives; drive++) {
 			philox.draw(purposes.disk, (node << 12) | drive, incarnation, 3);
-			if (ratioOf(philox.w0) >= startFailureRatio || disks.isDead(node, drive)) continue;
+			if (wordToRatio(philox.w0) >= startFailureRatio || disks.isFailed(node, drive)) continue;
 			events.driveFailed(atUs, node, drive, "start");
 			disks.fail(node, drive);
 		}

@@ -18,7 +18,7 @@ export interface DriveWearOut {
 }
 
 /** Sorted by time. */
-export function driveFailures(plan: Plan, philox: Philox): readonly DriveWearOut[] {
+export function drawDriveWearOuts(plan: Plan, philox: Philox): readonly DriveWearOut[] {
 	const wearOuts: DriveWearOut[] = [];
 	for (const [node, { disk }] of plan.nodes.entries()) {
 		const { drives, annualFailures = 0 } = disk;

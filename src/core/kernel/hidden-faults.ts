@@ -2,9 +2,9 @@
  * Draws the time and target node of each hidden fault (a scenario fault that the lab does not disclose) from the seed alone, before
  * the run starts.
  */
-import { commandForOne } from "../../shared/hidden-fault.ts";
+import { resolveHiddenFault } from "../../shared/hidden-fault.ts";
 import type { Plan, ScheduledCommand } from "../../shared/plan.ts";
-import { belowOf, type Philox, purposes } from "../random.ts";
+import { type Philox, purposes, wordToIntBelow } from "../random.ts";
 
 /** Whole milliseconds keep the times readable. */
 const stepUs = 1_000;
@@ -14,6 +14,6 @@ export function drawHiddenFaults(plan: Plan, philox: Philox): readonly Scheduled
 		philox.draw(purposes.hiddenFault, index, 0, 0);
 		const { w0, w1 } = philox;
 		const stepCount = Math.floor((fault.toUs - fault.fromUs) / stepUs);
-		return { atUs: fault.fromUs + belowOf(w1, stepCount + 1) * stepUs, line: commandForOne(fault, plan, (count) => belowOf(w0, count)) };
+		return { atUs: fault.fromUs + wordToIntBelow(w1, stepCount + 1) * stepUs, line: resolveHiddenFault(fault, plan, (count) => wordToIntBelow(w0, count)) };
 	});
 }

@@ -16,7 +16,7 @@ import {
 	type eventSchema,
 } from "../../shared/event-schema.ts";
 import type { EventLog } from "../event-log.ts";
-import type { InFlightMessage } from "../network/flight.ts";
+import type { InFlightMessage } from "../network/in-flight-message.ts";
 import type { RestoredProperty } from "../network/network-command.ts";
 import type { NetworkLog } from "../network/network-log.ts";
 

@@ -1,10 +1,10 @@
 /** Converts a `messageSent` record to an `InFlightMessage`. */
 import type { ByteArena } from "../../shared/byte-range.ts";
 import { type RecordBuffer, readUs, recordAtWord, recordLamportWord, recordNodeWord } from "../../shared/event-record.ts";
-import { InFlightMessage } from "../network/flight.ts";
+import { InFlightMessage } from "../network/in-flight-message.ts";
 import { sentLayout, sentOffsets } from "../sent-layout.ts";
 
-export function receiverOf({ words }: RecordBuffer, start: number): number {
+export function readReceiver({ words }: RecordBuffer, start: number): number {
 	return words[start + sentOffsets.to] as number;
 }
 

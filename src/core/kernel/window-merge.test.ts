@@ -28,7 +28,7 @@ function mergeStreams(streams: readonly WindowStream[]): {
 	const instants: number[] = [];
 	const failures: [number, number][] = [];
 	const merge = new WindowMerge({
-		onInstant: (atUs) => instants.push(atUs),
+		onTimeAdvanced: (atUs) => instants.push(atUs),
 		onRecord: (node, { words }, start) => order.push([readUs(words, start + recordAtWord), node, words[start + 5] as number]),
 		onFailure: (node, { atUs }) => failures.push([atUs, node]),
 	});

@@ -7,7 +7,7 @@ import type { NodeFailure } from "../executor.ts";
 
 export interface MergeSink {
 	/** Called before the first record of each distinct time. */
-	onInstant(atUs: number): void;
+	onTimeAdvanced(atUs: number): void;
 	onRecord(node: number, records: RecordBuffer, start: number, length: number): void;
 	onFailure(node: number, failure: NodeFailure): void;
 }
@@ -32,7 +32,7 @@ class Cursor {
 		this.#refreshTime();
 	}
 
-	get done(): boolean {
+	get isExhausted(): boolean {
 		return this.atUs === Number.POSITIVE_INFINITY;
 	}
 
@@ -79,7 +79,7 @@ export class WindowMerge {
 		this.#cursors[this.#count] ??= new Cursor();
 		const cursor = this.#cursors[this.#count] as Cursor;
 		cursor.open(node, records, failure);
-		if (!cursor.done) this.#count++;
+		if (!cursor.isExhausted) this.#count++;
 	}
 
 	/** Emits everything added, in merged order. */
@@ -90,10 +90,10 @@ export class WindowMerge {
 			const first = this.#cursors[0] as Cursor;
 			if (first.atUs !== currentUs) {
 				currentUs = first.atUs;
-				this.#sink.onInstant(currentUs);
+				this.#sink.onTimeAdvanced(currentUs);
 			}
 			first.emitCurrentTime(this.#sink);
-			if (first.done) {
+			if (first.isExhausted) {
 				const last = --this.#count;
 				this.#cursors[0] = this.#cursors[last] as Cursor;
 				this.#cursors[last] = first;

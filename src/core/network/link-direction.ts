@@ -6,7 +6,7 @@ import type { LinkProperty } from "../../shared/command.ts";
 import { assert } from "../../shared/errors.ts";
 import type { JitterModel, LinkModel } from "../../shared/plan.ts";
 import { createJitterSampler, type JitterSampler, type JitterSamplers } from "../distributions/samplers.ts";
-import type { InFlightMessage } from "./flight.ts";
+import type { InFlightMessage } from "./in-flight-message.ts";
 
 /** Per-message overhead on the wire: addresses, checksum, Lamport timestamp, trace context. */
 export const headerBytes = 64;
@@ -17,7 +17,7 @@ const usPerSecond = 1_000_000;
 /** A `cut` link drops all messages; a `clogged` link accepts messages and holds them until it is healed. */
 export type LinkState = "live" | "cut" | "clogged";
 
-export interface LinkEnds {
+export interface LinkEndpoints {
 	readonly index: number;
 	readonly link: number;
 	readonly from: number;
@@ -30,7 +30,7 @@ export class LinkDirection {
 	readonly link: number;
 	readonly from: number;
 	readonly to: number;
-	readonly fifo: boolean;
+	readonly isFifo: boolean;
 	/** Maximum extra delay of a reordered message, as configured; see `reorderDelayUsMax`. */
 	readonly reorderUs: number;
 	/** Capacity of the transmit queue. */
@@ -40,20 +40,20 @@ export class LinkDirection {
 	floorUs: number;
 	state: LinkState = "live";
 	/** Probabilities scaled to 0 .. 2^32: the fault occurs if a random 32-bit word is below the threshold. */
-	lossLimit = 0;
-	duplicateLimit = 0;
-	corruptLimit = 0;
-	reorderLimit = 0;
+	lossThreshold = 0;
+	duplicateThreshold = 0;
+	corruptThreshold = 0;
+	reorderThreshold = 0;
 	sampleJitterUs: JitterSampler;
 	/** False if jitter is constant and loss, duplication and reordering are off, so that a message needs no random numbers. */
-	needsDraws = false;
+	needsRandomDraw = false;
 	/** 0 means unlimited. */
 	bitsPerSecond: number;
 	/** Messages held while clogged, in release order. */
-	held: InFlightMessage[] = [];
+	heldMessages: InFlightMessage[] = [];
 	cloggedSinceUs = 0;
 	/** Properties overridden by commands since the last heal. */
-	readonly changed = new Set<LinkProperty>();
+	readonly overriddenProperties = new Set<LinkProperty>();
 
 	#hasConstantJitter: boolean;
 	#lastArrivalUs = 0;
@@ -61,37 +61,37 @@ export class LinkDirection {
 	#backlogEndUs = 0;
 	#backlogEndRemainder = 0;
 
-	constructor(endpoints: LinkEnds, model: LinkModel, samplers: JitterSamplers) {
+	constructor(endpoints: LinkEndpoints, model: LinkModel, samplers: JitterSamplers) {
 		assert(model.floorUs >= 1 && Number.isSafeInteger(model.floorUs), `the minimum latency is a positive integer, got ${model.floorUs} us`);
 		this.index = endpoints.index;
 		this.link = endpoints.link;
 		this.from = endpoints.from;
 		this.to = endpoints.to;
-		this.fifo = model.fifo;
+		this.isFifo = model.fifo;
 		this.reorderUs = model.reorderUs;
 		this.queueBytes = model.queueBytes;
 		this.floorUs = model.floorUs;
 		this.bitsPerSecond = model.bitsPerSecond;
-		this.sampleJitterUs = samplers.of(model.jitter);
+		this.sampleJitterUs = samplers.getOrCreate(model.jitter);
 		this.#hasConstantJitter = model.jitter.kind === "constant";
-		this.lossLimit = model.lossRatio * twoTo32;
-		this.duplicateLimit = model.duplicateRatio * twoTo32;
-		this.corruptLimit = model.corruptRatio * twoTo32;
-		this.reorderLimit = model.fifo ? 0 : model.reorderRatio * twoTo32;
+		this.lossThreshold = model.lossRatio * twoTo32;
+		this.duplicateThreshold = model.duplicateRatio * twoTo32;
+		this.corruptThreshold = model.corruptRatio * twoTo32;
+		this.reorderThreshold = model.fifo ? 0 : model.reorderRatio * twoTo32;
 		this.#updateNeedsRandomDraw();
 	}
 
 	/** A clogged link counts as usable for routing, because it accepts messages. */
-	get carries(): boolean {
+	get isRoutable(): boolean {
 		return this.state !== "cut";
 	}
 
 	setRatio(property: "lossRatio" | "duplicateRatio" | "corruptRatio" | "reorderRatio", ratio: number): void {
 		const threshold = ratio * twoTo32;
-		if (property === "lossRatio") this.lossLimit = threshold;
-		else if (property === "duplicateRatio") this.duplicateLimit = threshold;
-		else if (property === "corruptRatio") this.corruptLimit = threshold;
-		else this.reorderLimit = threshold;
+		if (property === "lossRatio") this.lossThreshold = threshold;
+		else if (property === "duplicateRatio") this.duplicateThreshold = threshold;
+		else if (property === "corruptRatio") this.corruptThreshold = threshold;
+		else this.reorderThreshold = threshold;
 		this.#updateNeedsRandomDraw();
 	}
 
@@ -109,7 +109,7 @@ export class LinkDirection {
 	}
 
 	/** Maximum extra delay of a reordered message. Defaults to the minimum latency. */
-	get reorderSpanUs(): number {
+	get reorderDelayUsMax(): number {
 		return this.reorderUs > 0 ? this.reorderUs : this.floorUs;
 	}
 
@@ -118,7 +118,7 @@ export class LinkDirection {
 	 * @param bytes including the header
 	 * @returns the time at which its last bit is sent (rounded up), or -1 if the queue is full
 	 */
-	serialise(bytes: number, atUs: number): number {
+	enqueueForTransmission(bytes: number, atUs: number): number {
 		const rate = this.bitsPerSecond;
 		if (rate === 0) return atUs;
 		const isIdle = this.#backlogEndUs < atUs || (this.#backlogEndUs === atUs && this.#backlogEndRemainder === 0);
@@ -148,17 +148,17 @@ export class LinkDirection {
 			this.#lastArrivalUs = arrivalUs;
 			return arrivalUs;
 		}
-		return this.fifo && this.reorderLimit === 0 ? ++this.#lastArrivalUs : arrivalUs;
+		return this.isFifo && this.reorderThreshold === 0 ? ++this.#lastArrivalUs : arrivalUs;
 	}
 
 	/** Records an arrival time that later messages on a FIFO direction must follow. */
-	noteArrival(arrivalUs: number): void {
+	recordArrival(arrivalUs: number): void {
 		if (arrivalUs > this.#lastArrivalUs) this.#lastArrivalUs = arrivalUs;
 	}
 
 	/** Empties the link. */
 	clear(): void {
-		this.held = [];
+		this.heldMessages = [];
 		this.#lastArrivalUs = 0;
 		this.#backlogEndUs = 0;
 		this.#backlogEndRemainder = 0;
@@ -175,6 +175,6 @@ export class LinkDirection {
 	}
 
 	#updateNeedsRandomDraw(): void {
-		this.needsDraws = !this.#hasConstantJitter || this.lossLimit > 0 || this.duplicateLimit > 0 || this.reorderLimit > 0;
+		this.needsRandomDraw = !this.#hasConstantJitter || this.lossThreshold > 0 || this.duplicateThreshold > 0 || this.reorderThreshold > 0;
 	}
 }

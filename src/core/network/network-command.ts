@@ -72,8 +72,8 @@ export function propertiesToRestore(
 	const { link } = forward;
 	const planned = plan.links[link] as Plan["links"][number];
 	return linkProperties.flatMap((property): readonly RestoredProperty[] => {
-		const isForwardOverridden = direction !== "backward" && forward.changed.has(property);
-		const isBackwardOverridden = direction !== "forward" && backward.changed.has(property);
+		const isForwardOverridden = direction !== "backward" && forward.overriddenProperties.has(property);
+		const isBackwardOverridden = direction !== "forward" && backward.overriddenProperties.has(property);
 		const values = { forward: plannedValue(planned.forward, property), backward: plannedValue(planned.backward, property) };
 		if (isForwardOverridden && isBackwardOverridden && values.forward === values.backward)
 			return [{ link, direction: "both", property, value: values.forward }];
@@ -86,16 +86,16 @@ export function propertiesToRestore(
 
 /** Resets overridden properties to their planned values. */
 export function restoreProperties(direction: LinkDirection, model: LinkModel): void {
-	for (const property of direction.changed) {
+	for (const property of direction.overriddenProperties) {
 		if (property === "jitterUs") direction.setJitter(model.jitter);
 		else setProperty(direction, property, property === "reorderRatio" && model.fifo ? 0 : model[property]);
 	}
-	direction.changed.clear();
+	direction.overriddenProperties.clear();
 }
 
 /** Affects only messages that enter the link later. */
 export function setProperty(direction: LinkDirection, property: LinkProperty, value: number): void {
-	direction.changed.add(property);
+	direction.overriddenProperties.add(property);
 	switch (property) {
 		case "floorUs":
 			direction.floorUs = value;

@@ -3,7 +3,7 @@
  * `message` later, so do not retain it.
  */
 import type { DropReason } from "../../shared/event-schema.ts";
-import type { InFlightMessage } from "./flight.ts";
+import type { InFlightMessage } from "./in-flight-message.ts";
 
 export interface NetworkLog {
 	/** @param link index of the link that dropped the message, or -1 (noRoute, partition, tooLarge, nodeDown) */

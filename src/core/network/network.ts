@@ -16,7 +16,7 @@ import { usMax } from "../../shared/units.ts";
 import { JitterSamplers } from "../distributions/samplers.ts";
 import type { Delivery } from "../executor.ts";
 import { Philox } from "../random.ts";
-import { InFlightMessage } from "./flight.ts";
+import { InFlightMessage } from "./in-flight-message.ts";
 import { LinkDirection } from "./link-direction.ts";
 import {
 	isNetworkCommand,
@@ -87,29 +87,29 @@ export class Network {
 
 	/** Time of the next internal event (an arrival at a switch or a deferred drop), or Infinity. */
 	nextHopUs(): number {
-		return this.#transit.events.nextUs;
+		return this.#transit.internalEvents.nextUs;
 	}
 
 	/** Sends a message at its `sentUs`. Call in log order, after its `messageSent` event and after `advanceHops(message.sentUs)`. */
 	send(message: InFlightMessage): void {
 		const atUs = message.sentUs;
-		this.#transit.breakTie(message);
+		this.#transit.assignTieBreaker(message);
 		if (lengthOf(message.body) > messageBytesMax) this.#log.messageDropped(atUs, message, -1, "tooLarge");
 		else if (this.#partition.separates(message.from, message.to)) this.#log.messageDropped(atUs, message, -1, "partition");
 		else {
-			const directionIndex = this.#routing.next(message.from, message.to);
+			const directionIndex = this.#routing.nextEdge(message.from, message.to);
 			if (directionIndex < 0) this.#log.messageDropped(atUs, message, -1, "noRoute");
-			else this.#transit.enter(message, this.#directions[directionIndex] as LinkDirection, atUs);
+			else this.#transit.enterLink(message, this.#directions[directionIndex] as LinkDirection, atUs);
 		}
 	}
 
 	/** Processes internal events strictly before `beforeUs`, in key order. */
 	advanceHops(beforeUs: number): void {
-		const { events } = this.#transit;
-		while (events.nextUs < beforeUs) {
-			const message = events.pop();
-			if (message.fate === "corruption") this.#log.messageDropped(message.atUs, message, message.direction >> 1, "corruption");
-			else if (message.fate === "nodeDown") this.#log.messageDropped(message.atUs, message, -1, "nodeDown");
+		const { internalEvents } = this.#transit;
+		while (internalEvents.nextUs < beforeUs) {
+			const message = internalEvents.pop();
+			if (message.pendingDrop === "corruption") this.#log.messageDropped(message.atUs, message, message.directionIndex >> 1, "corruption");
+			else if (message.pendingDrop === "nodeDown") this.#log.messageDropped(message.atUs, message, -1, "nodeDown");
 			else this.#forward(message);
 		}
 	}
@@ -122,7 +122,7 @@ export class Network {
 		const { deliveries } = this.#transit;
 		while (deliveries.nextUs < endUs) {
 			const message = deliveries.pop();
-			if (!sink(message.to, message)) this.#transit.bounce(message);
+			if (!sink(message.to, message)) this.#transit.scheduleNodeDownDrop(message);
 		}
 	}
 
@@ -132,21 +132,21 @@ export class Network {
 	 */
 	returnDelivery(delivery: Delivery): void {
 		assert(delivery instanceof InFlightMessage, "a returned delivery is an InFlightMessage");
-		this.#transit.bounce(delivery);
+		this.#transit.scheduleNodeDownDrop(delivery);
 	}
 
 	/** Number of in-flight messages, including duplicates. */
 	get inFlightCount(): number {
-		return this.#transit.count;
+		return this.#transit.messageCount;
 	}
 
 	/** Up to `limit` in-flight messages: moving ones in key order, then those held by clogs. */
 	inFlight(limit = Number.POSITIVE_INFINITY): InFlightSummary[] {
-		return this.#transit.flights(limit).map((message) => ({
+		return this.#transit.listMessages(limit).map((message) => ({
 			from: message.from,
 			to: message.to,
-			link: message.direction >> 1,
-			direction: (message.direction & 1) === 0 ? "forward" : "backward",
+			link: message.directionIndex >> 1,
+			direction: (message.directionIndex & 1) === 0 ? "forward" : "backward",
 			enteredUs: message.enteredUs,
 			arrivesUs: message.atUs,
 			sequence: message.sequence,
@@ -157,7 +157,7 @@ export class Network {
 	}
 
 	/** The link properties that a heal command would reset. */
-	restoredBy(command: NetworkCommand): readonly RestoredProperty[] {
+	propertiesRestoredBy(command: NetworkCommand): readonly RestoredProperty[] {
 		if (command.kind === "heal") return propertiesToRestore(this.#plan, this.#bothDirections(command.link), command.direction);
 		if (command.kind !== "healAll") return [];
 		return this.#plan.links.flatMap((_, link) => propertiesToRestore(this.#plan, this.#bothDirections(link), "both"));
@@ -199,16 +199,16 @@ export class Network {
 
 	/** Forwards a message from a switch along the currently shortest path. */
 	#forward(message: InFlightMessage): void {
-		const { atUs, vertex } = message;
-		const directionIndex = this.#routing.next(vertex, message.to);
+		const { atUs, nextVertex } = message;
+		const directionIndex = this.#routing.nextEdge(nextVertex, message.to);
 		if (directionIndex < 0) {
 			this.#log.messageDropped(atUs, message, -1, "noRoute");
 			return;
 		}
 		const direction = this.#directions[directionIndex] as LinkDirection;
-		this.#log.messageForwarded(atUs, message, vertex, direction.link);
-		message.hops++;
-		this.#transit.enter(message, direction, atUs);
+		this.#log.messageForwarded(atUs, message, nextVertex, direction.link);
+		message.hopCount++;
+		this.#transit.enterLink(message, direction, atUs);
 	}
 
 	#execute(command: NetworkCommand, atUs: number): void {
@@ -254,7 +254,7 @@ export class Network {
 	}
 
 	#cut(direction: LinkDirection, atUs: number): void {
-		this.#transit.drop((message) => message.direction === direction.index, atUs, "cut");
+		this.#transit.drop((message) => message.directionIndex === direction.index, atUs, "cut");
 		direction.state = "cut";
 		direction.clear();
 	}
@@ -267,7 +267,7 @@ export class Network {
 	}
 
 	#messageRejectionReason({ from, sequence }: { readonly from: number; readonly sequence: number }, delayUs: number): string | null {
-		const copies = this.#transit.flights().filter((message) => message.from === from && message.sequence === sequence);
+		const copies = this.#transit.listMessages().filter((message) => message.from === from && message.sequence === sequence);
 		if (copies.length === 0)
 			return `message ${sequence} of ${this.#plan.nodes[from]?.name ?? `node ${from}`} is not on its way: it has arrived, was lost or was never sent`;
 		if (!Number.isSafeInteger(delayUs) || delayUs < 0) return `a delay of ${delayUs} us; it must be a whole number of microseconds, 0 at least`;
@@ -277,7 +277,7 @@ export class Network {
 
 	#computeLookaheadUs(): number {
 		let lookaheadUs = Number.POSITIVE_INFINITY;
-		for (const direction of this.#directions) if (direction.carries && direction.floorUs < lookaheadUs) lookaheadUs = direction.floorUs;
+		for (const direction of this.#directions) if (direction.isRoutable && direction.floorUs < lookaheadUs) lookaheadUs = direction.floorUs;
 		return lookaheadUs;
 	}
 }

@@ -10,7 +10,7 @@ const edge = fc
 		from: fc.integer({ min: 0, max: vertexCount - 1 }),
 		to: fc.integer({ min: 0, max: vertexCount - 1 }),
 		floorUs: fc.integer({ min: 1, max: 4 }),
-		carries: fc.boolean(),
+		isRoutable: fc.boolean(),
 	})
 	.filter(({ from, to }) => from !== to);
 
@@ -18,9 +18,9 @@ const edge = fc
 function distancesTo(destination: number, edges: readonly Edge[]): number[] {
 	const distances = Array.from({ length: vertexCount }, (_, v) => (v === destination ? 0 : Number.POSITIVE_INFINITY));
 	for (let round = 0; round < vertexCount; round++)
-		for (const { from, to, floorUs, carries } of edges) {
+		for (const { from, to, floorUs, isRoutable } of edges) {
 			const canForward = to === destination || to >= nodeCount;
-			if (carries && canForward && from !== destination) distances[from] = Math.min(distances[from] as number, floorUs + (distances[to] as number));
+			if (isRoutable && canForward && from !== destination) distances[from] = Math.min(distances[from] as number, floorUs + (distances[to] as number));
 		}
 	return distances;
 }
@@ -33,15 +33,15 @@ test("the next hop is the lowest-index edge on a shortest live path through swit
 				const distances = distancesTo(destination, edges);
 				for (let vertex = 0; vertex < vertexCount; vertex++) {
 					const expectedEdge = edges.findIndex(
-						({ from, to, floorUs, carries }) =>
-							carries &&
+						({ from, to, floorUs, isRoutable }) =>
+							isRoutable &&
 							from === vertex &&
 							vertex !== destination &&
 							(to === destination || to >= nodeCount) &&
 							distances[vertex] !== Number.POSITIVE_INFINITY &&
 							floorUs + (distances[to] as number) === distances[vertex],
 					);
-					expect(routing.next(vertex, destination)).toBe(expectedEdge);
+					expect(routing.nextEdge(vertex, destination)).toBe(expectedEdge);
 				}
 			}
 		}),
@@ -51,12 +51,12 @@ test("the next hop is the lowest-index edge on a shortest live path through swit
 
 test("routes are recomputed after topologyChanged", () => {
 	const edges = [
-		{ from: 0, to: 1, floorUs: 1, carries: true },
-		{ from: 0, to: 1, floorUs: 2, carries: true },
+		{ from: 0, to: 1, floorUs: 1, isRoutable: true },
+		{ from: 0, to: 1, floorUs: 2, isRoutable: true },
 	];
 	const routing = new Routing(edges, 2, 2);
-	expect(routing.next(0, 1)).toBe(0);
-	(edges[0] as (typeof edges)[0]).carries = false;
+	expect(routing.nextEdge(0, 1)).toBe(0);
+	(edges[0] as (typeof edges)[0]).isRoutable = false;
 	routing.topologyChanged();
-	expect(routing.next(0, 1)).toBe(1);
+	expect(routing.nextEdge(0, 1)).toBe(1);
 });

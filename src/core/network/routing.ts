@@ -12,7 +12,7 @@ export interface Edge {
 	/** Minimum latency: the edge's weight. */
 	readonly floorUs: number;
 	/** False while the link is cut. */
-	readonly carries: boolean;
+	readonly isRoutable: boolean;
 }
 
 export class Routing {
@@ -46,7 +46,7 @@ export class Routing {
 	}
 
 	/** @returns the edge to take from `vertex` towards node `destination`, or -1 when there is no live path */
-	next(vertex: number, destination: number): number {
+	nextEdge(vertex: number, destination: number): number {
 		if (this.#tableVersion[destination] !== this.#version) this.#buildTable(destination);
 		return (this.#tables[destination] as Int32Array)[vertex] as number;
 	}
@@ -84,7 +84,7 @@ export class Routing {
 		for (let i = this.#incomingStart[vertex] as number; i < end; i++) {
 			const index = this.#incoming[i] as number;
 			const edge = this.#edges[index] as Edge;
-			if (!edge.carries || edge.from === destination) continue;
+			if (!edge.isRoutable || edge.from === destination) continue;
 			const candidateUs = (distance[vertex] as number) + edge.floorUs;
 			const bestUs = distance[edge.from] as number;
 			if (candidateUs > bestUs || (candidateUs === bestUs && index > (table[edge.from] as number))) continue;

@@ -9,8 +9,8 @@
 import { lengthOf } from "../../shared/byte-range.ts";
 import type { DropReason } from "../../shared/event-schema.ts";
 import { type Philox, purposes } from "../random.ts";
-import { compareFlights, copyFlight, type InFlightMessage } from "./flight.ts";
-import { InFlightHeap } from "./flight-heap.ts";
+import { InFlightHeap } from "./in-flight-heap.ts";
+import { cloneMessage, compareByArrival, type InFlightMessage } from "./in-flight-message.ts";
 import { headerBytes, type LinkDirection } from "./link-direction.ts";
 import type { NetworkLog } from "./network-log.ts";
 
@@ -31,7 +31,7 @@ export interface TransitDependencies {
 
 export class Transit {
 	readonly deliveries = new InFlightHeap();
-	readonly events = new InFlightHeap();
+	readonly internalEvents = new InFlightHeap();
 	readonly #directions: readonly LinkDirection[];
 	readonly #philox: Philox;
 	readonly #exploreRaces: boolean;
@@ -45,53 +45,53 @@ export class Transit {
 	}
 
 	/** With `exploreRaces`, assigns a random order among messages that arrive at the same time. */
-	breakTie(message: InFlightMessage): void {
+	assignTieBreaker(message: InFlightMessage): void {
 		if (!this.#exploreRaces) return;
 		this.#philox.draw(purposes.tie, message.from, message.sequence, message.copy);
-		message.tie = this.#philox.w0;
+		message.tieBreaker = this.#philox.w0;
 	}
 
-	enter(message: InFlightMessage, direction: LinkDirection, atUs: number): void {
-		message.direction = direction.index;
-		message.vertex = direction.to;
+	enterLink(message: InFlightMessage, direction: LinkDirection, atUs: number): void {
+		message.directionIndex = direction.index;
+		message.nextVertex = direction.to;
 		message.enteredUs = atUs;
 		if (direction.state === "clogged") this.#hold(message, direction, atUs);
 		else this.#crossLink(message, direction, atUs, 0);
 	}
 
 	/** Schedules a `nodeDown` drop for a message whose receiver is down. */
-	bounce(message: InFlightMessage): void {
-		message.fate = "nodeDown";
-		message.direction = -1;
-		this.events.push(message);
+	scheduleNodeDownDrop(message: InFlightMessage): void {
+		message.pendingDrop = "nodeDown";
+		message.directionIndex = -1;
+		this.internalEvents.push(message);
 	}
 
 	/** Up to `limit` messages: moving ones in key order, then held ones by link and release order. */
-	flights(limit = Number.POSITIVE_INFINITY): InFlightMessage[] {
-		const moving = selectEarliest(this.deliveries.flights().concat(this.events.flights().filter(isOnLink)), limit).sort(compareFlights);
-		return moving.concat(...this.#directions.map((direction) => direction.held)).slice(0, limit);
+	listMessages(limit = Number.POSITIVE_INFINITY): InFlightMessage[] {
+		const moving = selectEarliest(this.deliveries.toArray().concat(this.internalEvents.toArray().filter(isOnLink)), limit).sort(compareByArrival);
+		return moving.concat(...this.#directions.map((direction) => direction.heldMessages)).slice(0, limit);
 	}
 
 	/** Number of messages on links. */
-	get count(): number {
-		const moving = this.deliveries.size + this.events.flights().filter(isOnLink).length;
-		return this.#directions.reduce((sum, { held }) => sum + held.length, moving);
+	get messageCount(): number {
+		const moving = this.deliveries.size + this.internalEvents.toArray().filter(isOnLink).length;
+		return this.#directions.reduce((sum, { heldMessages }) => sum + heldMessages.length, moving);
 	}
 
 	/** Removes the matching messages and logs their drop. */
 	drop(matches: MessagePredicate, atUs: number, reason: DropReason): void {
 		let dropped = this.#extractMoving(matches);
 		for (const direction of this.#directions) {
-			if (!direction.held.some(matches)) continue;
-			dropped = dropped.concat(direction.held.filter(matches));
-			direction.held = direction.held.filter((message) => !matches(message));
+			if (!direction.heldMessages.some(matches)) continue;
+			dropped = dropped.concat(direction.heldMessages.filter(matches));
+			direction.heldMessages = direction.heldMessages.filter((message) => !matches(message));
 		}
-		for (const message of dropped) this.#log.messageDropped(atUs, message, message.direction >> 1, reason);
+		for (const message of dropped) this.#log.messageDropped(atUs, message, message.directionIndex >> 1, reason);
 	}
 
 	/** Applies a `delay` command. Later messages may overtake the delayed one, even on a FIFO link. */
 	delay(matches: MessagePredicate, byUs: number): void {
-		for (const direction of this.#directions) for (const message of direction.held) if (matches(message)) message.extraUs += byUs;
+		for (const direction of this.#directions) for (const message of direction.heldMessages) if (matches(message)) message.extraDelayUs += byUs;
 		for (const message of this.#extractMoving(matches)) {
 			message.atUs += byUs;
 			this.#scheduleArrival(message);
@@ -102,7 +102,7 @@ export class Transit {
 	clog(direction: LinkDirection, atUs: number): void {
 		direction.state = "clogged";
 		direction.cloggedSinceUs = atUs;
-		for (const message of this.#extractMoving((candidate) => candidate.direction === direction.index)) {
+		for (const message of this.#extractMoving((candidate) => candidate.directionIndex === direction.index)) {
 			message.remainingUs = message.atUs - atUs;
 			this.#hold(message, direction, atUs);
 		}
@@ -113,8 +113,8 @@ export class Transit {
 	 * if sent now. Arrivals are strictly increasing and strictly after the heal, so the next window sees them all.
 	 */
 	release(direction: LinkDirection, atUs: number): void {
-		const held = direction.held;
-		direction.held = [];
+		const held = direction.heldMessages;
+		direction.heldMessages = [];
 		direction.state = "live";
 		direction.resumeAfterClog(atUs - direction.cloggedSinceUs);
 		let lastUs = atUs;
@@ -123,13 +123,13 @@ export class Transit {
 				lastUs = Math.max(lastUs, this.#crossLink(message, direction, atUs, lastUs + 1));
 				continue;
 			}
-			lastUs = Math.max(atUs + message.remainingUs + message.extraUs, lastUs + 1);
+			lastUs = Math.max(atUs + message.remainingUs + message.extraDelayUs, lastUs + 1);
 			message.atUs = lastUs;
 			message.remainingUs = -1;
-			message.extraUs = 0;
+			message.extraDelayUs = 0;
 			this.#scheduleArrival(message);
 		}
-		direction.noteArrival(lastUs);
+		direction.recordArrival(lastUs);
 	}
 
 	/**
@@ -139,37 +139,37 @@ export class Transit {
 	 * @returns the arrival time, or -1 if the message was dropped
 	 */
 	#crossLink(message: InFlightMessage, direction: LinkDirection, atUs: number, notBeforeUs: number): number {
-		const departsUs = direction.serialise(lengthOf(message.body) + headerBytes, atUs);
+		const departsUs = direction.enqueueForTransmission(lengthOf(message.body) + headerBytes, atUs);
 		if (departsUs < 0) return this.#logDrop(message, direction, atUs, "queueFull");
 		const philox = this.#philox;
 		let jitterUs: number;
 		let isDuplicated = false;
 		let isReordered = false;
-		if (direction.needsDraws) {
+		if (direction.needsRandomDraw) {
 			philox.draw(purposes.link | (direction.index << 8), message.from, message.sequence, message.copy);
-			if (philox.w0 < direction.lossLimit) return this.#logDrop(message, direction, atUs, "loss");
-			isDuplicated = philox.w1 < direction.duplicateLimit && message.hops < duplicatingHopsMax;
+			if (philox.w0 < direction.lossThreshold) return this.#logDrop(message, direction, atUs, "loss");
+			isDuplicated = philox.w1 < direction.duplicateThreshold && message.hopCount < duplicatingHopsMax;
 			jitterUs = direction.sampleJitterUs(philox.w2);
-			isReordered = philox.w3 < direction.reorderLimit;
+			isReordered = philox.w3 < direction.reorderThreshold;
 		} else jitterUs = direction.sampleJitterUs(0);
 		let duplicate: InFlightMessage | null = null;
-		if (isDuplicated || isReordered || direction.corruptLimit > 0) {
+		if (isDuplicated || isReordered || direction.corruptThreshold > 0) {
 			philox.draw(purposes.jitter | (direction.index << 8), message.from, message.sequence, message.copy);
-			if (philox.w0 < direction.corruptLimit) message.fate = "corruption";
-			if (isReordered) jitterUs += 1 + Math.floor((philox.w2 / twoTo32) * direction.reorderSpanUs);
+			if (philox.w0 < direction.corruptThreshold) message.pendingDrop = "corruption";
+			if (isReordered) jitterUs += 1 + Math.floor((philox.w2 / twoTo32) * direction.reorderDelayUsMax);
 			if (isDuplicated) {
 				duplicate = createDuplicate(message);
 				duplicate.atUs = departsUs + direction.floorUs + direction.sampleJitterUs(philox.w1);
-				if (philox.w3 < direction.corruptLimit) duplicate.fate = "corruption";
+				if (philox.w3 < direction.corruptThreshold) duplicate.pendingDrop = "corruption";
 			}
 		}
-		const arrivesUs = departsUs + direction.floorUs + jitterUs + message.extraUs;
-		message.extraUs = 0;
+		const arrivesUs = departsUs + direction.floorUs + jitterUs + message.extraDelayUs;
+		message.extraDelayUs = 0;
 		message.atUs = direction.enforceFifo(arrivesUs > notBeforeUs ? arrivesUs : notBeforeUs);
 		this.#scheduleArrival(message);
 		if (duplicate !== null) {
 			duplicate.atUs = direction.enforceFifo(Math.max(duplicate.atUs, notBeforeUs));
-			this.breakTie(duplicate);
+			this.assignTieBreaker(duplicate);
 			this.#log.messageDuplicated(atUs, duplicate, direction.link);
 			this.#scheduleArrival(duplicate);
 		}
@@ -177,17 +177,17 @@ export class Transit {
 	}
 
 	#scheduleArrival(message: InFlightMessage): void {
-		if (message.vertex === message.to && message.fate === "none") this.deliveries.push(message);
-		else this.events.push(message);
+		if (message.nextVertex === message.to && message.pendingDrop === "none") this.deliveries.push(message);
+		else this.internalEvents.push(message);
 	}
 
 	#hold(message: InFlightMessage, direction: LinkDirection, atUs: number): void {
-		if (direction.held.length >= heldMessagesMax) {
+		if (direction.heldMessages.length >= heldMessagesMax) {
 			this.#logDrop(message, direction, atUs, "queueFull");
 			return;
 		}
 		message.atUs = Number.POSITIVE_INFINITY;
-		direction.held.push(message);
+		direction.heldMessages.push(message);
 		this.#log.messageHeld(atUs, message, direction.link);
 	}
 
@@ -199,8 +199,8 @@ export class Transit {
 
 	/** Removes the matching messages from both heaps and returns them in key order. */
 	#extractMoving(matches: MessagePredicate): InFlightMessage[] {
-		const events = this.events.extract((message) => isOnLink(message) && matches(message));
-		return this.deliveries.extract(matches).concat(events).sort(compareFlights);
+		const events = this.internalEvents.extract((message) => isOnLink(message) && matches(message));
+		return this.deliveries.extract(matches).concat(events).sort(compareByArrival);
 	}
 }
 
@@ -213,13 +213,13 @@ function selectEarliest(messages: InFlightMessage[], limit: number): InFlightMes
 
 /** False for a message that has arrived and only awaits its `nodeDown` event. */
 function isOnLink(message: InFlightMessage): boolean {
-	return message.direction >= 0;
+	return message.directionIndex >= 0;
 }
 
 function createDuplicate(message: InFlightMessage): InFlightMessage {
-	const duplicate = copyFlight(message, message.copy + (1 << message.hops));
-	duplicate.direction = message.direction;
-	duplicate.vertex = message.vertex;
+	const duplicate = cloneMessage(message, message.copy + (1 << message.hopCount));
+	duplicate.directionIndex = message.directionIndex;
+	duplicate.nextVertex = message.nextVertex;
 	duplicate.enteredUs = message.enteredUs;
 	return duplicate;
 }

@@ -9,7 +9,7 @@ import { messageBytesMax } from "../../shared/plan.ts";
 import type { LocalUs } from "../../shared/units.ts";
 import type { Delivery } from "../executor.ts";
 import type { Alarm, Call, CallOptions, Drive, Handled, Message, NodeContext, PeerInfo, Random, Signal, Span, Task, Timer } from "../node-api.ts";
-import { DueAction, eventRanks } from "./local-events.ts";
+import { CallbackTarget, eventRanks } from "./local-events.ts";
 import type { Machine } from "./machine.ts";
 import { OneShotSignal } from "./one-shot-signal.ts";
 import { OpenSpan } from "./open-span.ts";
@@ -56,8 +56,8 @@ export class ProgramContext implements NodeContext {
 		this.#calls = calls;
 		this.#gate = gate;
 		this.#tables = planTables(machine.plan);
-		this.self = this.#tables.infos[machine.node] as PeerInfo;
-		this.nodes = this.#tables.infos;
+		this.self = this.#tables.peerInfos[machine.node] as PeerInfo;
+		this.nodes = this.#tables.peerInfos;
 		this.peers = this.nodes.filter((_, index) => index !== machine.node);
 		this.incarnation = machine.incarnation;
 		this.drives = gate?.drives ?? machine.drives;
@@ -75,19 +75,19 @@ export class ProgramContext implements NodeContext {
 	// --- messages
 
 	send(to: string, name: string, body: PlainValue): void {
-		this.#send({ to: this.#nodeIndex(to), name: this.#nameIndex(name), body, expectsReply: false, inReplyTo: 0 });
+		this.#send({ to: this.#nodeIndex(to), nameIndex: this.#nameIndex(name), body, expectsReply: false, inReplyTo: 0 });
 	}
 
 	reply(message: Message<unknown>, body: PlainValue): void {
 		if (!message.expectsReply) return;
 		const { fromIndex, nameIndex, sequence } = message as ReceivedMessage;
-		this.#send({ to: fromIndex, name: nameIndex, body, expectsReply: false, inReplyTo: sequence });
+		this.#send({ to: fromIndex, nameIndex, body, expectsReply: false, inReplyTo: sequence });
 	}
 
 	call<Body>(to: string, name: string, body: PlainValue, options: CallOptions): Call<Body> {
 		const nameIndex = this.#nameIndex(name);
 		const isOutputHeld = this.#gate?.isClosed === true;
-		const sequence = this.#send({ to: this.#nodeIndex(to), name: nameIndex, body, expectsReply: true, inReplyTo: 0 });
+		const sequence = this.#send({ to: this.#nodeIndex(to), nameIndex, body, expectsReply: true, inReplyTo: 0 });
 		if (sequence === 0) return new OversizedCall() as Call as Call<Body>;
 		const call = this.#calls.open(sequence);
 		if (isOutputHeld) this.#gate?.hold(() => this.#calls.startTimeout(call, nameIndex, options.timeoutUs));
@@ -111,7 +111,7 @@ export class ProgramContext implements NodeContext {
 
 	sleep(delayUs: number, name: string): Task {
 		const suspension = new Suspension<void>("timer");
-		this.#machine.scheduleTimer(delayUs, this.#nameIndex(name), new DueAction(() => this.#machine.tasks.settle(suspension, undefined)));
+		this.#machine.scheduleTimer(delayUs, this.#nameIndex(name), new CallbackTarget(() => this.#machine.tasks.settle(suspension, undefined)));
 		return suspension;
 	}
 
@@ -133,8 +133,8 @@ export class ProgramContext implements NodeContext {
 	}
 
 	cpu(): { readonly busy: number; readonly waiting: number; readonly cores: number } {
-		const { busy, waiting, cores } = this.#machine.cpu;
-		return { busy, waiting, cores };
+		const { busyCoreCount, queueLength, cores } = this.#machine.cpu;
+		return { busy: busyCoreCount, waiting: queueLength, cores };
 	}
 
 	// --- observability
@@ -165,7 +165,7 @@ export class ProgramContext implements NodeContext {
 	/** Returns the message's sequence number, or 0 if it is too large. */
 	#send(message: {
 		readonly to: number;
-		readonly name: number;
+		readonly nameIndex: number;
 		readonly body: PlainValue;
 		readonly expectsReply: boolean;
 		readonly inReplyTo: number;
@@ -176,8 +176,8 @@ export class ProgramContext implements NodeContext {
 		const isTooLarge = lengthOf(encoded) > messageBytesMax;
 		// An oversized message is recorded without its body; the kernel drops it for that reason.
 		const body = isTooLarge ? emptyRange : encoded;
-		const { to, name, expectsReply, inReplyTo } = message;
-		const outgoing: OutgoingMessage = { sequence, to, name, expectsReply, inReplyTo, trace: machine.tasks.trace };
+		const { to, nameIndex, expectsReply, inReplyTo } = message;
+		const outgoing: OutgoingMessage = { sequence, to, nameIndex, expectsReply, inReplyTo, trace: machine.tasks.trace };
 		if (this.#gate?.isClosed === true) {
 			const bodyCopy = this.#bodies.store(body.bytes, body.start, body.end);
 			this.#gate.hold(() => this.#transmit(outgoing, bodyCopy));
@@ -189,16 +189,16 @@ export class ProgramContext implements NodeContext {
 	#transmit(message: OutgoingMessage, body: ByteRange): void {
 		const machine = this.#machine;
 		const { recorder } = machine;
-		const { sequence, to, name, expectsReply, inReplyTo, trace } = message;
+		const { sequence, to, nameIndex, expectsReply, inReplyTo, trace } = message;
 		recorder.sent(message, body);
 		if (to !== machine.node || lengthOf(body) === 0) return;
 		this.#deliverToSelf({
 			atUs: machine.nowUs() + loopbackUs,
-			tie: machine.tie(sequence, eventRanks.delivery),
+			tieBreaker: machine.drawTieBreaker(sequence, eventRanks.delivery),
 			from: machine.node,
 			sequence,
 			copy: 0,
-			name,
+			name: nameIndex,
 			expectsReply,
 			inReplyTo,
 			sentUs: machine.nowUs(),

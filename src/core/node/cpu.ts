@@ -3,17 +3,17 @@
  * remainder of running work.
  */
 import { assert } from "../../shared/errors.ts";
-import type { Due, LocalEvent } from "./local-events.ts";
+import type { LocalEvent, LocalEventTarget } from "./local-events.ts";
 import { Suspension } from "./tasks.ts";
 import type { TraceContext } from "./trace.ts";
 
 /** One computation. Also the suspension that its task waits on, and the target of its completion event. */
-export class CpuWork extends Suspension<void> implements Due {
-	readonly askedUs: number;
+export class CpuWork extends Suspension<void> implements LocalEventTarget {
+	readonly submittedUs: number;
 	/** Duration at normal speed. */
 	readonly durationUs: number;
 	/** The trace of the request that it belongs to. */
-	readonly request: TraceContext;
+	readonly requestTrace: TraceContext;
 	startedUs: number;
 	/** Simulation time of completion at the current speed; -1 while queued. */
 	finishUs = -1;
@@ -23,14 +23,14 @@ export class CpuWork extends Suspension<void> implements Due {
 
 	constructor(submittedUs: number, durationUs: number, requestTrace: TraceContext, onFinished: (work: CpuWork) => void) {
 		super("compute");
-		this.askedUs = submittedUs;
+		this.submittedUs = submittedUs;
 		this.durationUs = durationUs;
-		this.request = requestTrace;
+		this.requestTrace = requestTrace;
 		this.startedUs = submittedUs;
 		this.#onFinished = onFinished;
 	}
 
-	due(): void {
+	onDue(): void {
 		this.#onFinished(this);
 	}
 }
@@ -61,11 +61,11 @@ export class Cpu {
 		this.#schedule = options.schedule;
 	}
 
-	get busy(): number {
+	get busyCoreCount(): number {
 		return this.#running.length;
 	}
 
-	get waiting(): number {
+	get queueLength(): number {
 		return this.#queue.length - this.#queueHead;
 	}
 
@@ -75,7 +75,7 @@ export class Cpu {
 	}
 
 	/** Frees the core and starts the next queued work. Call at `work.finishUs`. */
-	finished(work: CpuWork, nowUs: number): void {
+	completeWork(work: CpuWork, nowUs: number): void {
 		const last = this.#running.pop();
 		if (last !== work) {
 			const index = this.#running.indexOf(work);
@@ -93,13 +93,13 @@ export class Cpu {
 	}
 
 	/** Changes the speed and updates `finishUs` of running work; the caller must reschedule the events. */
-	setFactor(factorMilli: number, nowUs: number): void {
+	setSlowdown(factorMilli: number, nowUs: number): void {
 		for (const work of this.#running) work.finishUs = nowUs + Math.ceil(((work.finishUs - nowUs) * factorMilli) / this.#factorMilli);
 		this.#factorMilli = factorMilli;
 	}
 
 	/** Delays running work by the length of a pause; the caller must reschedule the events. */
-	shift(delayUs: number): void {
+	delayRunningWork(delayUs: number): void {
 		for (const work of this.#running) work.finishUs += delayUs;
 	}
 

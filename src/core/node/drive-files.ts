@@ -34,7 +34,7 @@ export class DriveFiles {
 	}
 
 	/** Change in used bytes that the operation would cause; may be negative. */
-	growthOf(change: { readonly operation: DiskOperation; readonly path: string; readonly record: Uint8Array }): number {
+	sizeDeltaBytes(change: { readonly operation: DiskOperation; readonly path: string; readonly record: Uint8Array }): number {
 		const file = this.#files.get(change.path);
 		const currentBytes = file === undefined ? 0 : file.bytes + fileOverheadBytes;
 		if (change.operation === "remove") return -currentBytes;
@@ -43,7 +43,7 @@ export class DriveFiles {
 	}
 
 	apply(change: { readonly operation: DiskOperation; readonly path: string; readonly record: Uint8Array }): void {
-		this.#usedBytes += this.growthOf(change);
+		this.#usedBytes += this.sizeDeltaBytes(change);
 		const { operation, path, record } = change;
 		if (operation === "remove") {
 			this.#files.delete(path);
@@ -62,7 +62,7 @@ export class DriveFiles {
 		return this.#files.get(path)?.records;
 	}
 
-	bytesOf(path: string): number {
+	fileBytes(path: string): number {
 		return this.#files.get(path)?.bytes ?? 0;
 	}
 

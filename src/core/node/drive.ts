@@ -7,7 +7,7 @@ import { decodeRange, encode, type PlainValue } from "../../shared/codec.ts";
 import type { DiskPlan } from "../../shared/plan.ts";
 import type { DriveImage } from "../executor.ts";
 import type { DiskResult, Drive, Task } from "../node-api.ts";
-import { type Philox, purposes, ratioOf } from "../random.ts";
+import { type Philox, purposes, wordToRatio } from "../random.ts";
 import { type DiskOperation, DriveFiles, tornRecord } from "./drive-files.ts";
 
 export type DriveRecord =
@@ -17,19 +17,19 @@ export type DriveRecord =
 	| { readonly kind: "failed"; readonly diskSequence: number; readonly reason: "full" | "readError" | "notFound" | "corrupt" | "dead"; readonly path: string };
 
 /** What a drive needs from its node: the time, sequence numbers, scheduling and event recording. */
-export interface DrivePort {
+export interface DriveHost {
 	nowUs(): number;
-	nextSequence(): number;
+	nextDiskSequence(): number;
 	/** Returns a task that waits until `atUs`, then calls `complete` for its result. */
-	await<Value>(atUs: number, complete: () => DiskResult<Value>): Task<DiskResult<Value>>;
-	write(drive: number, record: DriveRecord): void;
+	completeAt<Value>(atUs: number, complete: () => DiskResult<Value>): Task<DiskResult<Value>>;
+	recordDiskEvent(drive: number, record: DriveRecord): void;
 }
 
 export class RunningDrive implements Drive {
 	readonly #index: number;
 	readonly #node: number;
 	readonly #plan: DiskPlan;
-	readonly #host: DrivePort;
+	readonly #host: DriveHost;
 	readonly #philox: Philox;
 	readonly #files: DriveFiles;
 	#busyUntilUs = 0;
@@ -45,15 +45,15 @@ export class RunningDrive implements Drive {
 		readonly plan: DiskPlan;
 		readonly image: DriveImage | undefined;
 		readonly philox: Philox;
-		readonly port: DrivePort;
+		readonly host: DriveHost;
 	}) {
 		this.#index = options.index;
 		this.#node = options.node;
 		this.#plan = options.plan;
-		this.#host = options.port;
+		this.#host = options.host;
 		this.#philox = options.philox;
 		this.#files = new DriveFiles(options.image);
-		this.#isDead = options.image?.isDead ?? false;
+		this.#isDead = options.image?.isFailed ?? false;
 		this.#generation = options.image?.generation ?? 1;
 	}
 
@@ -91,14 +91,14 @@ export class RunningDrive implements Drive {
 
 	/** @param onComplete called before the waiting task resumes */
 	sync(onComplete?: (isSuccess: boolean) => void): Task<DiskResult> {
-		const diskSequence = this.#host.nextSequence();
-		return this.#host.await<void>(this.#enqueue(this.#plan.syncUs, 0), () => {
+		const diskSequence = this.#host.nextDiskSequence();
+		return this.#host.completeAt<void>(this.#enqueue(this.#plan.syncUs, 0), () => {
 			if (this.#isDead) {
 				const failure = this.#fail(diskSequence, "dead", "");
 				onComplete?.(false);
 				return failure;
 			}
-			this.#host.write(this.#index, { kind: "synced", diskSequence });
+			this.#host.recordDiskEvent(this.#index, { kind: "synced", diskSequence });
 			onComplete?.(true);
 			return { ok: true, value: undefined };
 		});
@@ -123,7 +123,7 @@ export class RunningDrive implements Drive {
 	}
 
 	/** Delays pending operations by the length of a pause. */
-	shift(delayUs: number): void {
+	delayPendingOperations(delayUs: number): void {
 		this.#busyUntilUs += delayUs;
 	}
 
@@ -143,41 +143,41 @@ export class RunningDrive implements Drive {
 	}
 
 	#submitWrite(operation: DiskOperation, path: string, record: Uint8Array): Task<DiskResult> {
-		const diskSequence = this.#host.nextSequence();
+		const diskSequence = this.#host.nextDiskSequence();
 		const change = { operation, path, record };
-		const growthBytes = Math.max(0, this.#files.growthOf(change));
+		const growthBytes = Math.max(0, this.#files.sizeDeltaBytes(change));
 		const isFull = this.#files.usedBytes + this.#reservedBytes + growthBytes > this.#plan.capacityBytes;
 		if (!isFull) this.#reservedBytes += growthBytes;
-		return this.#host.await<void>(this.#enqueue(this.#plan.writeUs, isFull ? 0 : record.length), () => {
+		return this.#host.completeAt<void>(this.#enqueue(this.#plan.writeUs, isFull ? 0 : record.length), () => {
 			if (this.#isDead) return this.#fail(diskSequence, "dead", path);
 			if (isFull) return this.#fail(diskSequence, "full", path);
 			this.#reservedBytes -= growthBytes;
 			this.#files.apply(change);
-			this.#host.write(this.#index, { kind: "written", diskSequence, operation, path, record });
+			this.#host.recordDiskEvent(this.#index, { kind: "written", diskSequence, operation, path, record });
 			return { ok: true, value: undefined };
 		});
 	}
 
 	#read<Value>(path: string, decodeRecords: (records: readonly Uint8Array[]) => Value | undefined): Task<DiskResult<Value>> {
-		const diskSequence = this.#host.nextSequence();
-		const bytes = this.#files.bytesOf(path);
-		return this.#host.await<Value>(this.#enqueue(this.#plan.readUs, bytes), () => {
+		const diskSequence = this.#host.nextDiskSequence();
+		const bytes = this.#files.fileBytes(path);
+		return this.#host.completeAt<Value>(this.#enqueue(this.#plan.readUs, bytes), () => {
 			if (this.#isDead) return this.#fail(diskSequence, "dead", path);
 			const records = this.#files.records(path);
 			if (records === undefined) return this.#fail(diskSequence, "notFound", path);
 			if (this.#plan.readErrorRatio > 0) {
 				this.#philox.draw(purposes.disk, (this.#node << 12) | this.#index, diskSequence, 0);
-				if (ratioOf(this.#philox.w0) < this.#plan.readErrorRatio) return this.#fail(diskSequence, "readError", path);
+				if (wordToRatio(this.#philox.w0) < this.#plan.readErrorRatio) return this.#fail(diskSequence, "readError", path);
 			}
 			const value = decodeRecords(records);
 			if (value === undefined) return this.#fail(diskSequence, "corrupt", path);
-			this.#host.write(this.#index, { kind: "read", diskSequence, bytes, path });
+			this.#host.recordDiskEvent(this.#index, { kind: "read", diskSequence, bytes, path });
 			return { ok: true, value };
 		});
 	}
 
 	#fail(diskSequence: number, reason: "full" | "readError" | "notFound" | "corrupt" | "dead", path: string): DiskResult<never> {
-		this.#host.write(this.#index, { kind: "failed", diskSequence, reason, path });
+		this.#host.recordDiskEvent(this.#index, { kind: "failed", diskSequence, reason, path });
 		return { ok: false, error: reason };
 	}
 

@@ -4,10 +4,10 @@ import { LocalEvent, LocalEvents } from "./local-events.ts";
 import { noTrace } from "./trace.ts";
 
 function createEvent(atUs: number, rank: number, sequence: number, tieBreaker = 0): LocalEvent {
-	return new LocalEvent({ atUs, rank, tie: tieBreaker, sequence, deadlineMonoUs: -1, name: -1, trace: noTrace, target: { due: () => undefined } });
+	return new LocalEvent({ atUs, rank, tieBreaker, sequence, deadlineMonoUs: -1, nameIndex: -1, trace: noTrace, target: { onDue: () => undefined } });
 }
 
-const sortKey = ({ atUs, rank, tie, sequence }: LocalEvent): readonly number[] => [atUs, rank, tie, sequence];
+const sortKey = ({ atUs, rank, tieBreaker, sequence }: LocalEvent): readonly number[] => [atUs, rank, tieBreaker, sequence];
 
 const keys = fc.uniqueArray(fc.tuple(fc.nat(5), fc.nat(3), fc.nat(2), fc.nat(30)), { maxLength: 60, selector: (parts) => parts.join() });
 
@@ -39,7 +39,7 @@ describe("LocalEvents", () => {
 					const localEvent = events[index];
 					if (localEvent !== undefined) queue.cancel(localEvent);
 				}
-				const pendingCount = events.filter(({ cancelled }) => !cancelled).length;
+				const pendingCount = events.filter(({ isCancelled }) => !isCancelled).length;
 				expect(queue.size).toBe(pendingCount);
 				let popped = 0;
 				while (queue.pop() !== undefined) popped++;

@@ -5,21 +5,21 @@
 import { noTrace, type TraceContext } from "./trace.ts";
 
 /** The object to notify when an event fires. Usually the waiting object itself, which saves allocating a closure. */
-export interface Due {
+export interface LocalEventTarget {
 	/** Called when the event fires, after a timer's `timerFired` record has been written. */
-	due(): void;
+	onDue(): void;
 }
 
 /** Adapts a function to `LocalEventTarget`. */
-export class DueAction implements Due {
-	readonly due: () => void;
+export class CallbackTarget implements LocalEventTarget {
+	readonly onDue: () => void;
 
 	constructor(onDue: () => void) {
-		this.due = onDue;
+		this.onDue = onDue;
 	}
 }
 
-const noOp: Due = { due: () => undefined };
+const noOp: LocalEventTarget = { onDue: () => undefined };
 
 /** Order of events at the same time. */
 export const eventRanks = { start: 0, delivery: 1, completion: 2, timer: 3 } as const;
@@ -27,40 +27,40 @@ export const eventRanks = { start: 0, delivery: 1, completion: 2, timer: 3 } as 
 export interface LocalEventOptions {
 	readonly atUs: number;
 	readonly rank: number;
-	readonly tie: number;
+	readonly tieBreaker: number;
 	readonly sequence: number;
 	readonly deadlineMonoUs: number;
-	readonly name: number;
+	readonly nameIndex: number;
 	readonly trace: TraceContext;
-	readonly target: Due;
+	readonly target: LocalEventTarget;
 }
 
 export class LocalEvent {
 	atUs: number;
 	/** One of `eventRanks`. */
 	readonly rank: number;
-	readonly tie: number;
+	readonly tieBreaker: number;
 	/** Unique within the node and the rank. */
 	readonly sequence: number;
 	/** A timer's deadline on the monotonic clock; -1 for other events. */
 	readonly deadlineMonoUs: number;
 	/** A timer's name index; -1 for other events. */
-	readonly name: number;
+	readonly nameIndex: number;
 	trace: TraceContext;
-	target: Due;
-	cancelled = false;
+	target: LocalEventTarget;
+	isCancelled = false;
 	/** True once popped; the event can then no longer be cancelled. */
-	fired = false;
+	hasFired = false;
 	/** True if stored in the timeout queue instead of the heap. */
-	isQueued = false;
+	isInTimeoutQueue = false;
 
 	constructor(event: LocalEventOptions) {
 		this.atUs = event.atUs;
 		this.rank = event.rank;
-		this.tie = event.tie;
+		this.tieBreaker = event.tieBreaker;
 		this.sequence = event.sequence;
 		this.deadlineMonoUs = event.deadlineMonoUs;
-		this.name = event.name;
+		this.nameIndex = event.nameIndex;
 		this.trace = event.trace;
 		this.target = event.target;
 	}
@@ -69,7 +69,7 @@ export class LocalEvent {
 function isBefore(a: LocalEvent, b: LocalEvent): boolean {
 	if (a.atUs !== b.atUs) return a.atUs < b.atUs;
 	if (a.rank !== b.rank) return a.rank < b.rank;
-	if (a.tie !== b.tie) return a.tie < b.tie;
+	if (a.tieBreaker !== b.tieBreaker) return a.tieBreaker < b.tieBreaker;
 	return a.sequence < b.sequence;
 }
 
@@ -102,7 +102,7 @@ class EventHeap {
 	/** The earliest pending event. */
 	peek(): LocalEvent | undefined {
 		let top = this.#items[0];
-		while (top?.cancelled) {
+		while (top?.isCancelled) {
 			this.removeFirst();
 			this.#cancelledCount--;
 			top = this.#items[0];
@@ -125,7 +125,7 @@ class EventHeap {
 	}
 
 	pending(): LocalEvent[] {
-		return this.#items.filter((event) => !event.cancelled);
+		return this.#items.filter((event) => !event.isCancelled);
 	}
 
 	removeFirst(): void {
@@ -167,7 +167,7 @@ class EventQueue {
 
 	peek(): LocalEvent | undefined {
 		let first = this.#items[this.#head];
-		while (first?.cancelled) {
+		while (first?.isCancelled) {
 			this.removeFirst();
 			this.#cancelledCount--;
 			first = this.#items[this.#head];
@@ -190,7 +190,7 @@ class EventQueue {
 	}
 
 	pending(): LocalEvent[] {
-		return this.#items.slice(this.#head).filter((event) => !event.cancelled);
+		return this.#items.slice(this.#head).filter((event) => !event.isCancelled);
 	}
 
 	removeFirst(): void {
@@ -223,8 +223,8 @@ export class LocalEvents {
 	}
 
 	pushTimeout(event: LocalEvent): void {
-		event.isQueued = this.#timeouts.add(event);
-		if (!event.isQueued) this.#heap.push(event);
+		event.isInTimeoutQueue = this.#timeouts.add(event);
+		if (!event.isInTimeoutQueue) this.#heap.push(event);
 	}
 
 	/** The earliest pending event. */
@@ -240,14 +240,14 @@ export class LocalEvents {
 		const first = this.peek();
 		if (first === undefined) return undefined;
 		this.#containerOf(first).removeFirst();
-		first.isQueued = false;
-		first.fired = true;
+		first.isInTimeoutQueue = false;
+		first.hasFired = true;
 		return first;
 	}
 
 	cancel(event: LocalEvent): void {
-		if (event.cancelled || event.fired) return;
-		event.cancelled = true;
+		if (event.isCancelled || event.hasFired) return;
+		event.isCancelled = true;
 		// The event may stay stored until its time, so release its references for garbage collection.
 		event.target = noOp;
 		event.trace = noTrace;
@@ -258,7 +258,7 @@ export class LocalEvents {
 	rebuild(retime: (event: LocalEvent) => void): void {
 		for (const event of [...this.#heap.takePending(), ...this.#timeouts.takePending()]) {
 			retime(event);
-			event.isQueued = false;
+			event.isInTimeoutQueue = false;
 			this.#heap.push(event);
 		}
 	}
@@ -268,7 +268,7 @@ export class LocalEvents {
 		return [...this.#heap.pending(), ...this.#timeouts.pending()];
 	}
 
-	#containerOf({ isQueued }: LocalEvent): EventHeap | EventQueue {
-		return isQueued ? this.#timeouts : this.#heap;
+	#containerOf({ isInTimeoutQueue }: LocalEvent): EventHeap | EventQueue {
+		return isInTimeoutQueue ? this.#timeouts : this.#heap;
 	}
 }

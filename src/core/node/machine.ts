@@ -9,7 +9,7 @@ import type { DiskResult, Task } from "../node-api.ts";
 import { Philox, purposes } from "../random.ts";
 import { Cpu, CpuWork } from "./cpu.ts";
 import { type DriveRecord, RunningDrive } from "./drive.ts";
-import { type Due, DueAction, eventRanks, LocalEvent, LocalEvents } from "./local-events.ts";
+import { CallbackTarget, eventRanks, LocalEvent, LocalEvents, type LocalEventTarget } from "./local-events.ts";
 import { NodeRecorder } from "./recorder.ts";
 import { Suspension, TaskRunner } from "./tasks.ts";
 import type { TraceContext } from "./trace.ts";
@@ -44,7 +44,7 @@ export class Machine {
 		this.cpu = new Cpu({ cores: this.nodePlan.cores, factorMilli: boot.factorMilli, schedule: (work) => this.#scheduleWork(work) });
 		this.drives = Array.from(
 			{ length: this.nodePlan.disk.drives },
-			(_, index) => new RunningDrive({ index, node: boot.node, plan: this.nodePlan.disk, image: boot.drives[index], philox: this.philox, port: this }),
+			(_, index) => new RunningDrive({ index, node: boot.node, plan: this.nodePlan.disk, image: boot.drives[index], philox: this.philox, host: this }),
 		);
 	}
 
@@ -54,32 +54,47 @@ export class Machine {
 	}
 
 	/** Tie-breaker for events at the same time: 0, or a seeded random value with `exploreRaces`. */
-	tie(sequence: number, rank: number): number {
+	drawTieBreaker(sequence: number, rank: number): number {
 		if (!this.plan.exploreRaces) return 0;
 		this.philox.draw(purposes.tie, this.node, sequence, rank << 16);
 		return this.philox.w0;
 	}
 
-	schedule(event: { readonly atUs: number; readonly rank: number; readonly sequence: number; readonly trace: TraceContext; readonly target: Due }): LocalEvent {
+	schedule(event: {
+		readonly atUs: number;
+		readonly rank: number;
+		readonly sequence: number;
+		readonly trace: TraceContext;
+		readonly target: LocalEventTarget;
+	}): LocalEvent {
 		const { atUs, rank, sequence, trace, target } = event;
-		const localEvent = new LocalEvent({ atUs, rank, tie: this.tie(sequence, rank), sequence, deadlineMonoUs: -1, name: -1, trace, target });
+		const localEvent = new LocalEvent({
+			atUs,
+			rank,
+			tieBreaker: this.drawTieBreaker(sequence, rank),
+			sequence,
+			deadlineMonoUs: -1,
+			nameIndex: -1,
+			trace,
+			target,
+		});
 		this.events.push(localEvent);
 		return localEvent;
 	}
 
 	/** @param delayUs from now, on the monotonic clock */
-	scheduleTimer(delayUs: number, nameIndex: number, target: Due): LocalEvent {
+	scheduleTimer(delayUs: number, nameIndex: number, target: LocalEventTarget): LocalEvent {
 		return this.scheduleDeadline(this.#deadlineAfter(delayUs), nameIndex, target);
 	}
 
-	scheduleDeadline(deadlineMonoUs: number, nameIndex: number, target: Due): LocalEvent {
+	scheduleDeadline(deadlineMonoUs: number, nameIndex: number, target: LocalEventTarget): LocalEvent {
 		const timer = this.#createTimer(deadlineMonoUs, nameIndex, target);
 		this.events.push(timer);
 		return timer;
 	}
 
 	/** Like `scheduleTimer`, but optimised for timers that are usually cancelled. */
-	scheduleTimeout(delayUs: number, nameIndex: number, target: Due): LocalEvent {
+	scheduleTimeout(delayUs: number, nameIndex: number, target: LocalEventTarget): LocalEvent {
 		const timer = this.#createTimer(this.#deadlineAfter(delayUs), nameIndex, target);
 		this.events.pushTimeout(timer);
 		return timer;
@@ -89,15 +104,15 @@ export class Machine {
 		return this.clock.monoUs(this.nowUs()) + Math.max(0, Math.floor(delayUs));
 	}
 
-	#createTimer(deadlineMonoUs: number, nameIndex: number, target: Due): LocalEvent {
+	#createTimer(deadlineMonoUs: number, nameIndex: number, target: LocalEventTarget): LocalEvent {
 		const sequence = ++this.sequences.timer;
 		return new LocalEvent({
-			atUs: Math.max(this.nowUs(), this.clock.trueAtMono(deadlineMonoUs)),
+			atUs: Math.max(this.nowUs(), this.clock.simulationUsAtMono(deadlineMonoUs)),
 			rank: eventRanks.timer,
-			tie: this.tie(sequence, eventRanks.timer),
+			tieBreaker: this.drawTieBreaker(sequence, eventRanks.timer),
 			sequence,
 			deadlineMonoUs,
-			name: nameIndex,
+			nameIndex,
 			trace: this.tasks.trace,
 			target,
 		});
@@ -108,10 +123,10 @@ export class Machine {
 	 * @param atUs when the timer would fire: its scheduled time, or the end of a pause
 	 * @returns whether the timer was requeued
 	 */
-	postpone(timer: LocalEvent, atUs: number): boolean {
+	requeueIfEarly(timer: LocalEvent, atUs: number): boolean {
 		if (timer.deadlineMonoUs < 0 || this.clock.monoUs(atUs) >= timer.deadlineMonoUs) return false;
-		timer.atUs = Math.max(atUs + 1, this.clock.trueAtMono(timer.deadlineMonoUs));
-		timer.fired = false;
+		timer.atUs = Math.max(atUs + 1, this.clock.simulationUsAtMono(timer.deadlineMonoUs));
+		timer.hasFired = false;
 		this.events.push(timer);
 		return true;
 	}
@@ -127,14 +142,14 @@ export class Machine {
 
 	/** @param factorMilli slowdown factor in thousandths; 1,000 is normal speed */
 	slow(factorMilli: number, atUs: number): void {
-		this.cpu.setFactor(factorMilli, atUs);
+		this.cpu.setSlowdown(factorMilli, atUs);
 		this.events.rebuild((event) => this.#retimeWork(event));
 	}
 
 	/** Delays pending CPU and disk completions by the length of a pause. */
-	shiftDevices(delayUs: number): void {
-		this.cpu.shift(delayUs);
-		for (const drive of this.drives) drive.shift(delayUs);
+	delayDevices(delayUs: number): void {
+		this.cpu.delayRunningWork(delayUs);
+		for (const drive of this.drives) drive.delayPendingOperations(delayUs);
 		this.events.rebuild((event) => {
 			if (!this.#retimeWork(event) && event.rank === eventRanks.completion) event.atUs += delayUs;
 		});
@@ -143,18 +158,18 @@ export class Machine {
 	/** Recomputes timer times after a drift change; their monotonic deadlines stay the same. */
 	retimeTimers(atUs: number): void {
 		this.events.rebuild((event) => {
-			if (event.deadlineMonoUs >= 0) event.atUs = Math.max(atUs, this.clock.trueAtMono(event.deadlineMonoUs));
+			if (event.deadlineMonoUs >= 0) event.atUs = Math.max(atUs, this.clock.simulationUsAtMono(event.deadlineMonoUs));
 		});
 	}
 
 	#scheduleWork(work: CpuWork): void {
 		const rank = eventRanks.completion;
-		work.event = this.schedule({ atUs: work.finishUs, rank, sequence: ++this.#completionSequence, trace: work.request, target: work });
+		work.event = this.schedule({ atUs: work.finishUs, rank, sequence: ++this.#completionSequence, trace: work.requestTrace, target: work });
 	}
 
 	readonly #finishWork = (work: CpuWork): void => {
-		this.recorder.computed(work);
-		this.cpu.finished(work, this.nowUs());
+		this.recorder.computeFinished(work);
+		this.cpu.completeWork(work, this.nowUs());
 		this.tasks.settle(work, undefined);
 	};
 
@@ -166,23 +181,23 @@ export class Machine {
 
 	// --- drives (DriveHost)
 
-	nextSequence(): number {
+	nextDiskSequence(): number {
 		return ++this.sequences.disk;
 	}
 
-	await<Value>(atUs: number, complete: () => DiskResult<Value>): Task<DiskResult<Value>> {
+	completeAt<Value>(atUs: number, complete: () => DiskResult<Value>): Task<DiskResult<Value>> {
 		const suspension = new Suspension<DiskResult<Value>>("disk");
 		this.schedule({
 			atUs,
 			rank: eventRanks.completion,
 			sequence: ++this.#completionSequence,
 			trace: this.tasks.trace,
-			target: new DueAction(() => this.tasks.settle(suspension, complete())),
+			target: new CallbackTarget(() => this.tasks.settle(suspension, complete())),
 		});
 		return suspension;
 	}
 
-	write(drive: number, record: DriveRecord): void {
+	recordDiskEvent(drive: number, record: DriveRecord): void {
 		this.recorder.disk(drive, record);
 	}
 }

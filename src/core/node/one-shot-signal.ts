@@ -24,7 +24,7 @@ export class OneShotSignal<Value> implements Signal<Value> {
 
 	wait(): Task<Value> {
 		const suspension = new Suspension<Value>("signal");
-		if (this.#outcome !== null) suspension.end(this.#outcome.value);
+		if (this.#outcome !== null) suspension.setResult(this.#outcome.value);
 		else if (this.#firstWaiter === null) this.#firstWaiter = suspension;
 		else {
 			this.#otherWaiters ??= [];

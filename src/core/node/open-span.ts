@@ -33,7 +33,7 @@ export class OpenSpan implements Span {
 			spanSequence: sequence,
 		};
 		this.#startedUs = machine.nowUs();
-		recorder.spanStarted({ sequence, name: nameIndex, trace: this.#trace, parent });
+		recorder.spanStarted({ sequence, nameIndex, trace: this.#trace, parent });
 		tasks.trace = this.#trace;
 	}
 
@@ -43,7 +43,7 @@ export class OpenSpan implements Span {
 		const { recorder, tasks } = this.#machine;
 		recorder.spanFinished({
 			sequence: this.sequence,
-			name: this.#nameIndex,
+			nameIndex: this.#nameIndex,
 			ok: status === "ok",
 			startedUs: this.#startedUs,
 			attributes: attributes ?? null,

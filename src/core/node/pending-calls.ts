@@ -1,12 +1,12 @@
 /** A node's outstanding calls. Each completes exactly once: by a reply, a timeout or cancellation. */
 import type { Call, CallResult } from "../node-api.ts";
-import type { Due, LocalEvent } from "./local-events.ts";
+import type { LocalEvent, LocalEventTarget } from "./local-events.ts";
 import type { Machine } from "./machine.ts";
 import type { ReceivedMessage } from "./received-message.ts";
 import { Suspension } from "./tasks.ts";
 
 /** An outstanding call: both the suspension that its task waits on and the target of its timeout. */
-class PendingCall extends Suspension<CallResult> implements Call, Due {
+class PendingCall extends Suspension<CallResult> implements Call, LocalEventTarget {
 	readonly sequence: number;
 	timeout: LocalEvent | null = null;
 	readonly #calls: PendingCalls;
@@ -18,7 +18,7 @@ class PendingCall extends Suspension<CallResult> implements Call, Due {
 	}
 
 	/** Called when the timeout fires. */
-	due(): void {
+	onDue(): void {
 		this.#calls.expire(this);
 	}
 
@@ -31,7 +31,7 @@ class PendingCall extends Suspension<CallResult> implements Call, Due {
 export class OversizedCall extends Suspension<CallResult> implements Call {
 	constructor() {
 		super("reply");
-		this.end({ ok: false, error: "tooLarge" });
+		this.setResult({ ok: false, error: "tooLarge" });
 	}
 
 	cancel(): void {}

@@ -5,7 +5,7 @@ import type { PeerInfo } from "../node-api.ts";
 export interface PlanTables {
 	readonly nodeIndex: ReadonlyMap<string, number>;
 	readonly nameIndex: ReadonlyMap<string, number>;
-	readonly infos: readonly PeerInfo[];
+	readonly peerInfos: readonly PeerInfo[];
 }
 
 const tablesByPlan = new WeakMap<ProgramPlan, PlanTables>();
@@ -16,7 +16,7 @@ export function planTables(plan: ProgramPlan): PlanTables {
 		tables = {
 			nodeIndex: new Map(plan.nodes.map(({ name }, index) => [name, index])),
 			nameIndex: new Map(plan.names.map((name, index) => [name, index])),
-			infos: plan.nodes.map((_, index) => peerInfo(plan, index)),
+			peerInfos: plan.nodes.map((_, index) => peerInfo(plan, index)),
 		};
 		tablesByPlan.set(plan, tables);
 	}

@@ -1,7 +1,7 @@
 /** Implements `Random`: one counter-based stream per node, which continues across restarts. */
 import { sampleExponential, sampleNormal } from "../distributions/samplers.ts";
 import type { Random } from "../node-api.ts";
-import { belowOf, purposes, ratioOf } from "../random.ts";
+import { purposes, wordToIntBelow, wordToRatio } from "../random.ts";
 import type { Machine } from "./machine.ts";
 
 export class ProgramRandom implements Random {
@@ -12,11 +12,11 @@ export class ProgramRandom implements Random {
 	}
 
 	below(bound: number): number {
-		return belowOf(this.#nextWord(), bound);
+		return wordToIntBelow(this.#nextWord(), bound);
 	}
 
 	ratio(): number {
-		return ratioOf(this.#nextWord());
+		return wordToRatio(this.#nextWord());
 	}
 
 	chance(ratio: number): boolean {

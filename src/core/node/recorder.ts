@@ -21,7 +21,7 @@ const deliveredOffsets = {
 const timerFiredLayout = layoutOf("timerFired");
 const timerOffsets = { name: offsetOf("timerFired", "name"), sequence: offsetOf("timerFired", "timerSequence") };
 const computedLayout = layoutOf("computeFinished");
-const computedOffsets = { asked: offsetOf("computeFinished", "askedUs"), started: offsetOf("computeFinished", "startedUs") };
+const computedOffsets = { submitted: offsetOf("computeFinished", "askedUs"), started: offsetOf("computeFinished", "startedUs") };
 const writtenLayout = layoutOf("diskWritten");
 const writtenOffsets = {
 	drive: offsetOf("diskWritten", "drive"),
@@ -63,7 +63,7 @@ const answeredOffset = offsetOf("answered", "askSequence");
 export interface OutgoingMessage {
 	readonly sequence: number;
 	readonly to: number;
-	readonly name: number;
+	readonly nameIndex: number;
 	readonly expectsReply: boolean;
 	readonly inReplyTo: number;
 	readonly trace: TraceContext;
@@ -87,7 +87,7 @@ export class NodeRecorder {
 		const words = this.out.words;
 		words[start + sentOffsets.sequence] = message.sequence;
 		words[start + sentOffsets.to] = message.to;
-		words[start + sentOffsets.name] = message.name;
+		words[start + sentOffsets.name] = message.nameIndex;
 		words[start + sentOffsets.expects] = message.expectsReply ? 1 : 0;
 		words[start + sentOffsets.inReplyTo] = message.inReplyTo;
 		const trace = start + sentOffsets.trace;
@@ -115,9 +115,9 @@ export class NodeRecorder {
 		this.out.words[start + timerOffsets.sequence] = timerSequence;
 	}
 
-	computed(work: CpuWork): void {
+	computeFinished(work: CpuWork): void {
 		const start = this.#begin(computedLayout);
-		writeUs(this.out.words, start + computedOffsets.asked, work.askedUs);
+		writeUs(this.out.words, start + computedOffsets.submitted, work.submittedUs);
 		writeUs(this.out.words, start + computedOffsets.started, work.startedUs);
 	}
 
@@ -153,11 +153,11 @@ export class NodeRecorder {
 		}
 	}
 
-	spanStarted(span: { readonly sequence: number; readonly name: number; readonly trace: TraceContext; readonly parent: TraceContext }): void {
+	spanStarted(span: { readonly sequence: number; readonly nameIndex: number; readonly trace: TraceContext; readonly parent: TraceContext }): void {
 		const start = this.#begin(spanStartedLayout);
 		const words = this.out.words;
 		words[start + spanStartedOffsets.sequence] = span.sequence;
-		words[start + spanStartedOffsets.name] = span.name;
+		words[start + spanStartedOffsets.name] = span.nameIndex;
 		words[start + spanStartedOffsets.traceNode] = span.trace.traceNode;
 		words[start + spanStartedOffsets.traceSequence] = span.trace.traceSequence;
 		words[start + spanStartedOffsets.parentNode] = span.parent.spanNode;
@@ -166,7 +166,7 @@ export class NodeRecorder {
 
 	spanFinished(span: {
 		readonly sequence: number;
-		readonly name: number;
+		readonly nameIndex: number;
 		readonly ok: boolean;
 		readonly startedUs: number;
 		readonly attributes: PlainValue;
@@ -174,7 +174,7 @@ export class NodeRecorder {
 		const start = this.#begin(spanFinishedLayout, span.attributes);
 		const words = this.out.words;
 		words[start + spanFinishedOffsets.sequence] = span.sequence;
-		words[start + spanFinishedOffsets.name] = span.name;
+		words[start + spanFinishedOffsets.name] = span.nameIndex;
 		words[start + spanFinishedOffsets.status] = span.ok ? 0 : 1;
 		writeUs(words, start + spanFinishedOffsets.startedUs, span.startedUs);
 	}

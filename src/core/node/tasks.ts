@@ -30,7 +30,7 @@ export class Suspension<Value = unknown> implements Wait, Task<Value> {
 	}
 
 	/** Stores the result without resuming the task. */
-	end(value: Value): void {
+	setResult(value: Value): void {
 		this.done = true;
 		this.value = value;
 	}
@@ -70,13 +70,13 @@ export class TaskRunner {
 
 	/** Completes a suspension and resumes its task immediately. */
 	settle<Value>(suspension: Suspension<Value>, value: Value): void {
-		suspension.end(value);
+		suspension.setResult(value);
 		this.#resume(suspension as Suspension);
 	}
 
 	/** Completes a suspension and resumes its task after the current handler. */
 	settleLater<Value>(suspension: Suspension<Value>, value: Value): void {
-		suspension.end(value);
+		suspension.setResult(value);
 		this.#ready[this.#readyCount++] = suspension as Suspension;
 	}
 

@@ -4,7 +4,7 @@
  */
 import { assert } from "../../shared/errors.ts";
 import type { Alarm, Handled, Timer } from "../node-api.ts";
-import type { Due, LocalEvent } from "./local-events.ts";
+import type { LocalEvent, LocalEventTarget } from "./local-events.ts";
 import type { Machine } from "./machine.ts";
 import { noTrace } from "./trace.ts";
 
@@ -18,7 +18,7 @@ function withoutTrace<Result>({ tasks }: Machine, schedule: () => Result): Resul
 }
 
 /** Implements `ctx.after`. */
-export class OneShotTimer implements Timer, Due {
+export class OneShotTimer implements Timer, LocalEventTarget {
 	readonly #machine: Machine;
 	readonly #action: () => Handled;
 	readonly #event: LocalEvent;
@@ -29,7 +29,7 @@ export class OneShotTimer implements Timer, Due {
 		this.#event = machine.scheduleTimer(delayUs, nameIndex, this);
 	}
 
-	due(): void {
+	onDue(): void {
 		this.#machine.tasks.start(this.#action());
 	}
 
@@ -38,12 +38,12 @@ export class OneShotTimer implements Timer, Due {
 	}
 
 	get active(): boolean {
-		return !this.#event.cancelled && !this.#event.fired;
+		return !this.#event.isCancelled && !this.#event.hasFired;
 	}
 }
 
 /** Implements `ctx.every`. */
-export class RepeatingTimer implements Timer, Due {
+export class RepeatingTimer implements Timer, LocalEventTarget {
 	readonly #machine: Machine;
 	readonly #periodUs: number;
 	readonly #nameIndex: number;
@@ -63,7 +63,7 @@ export class RepeatingTimer implements Timer, Due {
 		this.#event = withoutTrace(machine, () => this.#schedule());
 	}
 
-	due(): void {
+	onDue(): void {
 		// Skip the periods missed during a pause.
 		const missedPeriods = Math.ceil((this.#monoUs() - this.#deadlineUs + 1) / this.#periodUs);
 		this.#deadlineUs += this.#periodUs * Math.max(1, missedPeriods);
@@ -90,7 +90,7 @@ export class RepeatingTimer implements Timer, Due {
 }
 
 /** Implements `ctx.alarm`. */
-export class ResettableAlarm implements Alarm, Due {
+export class ResettableAlarm implements Alarm, LocalEventTarget {
 	readonly #machine: Machine;
 	readonly #nameIndex: number;
 	readonly #action: () => Handled;
@@ -117,7 +117,7 @@ export class ResettableAlarm implements Alarm, Due {
 		return this.#event !== null;
 	}
 
-	due(): void {
+	onDue(): void {
 		this.#event = null;
 		this.#machine.tasks.start(this.#action());
 	}

@@ -14,7 +14,7 @@ export interface RecordedEvent {
 }
 
 /** The stored events and digests of a run. */
-export interface Recorded {
+export interface RecordedLog {
 	readonly eventCount: number;
 	/** Digest chain value after each block, in hex; the last block may be partial. */
 	readonly digests: readonly string[];
@@ -24,11 +24,11 @@ export interface Recorded {
 	readonly lastUs: number;
 }
 
-export interface RunToRepeat {
+export interface RunToReplay {
 	readonly plan: Plan;
 	readonly seed: number;
 	readonly commands: readonly RecordedCommand[];
-	readonly recorded: Recorded;
+	readonly recorded: RecordedLog;
 }
 
 function isSameEvent({ words, start }: RecordedEvent, otherWords: Int32Array, otherStart: number): boolean {
@@ -40,7 +40,7 @@ function isSameEvent({ words, start }: RecordedEvent, otherWords: Int32Array, ot
 const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString("hex");
 
 /** @returns the index of the first differing event (or of the start of its block), or null if the runs match */
-export function firstDifference({ plan, seed, commands, recorded }: RunToRepeat): number | null {
+export function findFirstDifference({ plan, seed, commands, recorded }: RunToReplay): number | null {
 	const { eventCount, digests, lastUs, events: stored } = recorded;
 	const kernel = new Kernel({ plan, seed, executor: new InlineExecutor(registry), commands, sha256 });
 	const { log } = kernel;

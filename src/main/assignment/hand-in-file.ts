@@ -54,7 +54,7 @@ const damageFlags: { readonly [part in DamagedPart]: Flag } = {
 const partsBySeverity: readonly DamagedPart[] = ["end", "pages", "events", "commands", "annotations"];
 
 /** Flags the most severe damage in the session, if any. */
-export function damageOf({ damage }: Session): readonly Flag[] {
+export function flagDamage({ damage }: Session): readonly Flag[] {
 	const worstPart = partsBySeverity.find((part) => damage?.parts.has(part));
 	return worstPart === undefined ? [] : [damageFlags[worstPart]];
 }
@@ -68,7 +68,7 @@ export function openHandIn(path: string): OpenedHandIn {
 			return { session: null, handIn: null, flags: [newerVersionFlag(`a newer version of Quorate (session format ${header.format})`)] };
 		if (header?.isComplete === false) return { session: null, handIn: null, flags: [damageFlags.end] };
 		session = openSession(path, { damaged: "prefix" });
-		return { session, ...parseHandIn(session.damage === null ? session.field(handInField) : session.unsealedField(handInField), damageOf(session)) };
+		return { session, ...parseHandIn(session.damage === null ? session.field(handInField) : session.unsealedField(handInField), flagDamage(session)) };
 	} catch (error) {
 		session?.close();
 		if (!(error instanceof QuorateError) || error.code === "internal") throw error;

@@ -31,7 +31,7 @@ export interface HandInSource {
 
 type StoredAnswer = Extract<HandIn, { version: 1 }>["answers"][number];
 
-export function logOf({ recordings, handIn }: HandInSource, assigned: AssignedCase): HandInLog {
+export function readHandInLog({ recordings, handIn }: HandInSource, assigned: AssignedCase): HandInLog {
 	const { lesson } = assigned;
 	if (handIn.version === 2) {
 		const { seed, log, runs } = handIn.lessons.find((entry) => entry.lesson === lesson.id) ?? { seed: assigned.seed, log: [], runs: [] };

@@ -11,14 +11,14 @@ import type { RunPoint } from "../../shared/lesson/simulation.ts";
 import type { Plan } from "../../shared/plan.ts";
 import { runIdentity } from "../../shared/run-identity.ts";
 import { formatDurationText } from "../../shared/units.ts";
-import { givenCommands } from "../run/given-commands.ts";
+import { externalCommands } from "../run/external-commands.ts";
 import type { LessonSimulator } from "../run/lesson-simulator.ts";
 import { changedPartNames } from "../run/parts.ts";
 import { atUsOf, idOf, kindOf } from "../session-store/log-location.ts";
 import type { Session } from "../session-store/reader.ts";
 import { sha256 } from "../session-store/seal.ts";
-import { firstDifference, type Recorded } from "./compare-replay.ts";
-import { damageOf } from "./hand-in-file.ts";
+import { findFirstDifference, type RecordedLog } from "./compare-replay.ts";
+import { flagDamage } from "./hand-in-file.ts";
 import type { RunReference } from "./hand-in-logs.ts";
 import type { Recordings } from "./recordings.ts";
 
@@ -27,7 +27,7 @@ export interface ClaimedRun extends RunReference {
 	readonly point: RunPoint;
 }
 
-function readRecording(session: Session, branch: number): Recorded {
+function readRecording(session: Session, branch: number): RecordedLog {
 	const blocks = [...session.blocks({ branch })];
 	return {
 		eventCount: session.head(branch).eventCount,
@@ -75,7 +75,7 @@ function containsPoint(session: Session, { branch, point }: Pick<ClaimedRun, "br
 			.join("\n");
 	return (
 		session.header.seed === point.seed &&
-		formatAppliedCommands(point.commands) === formatAppliedCommands(givenCommands(session, branch).filter(({ origin }) => origin === "user"))
+		formatAppliedCommands(point.commands) === formatAppliedCommands(externalCommands(session, branch).filter(({ origin }) => origin === "user"))
 	);
 }
 
@@ -98,14 +98,14 @@ function recomputeDigest(session: Session, branch: number): string | null {
 	const computed: string[] = [];
 	for (const { words, start } of session.events({ branch }))
 		if (chain.add(words, start, words[start + recordLengthWord] as number)) computed.push(toHex(chain.closeBlock()));
-	if (chain.openCount > 0) computed.push(toHex(chain.value()));
+	if (chain.openBlockEventCount > 0) computed.push(toHex(chain.value()));
 	return computed.join() === readRecording(session, branch).digests.join() ? toHex(chain.value()) : null;
 }
 
 /** The fast path: marking simulates the run anyway, and students with the same run share its cached digest. */
 function matchesSimulation(session: Session, { branch, point }: ClaimedRun, { simulator, watch }: VerifyContext): boolean {
 	const { untilUs } = session.head(branch);
-	const recordedCommands = givenCommands(session, branch);
+	const recordedCommands = externalCommands(session, branch);
 	if (untilUs > Math.max(point.atUs, session.plan.untilUs) || recordedCommands.some(({ origin }) => origin !== "user")) return false;
 	// The cache is keyed by commands as they were typed, whereas the file stores their canonical form.
 	const pointAsTyped = { ...point, atUs: untilUs };
@@ -123,7 +123,7 @@ function findDiscrepancy(session: Session, claims: readonly ClaimedRun[], contex
 	// The digest begins with the lab's id and version, which change no event.
 	const plan = { ...context.simulator.planOf(point.setup), labId, labVersion };
 	if (!matchesSimulation(session, lastClaim, context)) {
-		const firstMismatchIndex = firstDifference({ plan, seed, commands: givenCommands(session, branch), recorded: readRecording(session, branch) });
+		const firstMismatchIndex = findFirstDifference({ plan, seed, commands: externalCommands(session, branch), recorded: readRecording(session, branch) });
 		if (firstMismatchIndex !== null) return mismatchFlag(session, branch, firstMismatchIndex);
 	}
 	// Many questions are about the same point of a run.
@@ -148,7 +148,7 @@ function verifySession(session: Session, claims: readonly ClaimedRun[], context:
 		if (isAssignedLab) return versionMismatch(session, [...changedParts, "the setup of the lab"]);
 		return { flags: [{ kind: "assignment", reason: `Run ${run + 1} (${session.header.labId}) is none of this assignment.` }], isUsable: false };
 	}
-	if (session.damage !== null) return { flags: damageOf(session), isUsable: changedParts.length === 0 };
+	if (session.damage !== null) return { flags: flagDamage(session), isUsable: changedParts.length === 0 };
 	try {
 		const flag = findDiscrepancy(session, claims, context);
 		if (flag === null) return { flags: [], isUsable: true };

@@ -4,8 +4,8 @@ import { createHandIn, goodAnswers, makeTestAssignment } from "../../../test/sup
 import { TempFolder } from "../../../test/support/command-line.ts";
 import { edit, forge } from "../../../test/support/forged-hand-in.ts";
 import type { AssignmentKey } from "../../shared/assignment/assignment.ts";
-import { totalOf } from "../../shared/assignment/marked-hand-in.ts";
-import { casesOf } from "../../shared/assignment/student.ts";
+import { computeTotal } from "../../shared/assignment/marked-hand-in.ts";
+import { assignCases } from "../../shared/assignment/student.ts";
 import { createPlanCache } from "../run/lesson-catalog.ts";
 import { LessonSimulator } from "../run/lesson-simulator.ts";
 import { markHandIn } from "./mark-hand-in.ts";
@@ -97,7 +97,7 @@ describe("a hand-in is flagged without aborting marking", () => {
 
 	test("when it contains another student's run", () => {
 		const { assignment } = key;
-		const seedOf = (name: string) => casesOf(assignment, { name, number: "" })[0]?.seed;
+		const seedOf = (name: string) => assignCases(assignment, { name, number: "" })[0]?.seed;
 		const other = ["Grace", "Alan", "Edsger", "Barbara"].find((name) => seedOf(name) !== seedOf(ada.name)) ?? "";
 		const { flags, isMarked } = mark(handIn({ casesOfStudent: { name: other, number: "" } }));
 		expect(flags).toEqual([{ kind: "student", reason: expect.stringContaining(`its seed is ${seedOf(other)}`) }]);
@@ -114,7 +114,7 @@ describe("a hand-in is flagged without aborting marking", () => {
 		const path = handIn();
 		edit(path, "PRAGMA user_version = 3");
 		expect(flagKinds(path)).toEqual(["version"]);
-		expect(totalOf(mark(path)).points).toBeNull();
+		expect(computeTotal(mark(path)).points).toBeNull();
 	});
 });
 

@@ -2,19 +2,19 @@
 
 import { deriveAnswers, type StudentAnswer } from "../../shared/assignment/answers.ts";
 import type { AssignmentKey } from "../../shared/assignment/assignment.ts";
-import { withFormat1Rules } from "../../shared/assignment/format-1-marks.ts";
+import { applyFormat1Rules } from "../../shared/assignment/format-1-marks.ts";
 import type { HandIn } from "../../shared/assignment/hand-in.ts";
 import type { Flag, MarkedHandIn } from "../../shared/assignment/marked-hand-in.ts";
-import { defaultPoints, markOf, type QuestionMark } from "../../shared/assignment/points.ts";
-import { isMarked, type MarkedBlock, questionName, questionsOf } from "../../shared/assignment/questions.ts";
-import { type AssignedCase, casesOf } from "../../shared/assignment/student.ts";
+import { defaultPoints, markAnswer, type QuestionMark } from "../../shared/assignment/points.ts";
+import { isMarked, type MarkedBlock, qualifiedQuestionId, questionsOf } from "../../shared/assignment/questions.ts";
+import { type AssignedCase, assignCases } from "../../shared/assignment/student.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { expressionsInLesson } from "../../shared/lesson/expressions.ts";
 import type { Lesson } from "../../shared/lesson/lesson.ts";
 import { defaultLessonSeed } from "../../shared/lesson/simulation.ts";
 import type { LessonSimulator } from "../run/lesson-simulator.ts";
 import { openHandIn } from "./hand-in-file.ts";
-import { type HandInLog, type HandInSource, logOf } from "./hand-in-logs.ts";
+import { type HandInLog, type HandInSource, readHandInLog } from "./hand-in-logs.ts";
 import { type VerifyContext, verifyRun } from "./hand-in-runs.ts";
 import { Recordings } from "./recordings.ts";
 
@@ -71,10 +71,10 @@ interface Marks {
 }
 
 function markLessons(source: HandInSource, key: AssignmentKey, simulator: LessonSimulator): Marks {
-	const lessons = casesOf(key.assignment, source.handIn.student).map((assigned, part) => {
+	const lessons = assignCases(key.assignment, source.handIn.student).map((assigned, part) => {
 		const solved = key.parts[part]?.cases[assigned.index];
 		if (solved === undefined) throw new QuorateError("usage", "The key does not fit its assignment", { advice: "Use the key as Quorate has saved it." });
-		const logged = logOf(source, assigned);
+		const logged = readHandInLog(source, assigned);
 		const blockEndsUs = solved.steps.flatMap(({ blocks }) => blocks.flatMap((block) => ("untilUs" in block ? [block.untilUs] : [])));
 		return simulator.withStops([...blockEndsUs, ...logged.timesUs], () => markLesson(source, { assigned, solved, logged, points: key.points }, simulator));
 	});
@@ -101,11 +101,11 @@ function markLesson({ recordings, handIn }: HandInSource, { assigned, solved, lo
 		// Without a recording, only a log tells which run the student saw, and only if this version replays it faithfully.
 		const isRunUnknown = recorded === undefined ? derived.input !== null && (handIn.version === 1 || unusable.size > 0) : unusable.has(question.id);
 		const answer = isRunUnknown ? withoutRun(question, derived) : derived;
-		const judged = simulator.run(markOf(question, answer, points[questionName(solved.id, question.id)] ?? defaultPoints), watch);
+		const judged = simulator.run(markAnswer(question, answer, points[qualifiedQuestionId(solved.id, question.id)] ?? defaultPoints), watch);
 		const mark = { lesson: solved.id, ...judged, run: recorded?.run ?? null, branch: recorded?.branch ?? 0, atUs: derived.point?.atUs ?? 0 };
 		if (handIn.version !== 1) return [mark];
 		const typedText = handIn.answers.find((stored) => stored.lesson === solved.id && stored.question === question.id)?.text;
-		return [simulator.run(withFormat1Rules(mark, { question, typed: typedText, point: answer.point }), watch)];
+		return [simulator.run(applyFormat1Rules(mark, { question, typed: typedText, point: answer.point }), watch)];
 	});
 	const ownSeeds = allowedSeeds(assigned, handIn);
 	const otherSeed = answers.find(({ point }) => point !== null && !ownSeeds.has(point.seed))?.point?.seed;

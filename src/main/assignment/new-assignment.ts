@@ -4,10 +4,10 @@
  */
 import { randomBytes } from "node:crypto";
 import { type Assignment, type AssignmentKey, assignmentLimits, assignmentVersion, readKey } from "../../shared/assignment/assignment.ts";
-import { questionName, questionsOf, withoutAnswers, withQuestions } from "../../shared/assignment/questions.ts";
+import { qualifiedQuestionId, questionsOf, withoutAnswers, withQuestions } from "../../shared/assignment/questions.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import type { Lesson } from "../../shared/lesson/lesson.ts";
-import { numbersIn, withNumbers } from "../../shared/lesson/numbers.ts";
+import { readNumberRows, substituteNumbers } from "../../shared/lesson/numbers.ts";
 import { suggestionHint } from "../../shared/nearest.ts";
 import { checkFileSize } from "../../shared/text-decoding.ts";
 import { readLab } from "../run/lab-catalog.ts";
@@ -44,8 +44,8 @@ const firstSeed = 1;
 
 /** Expands the lesson text once per row of its number table. */
 function expandNumbers({ text }: AssignedLesson): readonly LessonText[] {
-	const rows = numbersIn(text.text);
-	return rows.length === 0 ? [text] : rows.map((row) => ({ ...text, text: withNumbers(text.text, row) }));
+	const rows = readNumberRows(text.text);
+	return rows.length === 0 ? [text] : rows.map((row) => ({ ...text, text: substituteNumbers(text.text, row) }));
 }
 
 function parseAndSelect(text: LessonText, questions: readonly string[]): Lesson {
@@ -119,7 +119,7 @@ export async function makeAssignment({ title, lessons, seeds, points }: NewAssig
 	const selected = cases.map(([first]) => (first as { readonly lesson: Lesson }).lesson);
 	const duplicate = selected.find((lesson, index) => selected.findIndex((other) => other.id === lesson.id) !== index);
 	if (duplicate !== undefined) throw new QuorateError("usage", `The lesson "${duplicate.id}" is there twice; name all its questions at once`);
-	const names = selected.flatMap((lesson) => questionsOf(lesson).map((question) => questionName(lesson.id, question.id)));
+	const names = selected.flatMap((lesson) => questionsOf(lesson).map((question) => qualifiedQuestionId(lesson.id, question.id)));
 	const unknown = Object.keys(points).find((name) => !names.includes(name));
 	if (unknown !== undefined) throw new QuorateError("usage", `There is no question "${unknown}"${suggestionHint(unknown, names)}`);
 	const parts: Assignment["parts"][number][] = [];

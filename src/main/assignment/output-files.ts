@@ -2,7 +2,7 @@
 import { constants, copyFileSync, existsSync, mkdirSync } from "node:fs";
 import { QuorateError } from "../../shared/errors.ts";
 import { writeFileAtomically } from "../export/atomic-file.ts";
-import { fileSystemErrorOf } from "../session-store/file-errors.ts";
+import { translateFileSystemError } from "../session-store/file-errors.ts";
 
 /** @throws QuorateError */
 export function makeOutputFolder(path: string): void {
@@ -11,7 +11,7 @@ export function makeOutputFolder(path: string): void {
 	} catch (error) {
 		const { code } = error as NodeJS.ErrnoException;
 		if (code === "EEXIST" || code === "ENOENT") throw new QuorateError("usage", `"${path}" is not a folder`, { advice: "Give a folder after --out." });
-		throw fileSystemErrorOf(error, path) ?? error;
+		throw translateFileSystemError(error, path) ?? error;
 	}
 }
 
@@ -32,7 +32,7 @@ export function backUp(paths: readonly string[]): readonly string[] {
 				copyFileSync(path, backupPath(path, number), constants.COPYFILE_EXCL);
 				return backupPath(path, number);
 			} catch (error) {
-				throw fileSystemErrorOf(error, path) ?? error;
+				throw translateFileSystemError(error, path) ?? error;
 			}
 		});
 }

@@ -2,13 +2,13 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { deriveAnswers, type LoggedLesson, readableAnswer, runsOf } from "../../shared/assignment/answers.ts";
+import { coveringRuns, deriveAnswers, type LoggedLesson, renderQuestionAndAnswer } from "../../shared/assignment/answers.ts";
 import { type HandIn, type HandInHeader, handInField } from "../../shared/assignment/hand-in.ts";
 import { canonicalJson } from "../../shared/canonical-json.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { expressionsInLesson } from "../../shared/lesson/expressions.ts";
 import { compactLog } from "../../shared/lesson/lesson-work.ts";
-import { leadsTo, type RunPoint } from "../../shared/lesson/simulation.ts";
+import { canContinueTo, type RunPoint } from "../../shared/lesson/simulation.ts";
 import { personField, sessionLimits } from "../../shared/session.ts";
 import { formatThousands } from "../../shared/units.ts";
 import { prepareLessonLab } from "../run/lesson-catalog.ts";
@@ -83,9 +83,9 @@ export function saveHandIn(target: string, { header, lessons, attachments, nowMs
 	const derived = lessons.map((logged) => {
 		const watch = expressionsInLesson(logged.lesson);
 		const answers = simulator.run(deriveAnswers(logged), watch).filter(({ input }) => input !== null);
-		return { ...logged, answers, readable: answers.map((answer) => simulator.run(readableAnswer(answer), watch)) };
+		return { ...logged, answers, readable: answers.map((answer) => simulator.run(renderQuestionAndAnswer(answer), watch)) };
 	});
-	const runs = runsOf(derived.flatMap(({ answers }) => answers));
+	const runs = coveringRuns(derived.flatMap(({ answers }) => answers));
 	const handIn: HandIn = {
 		...header,
 		version: 2,
@@ -93,7 +93,9 @@ export function saveHandIn(target: string, { header, lessons, attachments, nowMs
 			lesson: lesson.id,
 			seed,
 			log: compactLog(log),
-			runs: answers.flatMap(({ question, point }) => (point === null ? [] : [{ question: question.id, run: runs.findIndex((run) => leadsTo(point, run)) }])),
+			runs: answers.flatMap(({ question, point }) =>
+				point === null ? [] : [{ question: question.id, run: runs.findIndex((run) => canContinueTo(point, run)) }],
+			),
 		})),
 	};
 	if (canonicalJson(handIn).length > fieldCharsMax)
@@ -118,7 +120,7 @@ export function saveHandIn(target: string, { header, lessons, attachments, nowMs
  * Copies one run into a new session file. @param target must not exist @throws QuorateError as `openSession` and
  * SessionWriter.create do
  */
-export function takeRun(target: string, { path, run }: { readonly path: string; readonly run: number }): void {
+export function extractRun(target: string, { path, run }: { readonly path: string; readonly run: number }): void {
 	const session = openSession(path, { run, damaged: "prefix" });
 	try {
 		SessionWriter.createFrom(target, session).close();

@@ -7,8 +7,8 @@ import { fileURLToPath } from "node:url";
 import workerpool from "workerpool";
 import { deserialiseError, QuorateError } from "../../shared/errors.ts";
 import { threadEntry } from "../threads/thread-entry.ts";
-import type { Work } from "./work.ts";
 import type { TaskResult } from "./work-thread.ts";
+import type { WorkerTasks } from "./worker-tasks.ts";
 
 export interface WorkLimits {
 	/** Defaults to one per core. */
@@ -21,9 +21,9 @@ export interface WorkLimits {
 
 const defaultLimits = { heapMb: 1_024, timeMs: 300_000 } as const;
 
-type TaskName = keyof Work;
-type Input<Task extends TaskName> = Parameters<Work[Task]>[0];
-type Output<Task extends TaskName> = ReturnType<Work[Task]>;
+type TaskName = keyof WorkerTasks;
+type Input<Task extends TaskName> = Parameters<WorkerTasks[Task]>[0];
+type Output<Task extends TaskName> = ReturnType<WorkerTasks[Task]>;
 
 export class WorkPool {
 	readonly threads: number;

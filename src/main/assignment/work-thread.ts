@@ -2,7 +2,7 @@
 import workerpool from "workerpool";
 import { type SerialisedError, serialiseError } from "../../shared/errors.ts";
 import { toQuorateError } from "../session-store/unknown-error.ts";
-import { work } from "./work.ts";
+import { workerTasks } from "./worker-tasks.ts";
 
 /** Errors are returned as plain data, because a thrown error loses its code when it crosses threads. */
 export type TaskResult<Output> = { readonly output: Output } | { readonly error: SerialisedError };
@@ -17,4 +17,4 @@ function withErrorCapture<Input, Output>(task: (input: Input) => Output): (input
 	};
 }
 
-workerpool.worker(Object.fromEntries(Object.entries(work).map(([name, task]) => [name, withErrorCapture<never, unknown>(task)])));
+workerpool.worker(Object.fromEntries(Object.entries(workerTasks).map(([name, task]) => [name, withErrorCapture<never, unknown>(task)])));

@@ -1,22 +1,22 @@
 /** `assignment work`: turns an answer sheet into the action log that the same work in the window would give. */
 import type { LoggedLesson } from "../../shared/assignment/answers.ts";
-import { isMarked, questionName } from "../../shared/assignment/questions.ts";
+import { isMarked, qualifiedQuestionId } from "../../shared/assignment/questions.ts";
 import type { AssignedCase } from "../../shared/assignment/student.ts";
 import { parseCommand } from "../../shared/command-grammar.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { type ActionLog, type LessonAction, logLimits } from "../../shared/lesson/action-log.ts";
-import { delayOf } from "../../shared/lesson/delay.ts";
+import { parseDelayedCommand } from "../../shared/lesson/delay.ts";
 import { deriveProgress } from "../../shared/lesson/engine.ts";
 import { expressionsInLesson } from "../../shared/lesson/expressions.ts";
-import type { PlanOf } from "../../shared/lesson/lab-validator.ts";
+import type { PlanCompiler } from "../../shared/lesson/lab-validator.ts";
 import { type LessonBlock, lessonLimits } from "../../shared/lesson/lesson.ts";
 import { foldLog } from "../../shared/lesson/lesson-work.ts";
 import { isRight } from "../../shared/lesson/marking.ts";
 import { type BlockProgress, type StepProgress, stepAt } from "../../shared/lesson/progress.ts";
-import { readSelected } from "../../shared/lesson/selection.ts";
+import { parseSelected } from "../../shared/lesson/selection.ts";
 import { filledText, type Simulated } from "../../shared/lesson/simulation.ts";
 import { scriptMoves } from "../../shared/lesson/tasks.ts";
-import { numberText, readTypedNumber } from "../../shared/lesson/typed-number.ts";
+import { formatNumberWithUnit, readTypedNumber } from "../../shared/lesson/typed-number.ts";
 import { normaliseLine } from "../../shared/typed-text.ts";
 import type { LessonSimulator } from "../run/lesson-simulator.ts";
 import type { AnswerSheet } from "./answer-sheet.ts";
@@ -37,7 +37,7 @@ export interface CompletedWork {
 }
 
 /** @throws QuorateError `usage` for an answer that cannot be read, `command-invalid` */
-export function workThrough(options: WorkOptions): CompletedWork {
+export function applyAnswerSheet(options: WorkOptions): CompletedWork {
 	const gaps: Gaps = { missing: [], unsolved: [] };
 	const lessons = options.cases.map((assigned) => options.simulator.run(applySheetToLesson(assigned, options, gaps), expressionsInLesson(assigned.lesson)));
 	return { lessons, ...gaps };
@@ -60,7 +60,7 @@ function* applySheetToLesson({ lesson, seed }: AssignedCase, { sheet, simulator,
 			// A sheet may answer predictions, but they give no points.
 			if (block.kind === "predict") sheet.get(lesson.id, block.id);
 			const entry = block.kind === "wait" ? `step ${index + 1}` : isMarked(block) ? block.id : null;
-			const name = questionName(lesson.id, entry ?? "");
+			const name = qualifiedQuestionId(lesson.id, entry ?? "");
 			const answerText = entry === null ? undefined : sheet.get(lesson.id, entry, block.kind === "write" ? "text" : "value");
 			if (answerText !== undefined) {
 				log.push(...actionsFor(progress, { written: answerText, name, planOf: simulator.planOf }));
@@ -91,14 +91,14 @@ function printedTexts(block: LessonBlock): readonly string[] {
 
 function parsedNumberNote(block: LessonBlock, answerText: string): string {
 	const parsed = "unit" in block ? readTypedNumber(answerText, block.unit) : null;
-	return parsed === null || "problem" in parsed || String(parsed.value) === answerText ? "" : ` (read as ${numberText(parsed)})`;
+	return parsed === null || "problem" in parsed || String(parsed.value) === answerText ? "" : ` (read as ${formatNumberWithUnit(parsed)})`;
 }
 
 interface SheetEntry {
 	readonly written: string;
 	/** For messages. */
 	readonly name: string;
-	readonly planOf: PlanOf;
+	readonly planOf: PlanCompiler;
 }
 
 function actionsFor({ key, block, before, clock }: BlockProgress, { written: answerText, name, planOf }: SheetEntry): ActionLog {
@@ -114,7 +114,7 @@ function actionsFor({ key, block, before, clock }: BlockProgress, { written: ans
 			.filter((line) => line !== "");
 		const plan = planOf(before.setup);
 		try {
-			for (const line of lines) parseCommand(delayOf(line).command, plan);
+			for (const line of lines) parseCommand(parseDelayedCommand(line).command, plan);
 		} catch (error) {
 			if (!(error instanceof QuorateError)) throw error;
 			throw new QuorateError(error.code, `${name}: ${error.message}`, { advice: error.advice, cause: error });
@@ -123,7 +123,7 @@ function actionsFor({ key, block, before, clock }: BlockProgress, { written: ans
 	}
 	const parsed = "unit" in block ? readTypedNumber(answerText, block.unit) : null;
 	if (parsed !== null && "problem" in parsed) reject(`cannot read "${answerText}". ${parsed.problem}`);
-	if (block.kind === "select" && before !== null && readSelected(answerText, planOf(before.setup)) === null)
+	if (block.kind === "select" && before !== null && parseSelected(answerText, planOf(before.setup)) === null)
 		reject(`expected a part of the run, such as node web-3, link web-3 balancer or event 812; found "${answerText}"`);
 	const optionCount = optionsOf(block).length;
 	if (optionCount === 0) return [{ kind: "answer", block: key, chosen: [], text: answerText }];

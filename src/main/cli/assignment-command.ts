@@ -6,7 +6,7 @@ import { basename, dirname, join, resolve } from "node:path";
 import { type AssignmentKey, assignmentLimits, readAssignment } from "../../shared/assignment/assignment.ts";
 import { type HandInHeader, handInFileName, studentSchema } from "../../shared/assignment/hand-in.ts";
 import { questionsOf } from "../../shared/assignment/questions.ts";
-import { casesOf, identityOf } from "../../shared/assignment/student.ts";
+import { assignCases, identityOf } from "../../shared/assignment/student.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { lessonIdFor } from "../../shared/lesson/lesson-id.ts";
 import { formatCount } from "../../shared/units.ts";
@@ -16,7 +16,7 @@ import { type AssignedLesson, makeAssignment, questionsToAssign } from "../assig
 import { backUp, makeOutputFolder, writeJson } from "../assignment/output-files.ts";
 import { saveHandIn } from "../assignment/save-hand-in.ts";
 import { WorkPool } from "../assignment/work-pool.ts";
-import { workThrough } from "../assignment/work-through.ts";
+import { applyAnswerSheet } from "../assignment/work-through.ts";
 import { createPlanCache, lessonIds, lessonsFolder, readLessonText } from "../run/lesson-catalog.ts";
 import { LessonSimulator } from "../run/lesson-simulator.ts";
 import { programVersion } from "../run/program-folder.ts";
@@ -145,7 +145,7 @@ export function workCommand(path: string, { name, number, answers, out }: WorkFl
 	const print = (text: string): void => {
 		if (out === undefined) terminal.line(text);
 	};
-	const { lessons, missing, unsolved } = workThrough({ cases: casesOf(assignment, student.data), sheet, simulator, print });
+	const { lessons, missing, unsolved } = applyAnswerSheet({ cases: assignCases(assignment, student.data), sheet, simulator, print });
 	sheet.rejectUnknownQuestions();
 	if (unsolved.length > 0) terminal.note(`quorate: the goal is not reached: ${unsolved.join(", ")}`);
 	if (out === undefined) return exitCodes.ok;

@@ -72,7 +72,7 @@ describe("Terminal", () => {
 		terminal.onPipeClosed(() => notifications++);
 		out.emit("error", Object.assign(new Error("write EPIPE"), { code: "EPIPE" }));
 		expect(notifications).toBe(1);
-		expect(terminal.readerGone).toBe(true);
+		expect(terminal.isPipeClosed).toBe(true);
 		expect(terminal.line("nobody hears this")).toBe(true);
 	});
 

@@ -95,7 +95,7 @@ async function exportToStdout(format: ExportFormat, terminal: Terminal, write: (
 		async write(bytes) {
 			terminal.write(bytes);
 			await terminal.drained();
-			if (terminal.readerGone) throw new ExportAborted();
+			if (terminal.isPipeClosed) throw new ExportAborted();
 		},
 	};
 	try {

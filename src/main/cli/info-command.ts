@@ -1,7 +1,7 @@
 /** `quorate info`: describes session files without running them. */
 import { statSync } from "node:fs";
 import { toHex } from "../../core/digest.ts";
-import { checkStatusLabels, checkStatusOf, storedResultOf } from "../../shared/check/result.ts";
+import { checkStatusLabels, checkStatusOf, readStoredResult } from "../../shared/check/result.ts";
 import { branchLabel, branchOriginLabel } from "../../shared/common-labels.ts";
 import { formatTime } from "../../shared/projection/event-text.ts";
 import { personField, type RecordedCheckResult } from "../../shared/session.ts";
@@ -32,7 +32,7 @@ export async function infoCommand(paths: readonly string[], flags: InfoFlags, te
 function summaryLine(session: Session): string {
 	const { header, branches } = session;
 	const { eventCount, untilUs, finished, verdicts } = session.head();
-	const passed = verdicts.filter((verdict) => storedResultOf(verdict, finished) === "passed").length;
+	const passed = verdicts.filter((verdict) => readStoredResult(verdict, finished) === "passed").length;
 	const person = personOf(session);
 	return [
 		`${header.labId}, seed ${header.seed}`,
@@ -108,7 +108,9 @@ function detailLines(session: Session): string[] {
 }
 
 function checkStatusLabel(verdict: RecordedCheckResult, isFinished: boolean): string {
-	return checkStatusLabels[checkStatusOf({ result: storedResultOf(verdict, isFinished), final: verdict.final === true }, isFinished)].padEnd(checkStatusWidth);
+	return checkStatusLabels[checkStatusOf({ result: readStoredResult(verdict, isFinished), final: verdict.final === true }, isFinished)].padEnd(
+		checkStatusWidth,
+	);
 }
 
 function branchLines(session: Session, branchNumber: number): string[] {

@@ -1,7 +1,7 @@
 /** `quorate mark`: replays every hand-in in a folder and writes the marks. */
 import { join, parse, resolve } from "node:path";
 import { QuorateError } from "../../shared/errors.ts";
-import { type ClassResults, fileStatuses, labelOf, statusCounts, studentStatuses } from "../../shared/marking/class-results.ts";
+import { type ClassResults, fileStatuses, formatStatusCounts, studentLabel, studentStatuses } from "../../shared/marking/class-results.ts";
 import { gradebookNames } from "../../shared/marking/gradebooks.ts";
 import { readPlatformTable, readRoster } from "../../shared/marking/platform-tables.ts";
 import { platforms } from "../../shared/marking/records.ts";
@@ -156,15 +156,15 @@ function printSummary(marking: ClassMarking, results: ClassResults, out: string,
 	const { students, files, toMark } = results;
 	const printNotice = (tag: string, text: string): void => void terminal.line(`${terminal.style(tag, "yellow")} ${printable(text)}`);
 	for (const result of students) {
-		if (result.status === "no submission") printNotice("NO SUBMISSION", labelOf(result));
-		else if (result.notes.length > 0) printNotice("LOOK", `${labelOf(result)} (${result.attempts[0]?.files[0] ?? "no file"}): ${result.notes.join(" ")}`);
+		if (result.status === "no submission") printNotice("NO SUBMISSION", studentLabel(result));
+		else if (result.notes.length > 0) printNotice("LOOK", `${studentLabel(result)} (${result.attempts[0]?.files[0] ?? "no file"}): ${result.notes.join(" ")}`);
 	}
 	for (const { student, before, after } of marking.trackTotals(results))
 		printNotice("CHANGED", `${student}: ${before} -> ${after} points since the key was corrected`);
 	const correctRates = results.questions.flatMap(({ name, rightRatio }) => (rightRatio === null ? [] : `${name} ${Math.round(rightRatio * 100)}%`));
 	if (correctRates.length > 0) terminal.line(`Right answers: ${correctRates.join(", ")}`);
-	terminal.line(`${out}: ${formatCount(students.length, "student")} (${statusCounts(students, studentStatuses)})`);
-	terminal.line(`${join(marking.folder, "reconciliation.csv")}: ${formatCount(files.length, "file")} (${statusCounts(files, fileStatuses)})`);
+	terminal.line(`${out}: ${formatCount(students.length, "student")} (${formatStatusCounts(students, studentStatuses)})`);
+	terminal.line(`${join(marking.folder, "reconciliation.csv")}: ${formatCount(files.length, "file")} (${formatStatusCounts(files, fileStatuses)})`);
 	if (students.some(({ status }) => status === "unmatched"))
 		terminal.line("To match students, give the class list with --roster, or use --assign FILE=STUDENT.");
 	if (toMark > 0)

@@ -1,6 +1,6 @@
 /** The options `--assign` and `--set` of `quorate mark`. All values of an option are checked before any is stored. */
 import { QuorateError } from "../../shared/errors.ts";
-import { targetOf } from "../../shared/marking/attempts.ts";
+import { toMarkTarget } from "../../shared/marking/attempts.ts";
 import type { ClassResults, StudentResult } from "../../shared/marking/class-results.ts";
 import { nameKey } from "../../shared/marking/names.ts";
 import { type Decision, emptyMark, type MarkEdit, parsePoints } from "../../shared/marking/records.ts";
@@ -59,7 +59,7 @@ function parseSet(results: ClassResults, argument: string): Decision | MarkEdit 
 	if (best === undefined || mark === undefined) throw new QuorateError("usage", `${student.name} has no marked question "${question}"`);
 	if ((points ?? 0) > mark.pointsMax) throw new QuorateError("usage", `${question} gives at most ${mark.pointsMax} points; found ${value}`);
 	const before = mark.given?.value ?? emptyMark;
-	return { target: targetOf(best, mark), before, after: { ...before, points } };
+	return { target: toMarkTarget(best, mark), before, after: { ...before, points } };
 }
 
 /** @throws QuorateError `usage` */

@@ -52,7 +52,7 @@ async function printEvents(session: Session, branch: number, filter: EventSelect
 		terminal.write(chunk);
 		chunk = "";
 		await terminal.drained();
-		if (terminal.readerGone) return printedCount;
+		if (terminal.isPipeClosed) return printedCount;
 	}
 	terminal.write(chunk);
 	return printedCount;

@@ -4,7 +4,7 @@ import { registry } from "../../os/registry.ts";
 import { deserialiseError, QuorateError } from "../../shared/errors.ts";
 import { lateCommandWarnings } from "../../shared/lab/compile.ts";
 import { sessionDetails } from "../../shared/session.ts";
-import { shellWords } from "../../shared/shell-words.ts";
+import { joinShellWords } from "../../shared/shell-words.ts";
 import { formatDurationUs, parseDurationUs } from "../../shared/units.ts";
 import { LabRun } from "../run/lab-run.ts";
 import { defaultTask, newSession, parseSeed, parseSpeed, prepareLab } from "../run/options.ts";
@@ -123,7 +123,7 @@ function prepareFromLab(name: string, flags: RunFlags): PreparedRun {
 	};
 	const { variant } = plan;
 	const title = `${plan.title}${variant === "" ? "" : ` (${variant})`}: seed ${seed}, ${formatDurationUs(plan.untilUs)}, ${executorText[executor]}${savedPath === null ? "" : `, saved in ${savedPath}`}`;
-	const reproCommand = shellWords([...ownCommand(), "run", name, ...reproArgs(flags, seed)]);
+	const reproCommand = joinShellWords([...ownCommand(), "run", name, ...reproArgs(flags, seed)]);
 	return {
 		task,
 		title,
@@ -156,7 +156,7 @@ function rejectSetupOptions(mode: "--fork" | "--again", flags: RunFlags, others:
 const parseBranch = ({ branch }: RunFlags): number => (branch === undefined ? 0 : parseWholeNumber("--branch", branch, { min: 0 }));
 
 const rerunCommand = (path: string, branch: number): string =>
-	shellWords([...ownCommand(), "run", "--again", path, ...(branch === 0 ? [] : ["--branch", String(branch)])]);
+	joinShellWords([...ownCommand(), "run", "--again", path, ...(branch === 0 ? [] : ["--branch", String(branch)])]);
 
 function prepareFromSession(flags: RunFlags, path: string): PreparedRun {
 	rejectSetupOptions("--again", flags, { "--fork": flags.fork, "--from": flags.from, "--until": flags.until, "--at": flags.at[0] });
@@ -207,7 +207,7 @@ async function prepareBranch(flags: RunFlags, path: string): Promise<PreparedRun
 	const { plan, seed } = fork;
 	const executor = fork.executor.name;
 	const title = `${plan.title}: branch of ${path} from ${flags.from}, seed ${seed}, ${formatDurationUs(fork.untilUs)}, ${executorText[executor]}, saved in ${savedPath}`;
-	const reproCommand = shellWords([...ownCommand(), "run", "--fork", path, "--from", flags.from, ...flags.at.flatMap((line) => ["--at", line])]);
+	const reproCommand = joinShellWords([...ownCommand(), "run", "--fork", path, "--from", flags.from, ...flags.at.flatMap((line) => ["--at", line])]);
 	const identity: RunIdentity = { lab: plan.labId, variant: plan.variant, seed, executor, checks: plan.checks, savedPath, reproCommand };
 	const warnings = lateCommandWarnings({ story: fork.initialCommands, untilUs: fork.untilUs });
 	return { task: fork, title, identity, warnings, newSessionPath: flags.save ?? null };

@@ -88,7 +88,7 @@ export async function forEachSession(paths: readonly string[], flags: SessionsFl
 			const files = isFolder(path) ? findSessionFiles(path) : [{ path, name: withoutExtension(basename(path)) }];
 			for (const file of files) {
 				await forEachRun(file, { flags, terminal, use, worst });
-				if (terminal.readerGone || worst.code === exitCodes.interrupted) return worst.code;
+				if (terminal.isPipeClosed || worst.code === exitCodes.interrupted) return worst.code;
 			}
 		} catch (error) {
 			worst.add(printSessionError(path, error, { flags, terminal }));

@@ -39,7 +39,7 @@ export class Terminal {
 		if (this.#isPipeClosed) listener();
 	}
 
-	get readerGone(): boolean {
+	get isPipeClosed(): boolean {
 		return this.#isPipeClosed;
 	}
 

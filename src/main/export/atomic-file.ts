@@ -1,7 +1,7 @@
 /** Writes an export atomically: to a temporary file that is renamed when complete, and removed on error or cancellation. */
 import { closeSync, fsyncSync, openSync, renameSync, rmSync, writeSync } from "node:fs";
 import { QuorateError } from "../../shared/errors.ts";
-import { fileSystemErrorOf } from "../session-store/file-errors.ts";
+import { translateFileSystemError } from "../session-store/file-errors.ts";
 import type { ExportSink } from "./export.ts";
 
 /** Writes bytes starting at `offset` and returns the number written, like `writeSync`. */
@@ -69,7 +69,7 @@ function toWriteError(path: string, error: unknown): unknown {
 	const kept = "No other file was changed, and no incomplete export is left.";
 	const advice = "Check the path and your permissions for the folder.";
 	if ((error as NodeJS.ErrnoException).code === "ENOENT") return new QuorateError("usage", `${path} cannot be written: folder not found`, { kept, advice });
-	const pathError = fileSystemErrorOf(error, path);
+	const pathError = translateFileSystemError(error, path);
 	if (pathError === undefined) return error;
 	const { code, message } = pathError;
 	return code === "disk-full"

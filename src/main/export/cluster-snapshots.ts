@@ -69,7 +69,7 @@ export function* snapshotsAt(
 	const projection = new Projection(plan);
 	const tracker = new InFlightMessages();
 	const facts = new LatestFacts();
-	const roleFactNames = new Set(serviceStanding.namesIn(plan));
+	const roleFactNames = new Set(serviceStanding.factNameIndexes(plan));
 	const pending: PendingSnapshot[] = [];
 	const takeSnapshot = (): void => {
 		projection.advanceTo(timesUs[pending.length] as number);

@@ -15,7 +15,7 @@
 import { eventKinds, eventSchema } from "../../shared/event-schema.ts";
 import { NameResolver } from "../../shared/projection/named-fields.ts";
 import { escapeFormulas, escapeJsonFormulas, formulaStart, quoted, quoteIfNeeded } from "./csv-cells.ts";
-import { metadataOf } from "./metadata.ts";
+import { buildMetadata } from "./metadata.ts";
 import { type ExportFilter, type ExportSource, filteredEvents, secondsText } from "./source.ts";
 import { bodyValue, valueJson } from "./value-json.ts";
 
@@ -84,7 +84,7 @@ function* tableRows(source: ExportSource, filter: ExportFilter, dialect: Dialect
 	const names = new NameResolver(source.plan);
 	const cell = (value: string | number | null | undefined): string =>
 		value === null || value === undefined ? "" : typeof value === "number" ? number(value) : text(value);
-	let metadataCell = json(JSON.stringify({ quorate: metadataOf(source, filter, dialect.format) }));
+	let metadataCell = json(JSON.stringify({ quorate: buildMetadata(source, filter, dialect.format) }));
 	yield `${columns.join(separator)}\r\n`;
 	for (const event of filteredEvents(source, filter)) {
 		if (event === null) {

@@ -7,10 +7,10 @@ import { type Heading, withMetadata } from "../../shared/drawing/svg.ts";
 import { timelineSvg } from "../../shared/drawing/timeline/timeline-svg.ts";
 import type { TimelineTimeBase } from "../../shared/drawing/timeline/timeline-types.ts";
 import { topologySvg } from "../../shared/drawing/topology/topology-svg.ts";
-import { type ExportMetadata, metadataAscii } from "../../shared/export-metadata.ts";
+import { type ExportMetadata, serialiseMetadataAscii } from "../../shared/export-metadata.ts";
 import { formatTime } from "../../shared/projection/event-text.ts";
 import { snapshotAt } from "./cluster-snapshots.ts";
-import { describeOmissions, metadataOf } from "./metadata.ts";
+import { buildMetadata, describeOmissions } from "./metadata.ts";
 import { layOutNodes } from "./node-layout.ts";
 import type { ExportFilter, ExportSource } from "./source.ts";
 import { readTimelineData } from "./timeline-data.ts";
@@ -30,7 +30,7 @@ const eventsDrawnMax = 6_000;
 const timelineWidthPx = 1_600;
 
 /** Heading that identifies a drawing by lab, variant and seed. */
-export function headingOf({ plan, header }: ExportSource, timeLabel: string): Heading {
+export function buildHeading({ plan, header }: ExportSource, timeLabel: string): Heading {
 	const variant = plan.variant === "" ? [] : [`variant ${plan.variant}`];
 	return { title: plan.title, details: [header.labId, ...variant, drawingLabels.seed(header.seed), timeLabel] };
 }
@@ -40,29 +40,29 @@ export function rangeEndUs(source: ExportSource, { branch, toUs }: ExportFilter)
 	return Math.min(toUs ?? Number.POSITIVE_INFINITY, source.head(branch ?? 0).untilUs);
 }
 
-export function shownNodes({ plan }: ExportSource, { nodes }: ExportFilter): readonly number[] {
+export function filteredNodes({ plan }: ExportSource, { nodes }: ExportFilter): readonly number[] {
 	return plan.nodes.flatMap((_, node) => (nodes === undefined || nodes.has(node) ? [node] : []));
 }
 
 function embedMetadata(svg: string, metadata: ExportMetadata): string {
-	return withMetadata(svg, metadataAscii(metadata));
+	return withMetadata(svg, serialiseMetadataAscii(metadata));
 }
 
 export async function* topologyFile(source: ExportSource, filter: ExportFilter, options: DrawingOptions): AsyncGenerator<string> {
 	const atUs = options.atUs ?? rangeEndUs(source, filter);
 	const snapshot = yield* snapshotAt(source, { branch: filter.branch ?? 0, atUs });
 	const positions = await layOutNodes(source.plan, options.positions);
-	const heading = headingOf(source, drawingLabels.at(formatTime(atUs)));
+	const heading = buildHeading(source, drawingLabels.at(formatTime(atUs)));
 	const svg = topologySvg({ ...snapshot, plan: source.plan, positions, heading, palette: palettes[options.theme ?? "light"] });
 	const { branch = 0 } = filter;
-	yield embedMetadata(svg, metadataOf(source, { branch }, "svg-topology", atUs));
+	yield embedMetadata(svg, buildMetadata(source, { branch }, "svg-topology", atUs));
 }
 
 export function* timelineFile(source: ExportSource, filter: ExportFilter, { theme, timeBase, atUs }: DrawingOptions): Generator<string> {
-	const nodes = shownNodes(source, filter);
+	const nodes = filteredNodes(source, filter);
 	const timeline = yield* readTimelineData(source, { filter, nodes, eventsMax: eventsDrawnMax, buckets: 400 });
 	const { fromUs: _, toUs: __, ...filterWithoutTime } = filter;
-	const { title, details } = headingOf(source, drawingLabels.between(formatTime(timeline.fromUs), formatTime(timeline.toUs)));
+	const { title, details } = buildHeading(source, drawingLabels.between(formatTime(timeline.fromUs), formatTime(timeline.toUs)));
 	const heading = { title, details: [...details, ...describeOmissions(source, filterWithoutTime)] };
 	const svg = timelineSvg({
 		...timeline,
@@ -75,5 +75,5 @@ export function* timelineFile(source: ExportSource, filter: ExportFilter, { them
 		palette: palettes[theme ?? "light"],
 		widthPx: timelineWidthPx,
 	});
-	yield embedMetadata(svg, metadataOf(source, filter, "svg-timeline"));
+	yield embedMetadata(svg, buildMetadata(source, filter, "svg-timeline"));
 }

@@ -1,13 +1,13 @@
 /** Lossless JSON Lines export: a metadata line, then one line per event. */
 import { eventSchema } from "../../shared/event-schema.ts";
 import { NameResolver } from "../../shared/projection/named-fields.ts";
-import { metadataOf } from "./metadata.ts";
+import { buildMetadata } from "./metadata.ts";
 import { type ExportFilter, type ExportSource, filteredEvents, secondsText } from "./source.ts";
 import { bodyValue, valueJson } from "./value-json.ts";
 
 export function* jsonlText(source: ExportSource, filter: ExportFilter): Generator<string> {
 	const names = new NameResolver(source.plan);
-	yield `${JSON.stringify({ quorate: metadataOf(source, filter, "jsonl") })}\n`;
+	yield `${JSON.stringify({ quorate: buildMetadata(source, filter, "jsonl") })}\n`;
 	for (const event of filteredEvents(source, filter)) {
 		if (event === null) {
 			yield "";

@@ -24,8 +24,8 @@ it("intervals on a lane never overlap, and the lane count is at most the peak co
 
 it("the lowest free lane is reused first", () => {
 	const lanes = new Lanes();
-	expect([lanes.enter(0), lanes.enter(0), lanes.enter(1)]).toEqual([0, 1, 2]);
-	lanes.leave(1, 5);
-	lanes.leave(0, 7);
-	expect([lanes.enter(5), lanes.enter(6), lanes.enter(7)]).toEqual([1, 3, 0]);
+	expect([lanes.acquire(0), lanes.acquire(0), lanes.acquire(1)]).toEqual([0, 1, 2]);
+	lanes.release(1, 5);
+	lanes.release(0, 7);
+	expect([lanes.acquire(5), lanes.acquire(6), lanes.acquire(7)]).toEqual([1, 3, 0]);
 });

@@ -11,13 +11,13 @@ export class Lanes {
 	}
 
 	/** Reserves the lowest lane that is free at `startUs`, until `release` is called. */
-	enter(startUs: number): number {
+	acquire(startUs: number): number {
 		const lane = this.#lowestFreeLane(startUs);
 		this.#freeFromUs[lane] = Number.POSITIVE_INFINITY;
 		return lane;
 	}
 
-	leave(lane: number, endUs: number): void {
+	release(lane: number, endUs: number): void {
 		this.#freeFromUs[lane] = endUs;
 	}
 

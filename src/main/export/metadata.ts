@@ -33,7 +33,7 @@ export function describeOmissions(source: ExportSource, filter: ExportFilter): r
 }
 
 /** @param atUs the time shown, for a snapshot drawing */
-export function metadataOf(source: ExportSource, filter: ExportFilter, format: ExportFormat, atUs?: number): ExportMetadata {
+export function buildMetadata(source: ExportSource, filter: ExportFilter, format: ExportFormat, atUs?: number): ExportMetadata {
 	const { header, plan, path } = source;
 	const { branch = 0 } = filter;
 	const head = source.head(branch);

@@ -14,7 +14,7 @@ import { decode } from "../../shared/codec.ts";
 import type { ExportMetadata } from "../../shared/export-metadata.ts";
 import { NameResolver } from "../../shared/projection/named-fields.ts";
 import { InFlightMessages, type MessageEnd, type SentMessage } from "./in-flight-messages.ts";
-import { metadataOf } from "./metadata.ts";
+import { buildMetadata } from "./metadata.ts";
 import { type ExportFilter, type ExportSource, filteredEvents, type IndexedEvent } from "./source.ts";
 import { messageSpanId, messageTraceId, spanId, traceId } from "./span-ids.ts";
 
@@ -275,7 +275,7 @@ const lineStart = `{"resourceSpans":[`;
 const lineEnd = "]}\n";
 
 export function* otlpText(source: ExportSource, filter: ExportFilter): Generator<string> {
-	const writer = new OtlpWriter(source, metadataOf(source, filter, "otlp"));
+	const writer = new OtlpWriter(source, buildMetadata(source, filter, "otlp"));
 	let lineBytes = 0;
 	const withSeparator = (batch: string): string => {
 		const bytes = Buffer.byteLength(batch) + 1;

@@ -23,7 +23,7 @@ export function textOption(code: number, text: string): Option {
 	return { code, bytes: bytes.subarray(0, end) };
 }
 
-export function wordOption(code: number, value: number): Option {
+export function uint32Option(code: number, value: number): Option {
 	const bytes = Buffer.alloc(4);
 	bytes.writeUInt32LE(value >>> 0);
 	return { code, bytes };

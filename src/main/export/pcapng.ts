@@ -3,13 +3,13 @@
  * interface and arrives at another, in simulation microseconds. A lost message ends as a packet on the interface `network`, with the
  * reason in its comment. Other events are omitted.
  */
-import { type ExportMetadata, metadataAscii, metadataLine } from "../../shared/export-metadata.ts";
+import { type ExportMetadata, formatMetadataLine, serialiseMetadataAscii } from "../../shared/export-metadata.ts";
 import type { Plan } from "../../shared/plan.ts";
 import { eventText } from "../../shared/projection/event-text.ts";
 import { NameResolver } from "../../shared/projection/named-fields.ts";
 import { oneLine } from "../../shared/projection/preview.ts";
 import { InFlightMessages, type SentMessage } from "./in-flight-messages.ts";
-import { metadataOf } from "./metadata.ts";
+import { buildMetadata } from "./metadata.ts";
 import {
 	datagram,
 	enhancedPacket,
@@ -19,9 +19,9 @@ import {
 	payloadBytesMax,
 	sectionHeader,
 	textOption,
-	wordOption,
+	uint32Option,
 } from "./pcapng-blocks.ts";
-import { decodeEvent, type ExportFilter, type ExportSource, type IndexedEvent, matchesFilter, queryOf } from "./source.ts";
+import { decodeEvent, type ExportFilter, type ExportSource, type IndexedEvent, matchesFilter, toEventQuery } from "./source.ts";
 import { bodyValue, valueJson } from "./value-json.ts";
 
 const optionCodes = { comment: 1, applicationName: 4, interfaceName: 2, interfaceDescription: 3, address: 4, resolution: 9, flags: 2 } as const;
@@ -74,8 +74,8 @@ class PacketWriter {
 
 	*head(): Generator<Buffer> {
 		const { plan } = this.#source;
-		const description = `${oneLine(plan.title, titleCharsMax)}\n${metadataLine(this.#metadata)}\nTimes are simulation times. The run starts at 1970-01-01 00:00.`;
-		const metadataText = metadataAscii(this.#metadata, metadataCharsMax);
+		const description = `${oneLine(plan.title, titleCharsMax)}\n${formatMetadataLine(this.#metadata)}\nTimes are simulation times. The run starts at 1970-01-01 00:00.`;
+		const metadataText = serialiseMetadataAscii(this.#metadata, metadataCharsMax);
 		yield sectionHeader([
 			textOption(optionCodes.comment, description),
 			textOption(optionCodes.comment, metadataText),
@@ -127,7 +127,7 @@ class PacketWriter {
 		});
 		const options = [
 			textOption(optionCodes.comment, this.#comment(event, message, route)),
-			...(route.direction === 0 ? [] : [wordOption(optionCodes.flags, route.direction)]),
+			...(route.direction === 0 ? [] : [uint32Option(optionCodes.flags, route.direction)]),
 		];
 		return enhancedPacket({ interface: isKnownInterface ? route.interface : this.#networkInterface, atUs: event.atUs, bytes, options });
 	}
@@ -165,9 +165,9 @@ class PacketWriter {
 }
 
 export function* pcapngBytes(source: ExportSource, filter: ExportFilter): Generator<Uint8Array | string> {
-	const writer = new PacketWriter(source, metadataOf(source, filter, "pcapng"));
+	const writer = new PacketWriter(source, buildMetadata(source, filter, "pcapng"));
 	yield* writer.head();
-	const { fromUs: _, ...queryFromStart } = queryOf(filter); // messages sent before the range may arrive inside it
+	const { fromUs: _, ...queryFromStart } = toEventQuery(filter); // messages sent before the range may arrive inside it
 	let scannedCount = 0;
 	for (const stored of source.events(queryFromStart)) {
 		if (++scannedCount % 1_024 === 0) yield "";

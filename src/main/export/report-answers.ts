@@ -64,7 +64,7 @@ function parseQuestions(guide: string): readonly string[] {
 }
 
 /** Uses the guide stored in the session, or else the built-in guide if the lab is identical. */
-export function questionsOf(source: ExportSource): readonly string[] {
+export function readGuideQuestions(source: ExportSource): readonly string[] {
 	const guide = source.guide?.() ?? (source.labText === undefined ? "" : guideOfIdenticalLab(source.plan.labId, source.labText));
 	return parseQuestions(guide);
 }

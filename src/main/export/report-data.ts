@@ -1,7 +1,7 @@
 /** Reads the report's data from a session: snapshots, an overview and a detail timeline, check results and notes. */
 import { CheckSet } from "../../core/checks/check-set.ts";
 import { registry } from "../../os/registry.ts";
-import { storedResultOf } from "../../shared/check/result.ts";
+import { readStoredResult } from "../../shared/check/result.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { readUs, recordAtWord, recordKindWord } from "../../shared/event-record.ts";
 import type { Plan } from "../../shared/plan.ts";
@@ -9,14 +9,14 @@ import { eventText } from "../../shared/projection/event-text.ts";
 import { NameResolver } from "../../shared/projection/named-fields.ts";
 import type { RecordedCheckResult, SessionBranch, SessionNote } from "../../shared/session.ts";
 import { type ClusterSnapshot, snapshotsAt } from "./cluster-snapshots.ts";
-import { type DrawingOptions, rangeEndUs, shownNodes } from "./drawings.ts";
+import { type DrawingOptions, filteredNodes, rangeEndUs } from "./drawings.ts";
 import { MessageTable } from "./message-table.ts";
-import { type ClassifiedNotes, classifyNotes, questionsOf } from "./report-answers.ts";
+import { type ClassifiedNotes, classifyNotes, readGuideQuestions } from "./report-answers.ts";
 import { RunHistory } from "./report-history.ts";
 import { rowsMax } from "./report-html.ts";
 import { type KeyTime, selectKeyTimes, type Violation } from "./report-key-times.ts";
 import { rerunCommand } from "./rerun-command.ts";
-import { decodeEvent, type ExportFilter, type ExportSource, filteredEvents, queryOf } from "./source.ts";
+import { decodeEvent, type ExportFilter, type ExportSource, filteredEvents, toEventQuery } from "./source.ts";
 import { readTimelineData, type TimelineData } from "./timeline-data.ts";
 
 const timelineEventsMax = 1_500;
@@ -113,9 +113,9 @@ function createChecks(plan: Plan): CheckSet | null {
 }
 
 /** The earliest evidence of each failed check, in time order. */
-export function violationsOf(verdicts: readonly RecordedCheckResult[]): readonly Violation[] {
+export function findViolations(verdicts: readonly RecordedCheckResult[]): readonly Violation[] {
 	const violations = verdicts.flatMap((checkResult): readonly Violation[] => {
-		if (storedResultOf(checkResult, true) !== "failed") return [];
+		if (readStoredResult(checkResult, true) !== "failed") return [];
 		const evidence = evidenceOf(checkResult).flatMap(({ atUs, text }) =>
 			typeof atUs === "number" && Number.isSafeInteger(atUs) && atUs >= 0 ? [{ check: checkResult.id, atUs, text: String(text ?? "") }] : [],
 		);
@@ -126,7 +126,7 @@ export function violationsOf(verdicts: readonly RecordedCheckResult[]): readonly
 
 /** Time of the first evidence of a failed check, or else of the first fault. */
 function focusTimeUs(verdicts: readonly RecordedCheckResult[], { faults }: TimelineData): number | undefined {
-	const [violation] = violationsOf(verdicts);
+	const [violation] = findViolations(verdicts);
 	if (violation !== undefined) return violation.atUs;
 	return faults.find(({ kind }) => !kind.startsWith("command") && !/Booted|Restarting|asked/.test(kind))?.atUs;
 }
@@ -160,7 +160,7 @@ function* eventsFrom(source: ExportSource, filter: ExportFilter): Generator<{ re
 /** Starts at time 0 regardless of the filter, because earlier faults explain the reported range. */
 function* readHistory(source: ExportSource, filter: ExportFilter): Generator<"", RunHistory> {
 	const history = new RunHistory(source.plan);
-	const { fromUs: _, ...queryFromStart } = queryOf(filter);
+	const { fromUs: _, ...queryFromStart } = toEventQuery(filter);
 	let scannedCount = 0;
 	for (const stored of source.events(queryFromStart)) {
 		if (++scannedCount % 1_024 === 0) yield "";
@@ -191,18 +191,18 @@ export function* readReportData(source: ExportSource, filter: ExportFilter, opti
 		else messages.add(event);
 	}
 	const notes = yield* readPinnedNotes(source, branch.branch);
-	const questions = questionsOf(source);
+	const questions = readGuideQuestions(source);
 	const history = yield* readHistory(source, filter);
 	const { keyTimes, undrawnCount } = selectKeyTimes({
 		history,
-		violations: violationsOf(verdicts),
+		violations: findViolations(verdicts),
 		nodeCount: source.plan.nodes.length,
 		filter,
 		endUs: atUs,
 		options,
 	});
 	const snapshots = yield* snapshotsAt(source, { branch: branch.branch, timesUs: keyTimes.map((keyTime) => keyTime.atUs) });
-	const lanes = selectLaneNodes(shownNodes(source, filter), snapshots.at(-1) as ClusterSnapshot);
+	const lanes = selectLaneNodes(filteredNodes(source, filter), snapshots.at(-1) as ClusterSnapshot);
 	const overview = yield* readTimelineData(source, { filter, nodes: lanes, eventsMax: timelineEventsMax, buckets: 300 });
 	return {
 		source,

@@ -7,11 +7,11 @@ import { timelineSvg } from "../../shared/drawing/timeline/timeline-svg.ts";
 import { topologySvg } from "../../shared/drawing/topology/topology-svg.ts";
 import { formatTime } from "../../shared/projection/event-text.ts";
 import { formatCount } from "../../shared/units.ts";
-import { type DrawingOptions, headingOf, shownNodes } from "./drawings.ts";
+import { buildHeading, type DrawingOptions, filteredNodes } from "./drawings.ts";
 import { layOutNodes } from "./node-layout.ts";
 import type { ReportData } from "./report-data.ts";
-import { captioned, elementOf, figure, section, text } from "./report-html.ts";
-import { seriesOf } from "./series.ts";
+import { captioned, figure, htmlElement, section, text } from "./report-html.ts";
+import { computeSeries } from "./series.ts";
 import type { TimelineData } from "./timeline-data.ts";
 
 const chartPoints = 120;
@@ -34,7 +34,7 @@ function timelineFigure(data: ReportData, timeline: TimelineData, id: string): s
 		clocks: null,
 		shownUs: null,
 		pins,
-		heading: headingOf(source, range),
+		heading: buildHeading(source, range),
 		palette: pagePalette,
 		widthPx: 1_180,
 		isInline: true,
@@ -42,7 +42,7 @@ function timelineFigure(data: ReportData, timeline: TimelineData, id: string): s
 	});
 }
 
-export async function drawings(data: ReportData, options: DrawingOptions): Promise<string> {
+export async function drawingSections(data: ReportData, options: DrawingOptions): Promise<string> {
 	const { overview, focus } = data;
 	return [await snapshotFigures(data, options), timelinesSection(data, overview, focus)].join("\n");
 }
@@ -51,7 +51,7 @@ export async function drawings(data: ReportData, options: DrawingOptions): Promi
 async function snapshotFigures({ source, keySnapshots, undrawnFaultCount }: ReportData, options: DrawingOptions): Promise<string> {
 	const positions = await layOutNodes(source.plan, options.positions);
 	const figures = keySnapshots.map(({ atUs, title, description, snapshot }, i) => {
-		const heading = headingOf(source, drawingLabels.at(formatTime(atUs)));
+		const heading = buildHeading(source, drawingLabels.at(formatTime(atUs)));
 		const svg = topologySvg({ ...snapshot, plan: source.plan, positions, heading, palette: pagePalette, isInline: true, id: `moment-${i + 1}` });
 		return captioned(
 			svg,
@@ -59,7 +59,7 @@ async function snapshotFigures({ source, keySnapshots, undrawnFaultCount }: Repo
 		);
 	});
 	const omissionNote =
-		undrawnFaultCount === 0 ? "" : elementOf("p", `${formatCount(undrawnFaultCount, "more fault")} without a drawing: see “What happened”.`, "shows");
+		undrawnFaultCount === 0 ? "" : htmlElement("p", `${formatCount(undrawnFaultCount, "more fault")} without a drawing: see “What happened”.`, "shows");
 	return section(
 		"The cluster over time",
 		`<div class="moments${figures.length === 1 || source.plan.nodes.length > sideBySideNodesMax ? " one" : ""}">${figures.join("\n")}</div>`,
@@ -71,7 +71,7 @@ function timelinesSection(data: ReportData, overview: TimelineData, focus: Timel
 	// Lanes have a fixed height, so a tall timeline may get its own printed page.
 	const { lanes, source, filter } = data;
 	const className = lanes.length > tallTimelineLanes ? "tall" : "";
-	const { length: nodeCount } = shownNodes(source, filter);
+	const { length: nodeCount } = filteredNodes(source, filter);
 	const laneNote = lanes.length === nodeCount ? "" : ` ${lanes.length} of ${nodeCount} nodes are shown: those that crashed, and the busiest.`;
 	return section(
 		"Events and messages",
@@ -88,10 +88,10 @@ const toFloats = (bytes: Uint8Array): Float32Array => new Float32Array(bytes.sli
 const formatPercent = (value: number): string => `${Math.round(value * 1_000) / 10}%`;
 const formatNumber = (value: number): string => String(Math.round(value * 100) / 100);
 
-export function charts({ source, filter, branch, overview }: ReportData): string {
+export function chartsSection({ source, filter, branch, overview }: ReportData): string {
 	const { fromUs, toUs } = overview;
-	const nodes = shownNodes(source, filter);
-	const series = seriesOf({ session: source, branch: branch.branch, eventCount: branch.head.eventCount }, { fromUs, toUs, points: chartPoints, nodes });
+	const nodes = filteredNodes(source, filter);
+	const series = computeSeries({ session: source, branch: branch.branch, eventCount: branch.head.eventCount }, { fromUs, toUs, points: chartPoints, nodes });
 	const loads = toFloats(series.utilisation);
 	const lines = series.nodes
 		.map((node, lane) => ({ name: source.plan.nodes[node]?.name ?? `#${node}`, values: loads.subarray(lane * chartPoints, (lane + 1) * chartPoints) }))

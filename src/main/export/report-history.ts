@@ -73,12 +73,12 @@ export class RunHistory {
 		else this.#addEffect(event);
 	}
 
-	get lines(): readonly HistoryEntry[] {
+	get entries(): readonly HistoryEntry[] {
 		return this.#entries;
 	}
 
 	/** Number of entries beyond the limit. */
-	get left(): number {
+	get omittedCount(): number {
 		return this.#omittedCount;
 	}
 

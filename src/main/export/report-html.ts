@@ -6,7 +6,7 @@ import { closeBidiControls } from "./well-formed.ts";
 /** Row limit of tables and lists. */
 export const rowsMax = 500;
 
-export function elementOf(name: string, content: string, className = ""): string {
+export function htmlElement(name: string, content: string, className = ""): string {
 	return `<${name}${className === "" ? "" : ` class="${className}"`}>${content}</${name}>`;
 }
 
@@ -19,9 +19,9 @@ export function section(title: string, ...content: readonly string[]): string {
 }
 
 export function table(columns: readonly { readonly name: string; readonly isNumber?: boolean }[], rows: readonly string[], emptyText: string): string {
-	if (rows.length === 0) return elementOf("p", text(emptyText), "shows");
+	if (rows.length === 0) return htmlElement("p", text(emptyText), "shows");
 	const cells = columns.map(({ name, isNumber }) => `<th scope="col"${isNumber === true ? ' class="number"' : ""}>${text(name)}</th>`).join("");
-	const omissionNote = rows.length > rowsMax ? elementOf("p", `${rows.length - rowsMax} more rows are in the session.`, "shows") : "";
+	const omissionNote = rows.length > rowsMax ? htmlElement("p", `${rows.length - rowsMax} more rows are in the session.`, "shows") : "";
 	return `<div class="wide"><table><thead><tr>${cells}</tr></thead><tbody>\n${rows.slice(0, rowsMax).join("\n")}\n</tbody></table></div>${omissionNote}`;
 }
 
@@ -31,5 +31,5 @@ export function figure(svg: string, caption: string, className = ""): string {
 
 /** @param caption already escaped */
 export function captioned(svg: string, caption: string, className = ""): string {
-	return elementOf("figure", `${svg}<figcaption>${caption}</figcaption>`, className);
+	return htmlElement("figure", `${svg}<figcaption>${caption}</figcaption>`, className);
 }

@@ -7,32 +7,32 @@ import { createHash } from "node:crypto";
 import { basename } from "node:path";
 import { toHex } from "../../core/digest.ts";
 import { checkDescription } from "../../shared/check/check.ts";
-import { type CheckResult, checkStatusLabels, checkStatusOf, storedResultOf } from "../../shared/check/result.ts";
+import { type CheckResult, checkStatusLabels, checkStatusOf, readStoredResult } from "../../shared/check/result.ts";
 import { branchLabel, branchOriginLabel, nodeStatusLabels } from "../../shared/common-labels.ts";
 import { shortDuration } from "../../shared/drawing/time-scale.ts";
-import { metadataAscii } from "../../shared/export-metadata.ts";
+import { serialiseMetadataAscii } from "../../shared/export-metadata.ts";
 import { dropText, formatTime } from "../../shared/projection/event-text.ts";
 import type { RecordedCheckResult } from "../../shared/session.ts";
-import { shellWords } from "../../shared/shell-words.ts";
+import { joinShellWords } from "../../shared/shell-words.ts";
 import { formatThousands } from "../../shared/units.ts";
-import { type DrawingOptions, headingOf } from "./drawings.ts";
+import { buildHeading, type DrawingOptions } from "./drawings.ts";
 import type { MessageTable } from "./message-table.ts";
-import { describeOmissions, metadataOf } from "./metadata.ts";
-import { evidenceOf, type PinnedNote, type ReportData, readReportData, violationsOf } from "./report-data.ts";
-import { charts, drawings } from "./report-figures.ts";
+import { buildMetadata, describeOmissions } from "./metadata.ts";
+import { evidenceOf, findViolations, type PinnedNote, type ReportData, readReportData } from "./report-data.ts";
+import { chartsSection, drawingSections } from "./report-figures.ts";
 import { joinWithAnd } from "./report-history.ts";
-import { elementOf, section, table, text, timeCell } from "./report-html.ts";
+import { htmlElement, section, table, text, timeCell } from "./report-html.ts";
 import { reportStyle } from "./report-style.ts";
 import type { ExportFilter, ExportSource } from "./source.ts";
 
 function checkSummaryLine(verdicts: readonly RecordedCheckResult[], isFinished: boolean): string {
-	if (!isFinished) return elementOf("p", "The run is not finished. This report shows it up to its latest saved event.", "verdict open");
-	if (verdicts.length === 0) return elementOf("p", "This lab has no checks.", "verdict open");
-	const countResults = (result: CheckResult): number => verdicts.filter((checkResult) => storedResultOf(checkResult, true) === result).length;
+	if (!isFinished) return htmlElement("p", "The run is not finished. This report shows it up to its latest saved event.", "verdict open");
+	if (verdicts.length === 0) return htmlElement("p", "This lab has no checks.", "verdict open");
+	const countResults = (result: CheckResult): number => verdicts.filter((checkResult) => readStoredResult(checkResult, true) === result).length;
 	const [failedCount, undecidedCount] = [countResults("failed"), countResults("undecided")];
-	if (failedCount > 0) return elementOf("p", `${resultMarks.failed} ${failedCount} of ${verdicts.length} checks failed`, "verdict bad");
-	if (undecidedCount > 0) return elementOf("p", `${resultMarks.undecided} ${undecidedCount} of ${verdicts.length} checks not decided`, "verdict undecided");
-	return elementOf("p", `${resultMarks.passed} All ${verdicts.length} checks passed`, "verdict good");
+	if (failedCount > 0) return htmlElement("p", `${resultMarks.failed} ${failedCount} of ${verdicts.length} checks failed`, "verdict bad");
+	if (undecidedCount > 0) return htmlElement("p", `${resultMarks.undecided} ${undecidedCount} of ${verdicts.length} checks not decided`, "verdict undecided");
+	return htmlElement("p", `${resultMarks.passed} All ${verdicts.length} checks passed`, "verdict good");
 }
 
 const resultMarks = { passed: "✓", failed: "✗", undecided: "?" } as const;
@@ -40,7 +40,7 @@ const resultClasses = { passed: "good", failed: "bad", undecided: "undecided" } 
 
 function runDetailsList({ source, branch, atUs, filter }: ReportData): string {
 	const { plan, header } = source;
-	const { session } = metadataOf(source, filter, "html");
+	const { session } = buildMetadata(source, filter, "html");
 	const parameters = Object.entries(plan.parameters).map(([name, value]) => `${name} = ${String(value)}`);
 	const details: readonly (readonly [string, string])[] = [
 		["Lab", `${header.labId}, version ${header.labVersion}`],
@@ -65,7 +65,7 @@ function runDetailsList({ source, branch, atUs, filter }: ReportData): string {
 /** @param isFinished whether the run has ended; results are provisional until then */
 function checkCard(checkResult: RecordedCheckResult, description: string, isFinished: boolean): string {
 	const { id, expression, observed, reason } = checkResult;
-	const result = storedResultOf(checkResult, isFinished);
+	const result = readStoredResult(checkResult, isFinished);
 	const checkStatus = checkStatusOf({ result, final: checkResult.final === true }, isFinished);
 	const observation = checkStatus === "undecided" && reason ? `Not decided because: ${reason}` : observed === undefined ? "" : `Observed: ${observed}`;
 	const evidence = evidenceOf(checkResult).map(({ index, atUs, text: content }) => {
@@ -75,12 +75,12 @@ function checkCard(checkResult: RecordedCheckResult, description: string, isFini
 	const head = `<h3><span class="mark">${resultMarks[result]} ${checkStatusLabels[checkStatus]}</span>${text(description || id)}</h3>`;
 	const list = evidence.length === 0 ? "" : `<ul>${evidence.join("")}</ul>`;
 	const rule = [description === "" ? undefined : id, expression].filter((part) => part !== undefined).join(": ");
-	return `<div class="check ${resultClasses[result]}">${head}${elementOf("p", text(observation))}${list}<p><code>${text(rule)}</code></p></div>`;
+	return `<div class="check ${resultClasses[result]}">${head}${htmlElement("p", text(observation))}${list}<p><code>${text(rule)}</code></p></div>`;
 }
 
 function checksSection({ source, branch, verdicts }: ReportData): string {
 	const cards = verdicts.map((checkResult) => checkCard(checkResult, checkDescription(checkResult.id, source.plan.checks), branch.head.finished));
-	return section("Checks", ...(cards.length === 0 ? [elementOf("p", "No results.", "shows")] : cards));
+	return section("Checks", ...(cards.length === 0 ? [htmlElement("p", "No results.", "shows")] : cards));
 }
 
 const reasonsMax = 5;
@@ -92,12 +92,12 @@ function leadParagraph({ source, history, verdicts, messages }: ReportData): str
 	const traffic = `${source.plan.nodes.length} nodes sent ${formatThousands(sumColumn(messages, "sent"))} messages; ${lostCount === 0 ? "none" : formatThousands(lostCount)} ${lostCount === 1 ? "was" : "were"} lost.`;
 	const { faults } = history;
 	const faultSummary = faults.length === 0 ? "There were no faults." : `Faults: ${joinWithAnd(faults)}.`;
-	const [violation] = violationsOf(verdicts);
+	const [violation] = findViolations(verdicts);
 	const failureSummary =
 		violation === undefined
 			? ""
 			: ` First failed check, at ${formatTime(violation.atUs)}: “${checkDescription(violation.check, source.plan.checks) || violation.check}”`;
-	return elementOf("p", text(`${traffic} ${faultSummary}${failureSummary}`), "lead");
+	return htmlElement("p", text(`${traffic} ${faultSummary}${failureSummary}`), "lead");
 }
 
 interface Row {
@@ -108,27 +108,27 @@ interface Row {
 /** Commands, faults and failed checks, in time order. */
 function historySection(data: ReportData): string {
 	const { history, verdicts, atUs: endUs } = data;
-	const historyRows = history.lines.map(({ atUs, command, origin, sentences }): Row => {
+	const historyRows = history.entries.map(({ atUs, command, origin, sentences }): Row => {
 		const line = command === "" ? "" : `<code>${text(command)}</code>`;
-		const paragraphs = sentences.map((sentence) => elementOf("p", text(sentence)));
+		const paragraphs = sentences.map((sentence) => htmlElement("p", text(sentence)));
 		return { atUs, cells: `<td class="story">${line}${paragraphs.join("")}</td><td>${text(originLabels[origin] ?? origin)}</td>` };
 	});
-	const violationRows = violationsOf(verdicts)
+	const violationRows = findViolations(verdicts)
 		.filter(({ atUs }) => atUs <= endUs)
 		.map(({ atUs, check, text: evidence }): Row => {
 			const mark = `<p><span class="mark">✗</span>${text(check)} failed: ${text(evidence)}</p>`;
 			return { atUs, cells: `<td class="story bad">${mark}</td><td>check</td>` };
 		});
 	const rows = [...historyRows, ...violationRows].sort((a, b) => a.atUs - b.atUs).map(({ atUs, cells }) => `<tr>${timeCell(atUs)}${cells}</tr>`);
-	const omissionNote = history.left === 0 ? "" : elementOf("p", `${history.left} more lines are in the session.`, "shows");
+	const omissionNote = history.omittedCount === 0 ? "" : htmlElement("p", `${history.omittedCount} more lines are in the session.`, "shows");
 	const head = [{ name: "Time" }, { name: "What happened" }, { name: "Source" }];
 	return section("What happened", leadParagraph(data), table(head, rows, "There were no commands and no faults."), omissionNote);
 }
 
 /** Describes the event that a note is pinned to. */
 function describePinnedEvent({ event, eventIndex }: PinnedNote): string {
-	if (event !== null) return elementOf("p", `<span class="mono">${formatTime(event.atUs)}</span> ${text(event.text)} (event ${eventIndex})`, "shows");
-	return eventIndex < 0 ? "" : elementOf("p", `about event ${eventIndex}`, "shows");
+	if (event !== null) return htmlElement("p", `<span class="mono">${formatTime(event.atUs)}</span> ${text(event.text)} (event ${eventIndex})`, "shows");
+	return eventIndex < 0 ? "" : htmlElement("p", `about event ${eventIndex}`, "shows");
 }
 
 function notesSection({ notes: allNotes, classifiedNotes: { remarks } }: ReportData): string {
@@ -141,14 +141,14 @@ function notesSection({ notes: allNotes, classifiedNotes: { remarks } }: ReportD
 
 /** Renders a guide question. Inline code is the only Markdown that is supported. */
 function questionHtml(question: string | undefined): string {
-	return question === undefined ? "" : elementOf("p", text(question).replace(/`([^`]+)`/g, "<code>$1</code>"), "asked");
+	return question === undefined ? "" : htmlElement("p", text(question).replace(/`([^`]+)`/g, "<code>$1</code>"), "asked");
 }
 
 function answersSection({ notes: allNotes, questions, classifiedNotes }: ReportData): string {
 	if (classifiedNotes.answers.length === 0) return "";
 	const cards = classifiedNotes.answers.map(({ question, text: content, note }) => {
 		const head = `<h3>Question ${question}${note === null ? "" : ` <span class="shows">(note ${allNotes.indexOf(note) + 1})</span>`}</h3>`;
-		const answer = note === null ? elementOf("p", "No answer.", "shows") : `<p class="lines">${text(content)}</p>${describePinnedEvent(note)}`;
+		const answer = note === null ? htmlElement("p", "No answer.", "shows") : `<p class="lines">${text(content)}</p>${describePinnedEvent(note)}`;
 		return `<div class="note${note === null ? " missing" : ""}">${head}${questionHtml(questions[question - 1])}${answer}</div>`;
 	});
 	return section("Answers", ...cards);
@@ -156,7 +156,7 @@ function answersSection({ notes: allNotes, questions, classifiedNotes }: ReportD
 
 /** Without an author, the printed page has a blank line for the name. */
 function byLine({ classifiedNotes: { by } }: ReportData): string {
-	return by === "" ? elementOf("p", "Name", "blank") : `<p class="by">Handed in by <strong><bdi>${text(by)}</bdi></strong></p>`;
+	return by === "" ? htmlElement("p", "Name", "blank") : `<p class="by">Handed in by <strong><bdi>${text(by)}</bdi></strong></p>`;
 }
 
 function statisticsSection({ source, messages, finalSnapshot: { view } }: ReportData): string {
@@ -187,19 +187,19 @@ function statisticsSection({ source, messages, finalSnapshot: { view } }: Report
 }
 
 function verificationSection({ source, branch, rerunCommandLine }: ReportData): string {
-	const file = shellWords([source.path === undefined ? "SESSION.quorate" : basename(source.path)]);
+	const file = joinShellWords([source.path === undefined ? "SESSION.quorate" : basename(source.path)]);
 	const branchNumber = branch.branch;
 	return section(
 		"How to verify this report",
-		elementOf("p", "This report was made from a session file. With that file, Quorate can repeat the run and compare every event:"),
+		htmlElement("p", "This report was made from a session file. With that file, Quorate can repeat the run and compare every event:"),
 		`<pre>${text(`quorate verify ${file}\nquorate info ${file}`)}</pre>`,
-		elementOf(
+		htmlElement(
 			"p",
 			`The first command repeats the run. The second one shows the digest, which must be the same as in this report: ${toHex(branch.head.digest).slice(0, 12)}… for ${branchLabel(branchNumber)}. In the window, open the file and select “Verify”.`,
 		),
 		...(rerunCommandLine === null
-			? [elementOf("p", "This run cannot be repeated without the session file.", "shows")]
-			: [elementOf("p", "Without the file, this command gives the same run with the same digest:"), `<pre>${text(rerunCommandLine)}</pre>`]),
+			? [htmlElement("p", "This run cannot be repeated without the session file.", "shows")]
+			: [htmlElement("p", "Without the file, this command gives the same run with the same digest:"), `<pre>${text(rerunCommandLine)}</pre>`]),
 	);
 }
 
@@ -208,7 +208,7 @@ function damageLine({ source }: ReportData): string {
 	const damage = source.damage ?? null;
 	if (damage === null) return "";
 	const reasons = damage.reasons.slice(0, reasonsMax).join("; ");
-	return elementOf("p", text(`⚠ The session file is damaged (${reasons}). This report uses only the undamaged part, without notes.`), "damage");
+	return htmlElement("p", text(`⚠ The session file is damaged (${reasons}). This report uses only the undamaged part, without notes.`), "damage");
 }
 
 function sumColumn({ rows }: MessageTable, column: "sent" | "delivered" | "lost"): number {
@@ -239,7 +239,7 @@ export async function* reportPage(source: ExportSource, filter: ExportFilter, op
 	const { plan, header } = source;
 	const { by } = data.classifiedNotes;
 	const title = plan.title.trim() === "" ? "A run" : plan.title;
-	const { details } = headingOf(source, shortDuration(data.branch.head.untilUs));
+	const { details } = buildHeading(source, shortDuration(data.branch.head.untilUs));
 	yield `<!DOCTYPE html>
 <html lang="en">
 <head>
@@ -247,7 +247,7 @@ export async function* reportPage(source: ExportSource, filter: ExportFilter, op
 <meta http-equiv="Content-Security-Policy" content="${text(contentSecurityPolicy())}">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="generator" content="Quorate, engine ${header.engineVersion}">
-<meta name="quorate" content="${text(metadataAscii(metadataOf(source, filter, "html")))}">
+<meta name="quorate" content="${text(serialiseMetadataAscii(buildMetadata(source, filter, "html")))}">
 <title>${text(`${title}: a run of ${header.labId}${by === "" ? "" : ` by ${by}`}`)}</title>
 <style>${reportStyle}</style>
 </head>
@@ -266,10 +266,10 @@ ${summaryTiles(data)}
 	yield checksSection(data);
 	yield notesSection(data);
 	yield historySection(data);
-	yield await drawings(data, options);
-	yield charts(data);
+	yield await drawingSections(data, options);
+	yield chartsSection(data);
 	yield statisticsSection(data);
-	yield elementOf("div", verificationSection(data), "together");
+	yield htmlElement("div", verificationSection(data), "together");
 	yield `
 </main>
 <footer><p>Made by Quorate from a saved run. Times are simulation times.</p></footer>

@@ -5,7 +5,7 @@
 import { canonicalJson } from "../../shared/canonical-json.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import type { LabOverrides } from "../../shared/lab/compile.ts";
-import { shellWords } from "../../shared/shell-words.ts";
+import { joinShellWords } from "../../shared/shell-words.ts";
 import { formatDurationUs } from "../../shared/units.ts";
 import { labIds, readLab } from "../run/lab-catalog.ts";
 import { compileLabText, recoverOverrides } from "../run/recover-overrides.ts";
@@ -18,7 +18,7 @@ export function rerunCommand(source: ExportSource, branch: number): string | nul
 	return nullOnError(() => {
 		if (!labIds().includes(plan.labId) || readLab(plan.labId).text !== labText) return null;
 		const setup = recoverOverrides(plan, labText);
-		return canonicalJson(compileLabText(labText, setup)) === canonicalJson(plan) ? shellWords(commandArguments(plan.labId, header.seed, setup)) : null;
+		return canonicalJson(compileLabText(labText, setup)) === canonicalJson(plan) ? joinShellWords(commandArguments(plan.labId, header.seed, setup)) : null;
 	});
 }
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { MemoryLog } from "../../../test/support/memory-log.ts";
 import { kindId } from "../../shared/event-record.ts";
-import { seriesOf } from "./series.ts";
+import { computeSeries } from "./series.ts";
 
 const second = 1_000_000;
 const toFloats = (bytes: Uint8Array): Float32Array => new Float32Array(bytes.slice().buffer);
@@ -10,7 +10,7 @@ describe("load and latency over time", () => {
 	const log = new MemoryLog("front-door", { untilUs: 4 * second });
 	const points = 40;
 	const range = { fromUs: 0, toUs: 4 * second - 1, points, nodes: null };
-	const full = seriesOf(log.open(), range);
+	const full = computeSeries(log.open(), range);
 
 	test("each delivery is counted once, in its time bucket", () => {
 		const delivered = log.events.filter(({ words, start }) => words[start] === kindId("messageDelivered"));
@@ -25,7 +25,7 @@ describe("load and latency over time", () => {
 
 	test("a partial log reports its end time, and its complete buckets match the full log", () => {
 		const halfEventCount = log.events.findIndex(({ index }) => log.atUs(index) > 2_050_000);
-		const partial = seriesOf(log.open(halfEventCount), range);
+		const partial = computeSeries(log.open(halfEventCount), range);
 		expect(partial.reachUs).toBe(log.atUs(halfEventCount - 1));
 		const completeBuckets = Math.floor((partial.reachUs + 1) / partial.stepUs);
 		expect(completeBuckets).toBe(20);

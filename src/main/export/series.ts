@@ -87,7 +87,7 @@ interface Grid {
 const bytesOf = (values: Float32Array): Uint8Array => new Uint8Array(values.buffer);
 
 /** The last points may lie beyond the end of the log. Callers must not draw points after `reachUs`. */
-export function seriesOf(log: SeriesLog, range: SeriesRange): CallReply<"log.series"> {
+export function computeSeries(log: SeriesLog, range: SeriesRange): CallReply<"log.series"> {
 	const fold = new SeriesFold(log.session.plan, range);
 	const { fromUs, toUs } = range;
 	for (const event of log.session.events({ branch: log.branch, fromUs, toUs, toIndex: log.eventCount - 1 })) fold.add(event);

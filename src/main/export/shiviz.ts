@@ -8,11 +8,11 @@
  * @source Beschastnikh et al., ShiViz log format
  */
 
-import { metadataLine } from "../../shared/export-metadata.ts";
+import { formatMetadataLine } from "../../shared/export-metadata.ts";
 import type { Plan } from "../../shared/plan.ts";
 import { eventText } from "../../shared/projection/event-text.ts";
-import { metadataOf } from "./metadata.ts";
-import { decodeEvent, type ExportFilter, type ExportSource, matchesFilter, queryOf, secondsText } from "./source.ts";
+import { buildMetadata } from "./metadata.ts";
+import { decodeEvent, type ExportFilter, type ExportSource, matchesFilter, secondsText, toEventQuery } from "./source.ts";
 import { VectorClocks } from "./vector-clocks.ts";
 
 /** `at` and `kind` become searchable fields. The group order matches the default expression, which ShiViz applies to pasted logs. */
@@ -44,10 +44,10 @@ function clockText(clock: Int32Array, names: readonly string[]): string {
 export function* shivizText(source: ExportSource, filter: ExportFilter): Generator<string> {
 	const names = hostNames(source.plan);
 	const clocks = new VectorClocks(source.plan.nodes.length);
-	let pendingHeader = `${shivizParser}\n${shivizDelimiter}\n=== ${metadataLine(metadataOf(source, filter, "shiviz"))} ===\n`;
+	let pendingHeader = `${shivizParser}\n${shivizDelimiter}\n=== ${formatMetadataLine(buildMetadata(source, filter, "shiviz"))} ===\n`;
 	// Only visible events count, so all clocks are zero before the range, including those of messages sent earlier.
 	let scannedCount = 0;
-	for (const stored of source.events(queryOf(filter))) {
+	for (const stored of source.events(toEventQuery(filter))) {
 		if (++scannedCount % 1_024 === 0) yield "";
 		const event = decodeEvent(stored);
 		const isVisible = matchesFilter(stored, filter, source.plan);

@@ -65,7 +65,7 @@ const yieldIntervalEvents = 1_024;
  */
 export function* filteredEvents(source: ExportSource, filter: ExportFilter): Generator<IndexedEvent | null> {
 	let scannedCount = 0;
-	for (const stored of source.events(queryOf(filter))) {
+	for (const stored of source.events(toEventQuery(filter))) {
 		if (++scannedCount % yieldIntervalEvents === 0) yield null;
 		if (matchesFilter(stored, filter, source.plan)) yield decodeEvent(stored);
 	}
@@ -75,7 +75,7 @@ export function* filteredEvents(source: ExportSource, filter: ExportFilter): Gen
 export type Piece = string | Uint8Array;
 
 /** The part of a filter that the session reader applies. */
-export function queryOf({ branch, fromUs, toUs }: ExportFilter): EventQuery {
+export function toEventQuery({ branch, fromUs, toUs }: ExportFilter): EventQuery {
 	return { ...(branch === undefined ? {} : { branch }), ...(fromUs === undefined ? {} : { fromUs }), ...(toUs === undefined ? {} : { toUs }) };
 }
 

@@ -4,7 +4,7 @@ import type { DiagramArrow, DiagramDensity, DiagramEvent, DiagramFault } from ".
 import { readUs, recordAtWord, recordNodeWord } from "../../shared/event-record.ts";
 import { eventKindById, eventSchema } from "../../shared/event-schema.ts";
 import { InFlightMessages } from "./in-flight-messages.ts";
-import { decodeEvent, type ExportFilter, type ExportSource, type IndexedEvent, matchesFilter, queryOf } from "./source.ts";
+import { decodeEvent, type ExportFilter, type ExportSource, type IndexedEvent, matchesFilter, toEventQuery } from "./source.ts";
 
 export interface TimelineData {
 	readonly fromUs: number;
@@ -44,7 +44,7 @@ export function* readTimelineData(source: ExportSource, { filter, nodes, eventsM
 	const visibleSends = new Set<string>();
 	let isOverLimit = false;
 	let scannedCount = 0;
-	const { fromUs: _, toUs: __, ...queryFromStart } = queryOf(filter); // includes faults and sends before the range
+	const { fromUs: _, toUs: __, ...queryFromStart } = toEventQuery(filter); // includes faults and sends before the range
 	for (const stored of source.events(queryFromStart)) {
 		if (++scannedCount % 1_024 === 0) yield "";
 		const atUs = readUs(stored.words, stored.start + recordAtWord);

@@ -11,7 +11,7 @@ import type { Plan } from "../../shared/plan.ts";
 import { eventText } from "../../shared/projection/event-text.ts";
 import { NameResolver } from "../../shared/projection/named-fields.ts";
 import { Lanes } from "./lanes.ts";
-import { metadataOf } from "./metadata.ts";
+import { buildMetadata } from "./metadata.ts";
 import { type ExportFilter, type ExportSource, filteredEvents, type IndexedEvent } from "./source.ts";
 
 /** Common fields of metadata events. Viewers require a category and a timestamp on every event. */
@@ -93,7 +93,7 @@ class TraceWriter {
 			}
 			case "spanStarted": {
 				const track = this.#track(node);
-				track.open.set(numberField("spanSequence"), { lane: track.spans.enter(atUs), name: this.#fieldText("name", event), startedUs: atUs });
+				track.open.set(numberField("spanSequence"), { lane: track.spans.acquire(atUs), name: this.#fieldText("name", event), startedUs: atUs });
 				return;
 			}
 			case "spanFinished":
@@ -120,7 +120,7 @@ class TraceWriter {
 		// The span may have started before the exported range.
 		const lane = span?.lane ?? spans.assign(startedUs, atUs);
 		open.delete(sequence);
-		spans.leave(lane, atUs);
+		spans.release(lane, atUs);
 		const args = { status: fields.status, text: eventText(event, this.#plan) };
 		this.#writeSlice(node, firstSpanThread + lane, `spans ${lane + 1}`, this.#fieldText("name", event), span?.startedUs ?? startedUs, atUs, args);
 	}
@@ -129,7 +129,7 @@ class TraceWriter {
 	#abortSpans(node: number, atUs: number): void {
 		const { open, spans } = this.#track(node);
 		for (const { lane, name, startedUs } of open.values()) {
-			spans.leave(lane, atUs);
+			spans.release(lane, atUs);
 			this.#writeSlice(node, firstSpanThread + lane, `spans ${lane + 1}`, name, startedUs, atUs, { unfinished: true });
 		}
 		open.clear();
@@ -209,7 +209,7 @@ function arrowId(from: number, sequence: number, copy: number): string {
 
 export function* traceText(source: ExportSource, filter: ExportFilter): Generator<string> {
 	const writer = new TraceWriter(source.plan);
-	yield `{"displayTimeUnit":"ms","otherData":${JSON.stringify(metadataOf(source, filter, "trace"))},"traceEvents":[`;
+	yield `{"displayTimeUnit":"ms","otherData":${JSON.stringify(buildMetadata(source, filter, "trace"))},"traceEvents":[`;
 	let separator = "\n";
 	const joinLines = (lines: readonly string[]): string => {
 		let text = "";

@@ -3,7 +3,7 @@ import type { CallName, CallReply, CallRequest } from "../../shared/contract/cal
 import { QuorateError } from "../../shared/errors.ts";
 import { foldLog } from "../../shared/lesson/lesson-work.ts";
 import type { WorkPool } from "../assignment/work-pool.ts";
-import { assignedLessons } from "./assignments.ts";
+import { loadAssignedLessons } from "./assignments.ts";
 import type { CallHandlers } from "./call-handlers.ts";
 import { type MarkingCallsDependencies, markingCalls } from "./marking-calls.ts";
 import type { Runs } from "./runs.ts";
@@ -21,7 +21,7 @@ export function assignmentCalls(dependencies: AssignmentCallsDependencies): Call
 	return {
 		"assignments.handIn": (request) => createHandIn(dependencies, request),
 		"assignments.questions": async ({ lessons }) => ({
-			lessons: (await fileReader.query("questions", { lessons: assignedLessons(lessons) })) as CallReply<"assignments.questions">["lessons"],
+			lessons: (await fileReader.query("questions", { lessons: loadAssignedLessons(lessons) })) as CallReply<"assignments.questions">["lessons"],
 		}),
 		"assignments.make": (request, connection) => assignments.make(request, (done, total) => connection.push("making", { done, total })),
 		...markingCalls(dependencies),

@@ -20,7 +20,7 @@ type FileView = CallReply<"marking.download">["file"];
 const toFileView = ({ ticket, name, bytes }: Download): FileView => ({ ticket, name, bytes });
 
 /** @throws QuorateError `lab-not-found` */
-export function assignedLessons(lessons: CallRequest<"assignments.make">["lessons"]): readonly AssignedLesson[] {
+export function loadAssignedLessons(lessons: CallRequest<"assignments.make">["lessons"]): readonly AssignedLesson[] {
 	return lessons.map(({ lesson, text, labFiles, questions }) => {
 		const isOpen = text === null;
 		if (isOpen && !lessonIds().includes(lesson)) throw new QuorateError("lab-not-found", `Lesson not found: "${lesson}"`);
@@ -66,7 +66,7 @@ export class Assignments {
 
 	/** @throws QuorateError `usage`, `lab-invalid`, `too-busy` */
 	async make({ title, lessons, seeds, points }: CallRequest<"assignments.make">, onProgress: ProgressListener): Promise<CallReply<"assignments.make">> {
-		const assigned = assignedLessons(lessons);
+		const assigned = loadAssignedLessons(lessons);
 		const key = await this.#withPool((pool) =>
 			makeAssignment(
 				{ title, lessons: assigned, seeds, points },

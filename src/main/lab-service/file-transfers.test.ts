@@ -26,7 +26,7 @@ describe("an upload", () => {
 		const controller = new AbortController();
 		const uploadPromise = files.begin(owner, fileInfo, controller.signal);
 		controller.abort();
-		await files.abandon(owner);
+		await files.abortAllOf(owner);
 		await expect(uploadPromise).rejects.toMatchObject({ code: "cancelled" });
 		expect([files.resourceCounts.uploads, readdirSync(folder)]).toEqual([0, []]);
 	});
@@ -37,7 +37,7 @@ describe("an upload", () => {
 			...["started", "started", "started", "started"],
 			...["too-busy", "too-busy"],
 		]);
-		await files.abandon(owner);
+		await files.abortAllOf(owner);
 		expect([files.resourceCounts.uploads, readdirSync(folder)]).toEqual([0, []]);
 		await files.begin(owner, fileInfo);
 	});

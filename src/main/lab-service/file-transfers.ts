@@ -165,7 +165,7 @@ export class FileTransfers {
 	}
 
 	/** Aborts all uploads of a disconnected window. */
-	async abandon(owner: object): Promise<void> {
+	async abortAllOf(owner: object): Promise<void> {
 		for (const [upload, state] of [...this.#uploads]) if (state.owner === owner) await this.abort(owner, upload);
 	}
 

@@ -45,11 +45,11 @@ export class Jobs {
 
 	constructor({
 		files,
-		tell,
+		onChange,
 		errorView,
-	}: { readonly files: FileTransfers; readonly tell: (view: JobView) => void; readonly errorView: (error: unknown) => SerialisedError }) {
+	}: { readonly files: FileTransfers; readonly onChange: (view: JobView) => void; readonly errorView: (error: unknown) => SerialisedError }) {
 		this.#files = files;
-		this.#onChange = tell;
+		this.#onChange = onChange;
 		this.#errorView = errorView;
 	}
 

@@ -70,7 +70,7 @@ export class LabService {
 	readonly #ownLabs = new OwnLabs({
 		read: (path, fileName) => this.#fileReader.query("ownLab", { path, fileName }),
 		onChange: (lab) => this.#broadcast("ownLab", { lab, isOpened: false }),
-		onError: (error) => void this.errors.viewOf(error),
+		onError: (error) => void this.errors.toView(error),
 	});
 	readonly #host: HostCapabilities;
 	readonly #connections = new Set<Connection>();
@@ -100,10 +100,10 @@ export class LabService {
 		this.files = new FileTransfers(() => this.library.incomingFolder());
 		this.errors = new ErrorLog(libraryFolder);
 		this.#progress = new ProgressService(libraryFolder, this.files);
-		this.#assignments = new Assignments({ files: this.files, libraryFolder, onBug: (error) => void this.errors.viewOf(error) });
-		const errorView = (error: unknown): SerialisedError => this.errors.viewOf(error);
+		this.#assignments = new Assignments({ files: this.files, libraryFolder, onBug: (error) => void this.errors.toView(error) });
+		const errorView = (error: unknown): SerialisedError => this.errors.toView(error);
 		this.#summaries = new SummaryCache(this.#fileReader, errorView);
-		this.#jobs = new Jobs({ files: this.files, tell: (job) => this.#broadcast("job", { job }), errorView });
+		this.#jobs = new Jobs({ files: this.files, onChange: (job) => this.#broadcast("job", { job }), errorView });
 		this.#runs = new Runs({
 			library: this.library,
 			reader: this.#reader,
@@ -202,7 +202,7 @@ export class LabService {
 			onGreeted: (greeted) => {
 				for (const deliver of this.#queuedPushes.splice(0)) deliver(greeted);
 			},
-			errorView: (error) => this.errors.viewOf(error),
+			errorView: (error) => this.errors.toView(error),
 			nowMs: () => performance.now(),
 		});
 		this.#connections.add(connection);
@@ -215,7 +215,7 @@ export class LabService {
 		this.#connections.delete(connection);
 		for (const run of connection.watched) this.#runs.onUnwatched(run);
 		for (const [run, owner] of this.#scratchOwners) if (owner === connection) this.#runs.stop(run).catch(this.errors.logUnexpected);
-		this.files.abandon(connection).catch(this.errors.logUnexpected);
+		this.files.abortAllOf(connection).catch(this.errors.logUnexpected);
 	}
 
 	/** Imports a session file into the library, unless it is already there. @returns the session name */
@@ -264,7 +264,7 @@ export class LabService {
 			...this.#createAssignmentHandlers(),
 			...this.#progress.handlers(),
 
-			"errors.report": ({ stack }) => ({ advice: this.errors.viewOf(windowError(stack)).advice }),
+			"errors.report": ({ stack }) => ({ advice: this.errors.toView(windowError(stack)).advice }),
 
 			"labs.list": () => this.#fileReader.query("labs", null),
 			"labs.describe": ({ lab, like: sourceId }) => this.#fileReader.query("lab", { lab, stored: this.#resolveLabSource(sourceId) }),
@@ -366,8 +366,8 @@ export class LabService {
 			"lessons.export": async (request, _, signal) => {
 				const { lesson, format } = request;
 				const { bytes } = await this.#lessonExporter.query("lessonExport", request, { signal });
-				const { ending, mediaType } = lessonFormatInfo[format];
-				const { ticket } = this.files.addDownloadFromBytes(bytes, { name: `${lesson}.${ending}`, mediaType });
+				const { extension, mediaType } = lessonFormatInfo[format];
+				const { ticket } = this.files.addDownloadFromBytes(bytes, { name: `${lesson}.${extension}`, mediaType });
 				return { ticket, page: format === "page" ? new TextDecoder().decode(bytes) : "" };
 			},
 

@@ -23,7 +23,7 @@ async function totalBytes(paths: readonly string[]): Promise<number> {
 	return bytes;
 }
 
-export async function libraryUsage({ folder, trashFolder }: Library): Promise<CallReply<"sessions.usage">> {
+export async function measureLibraryUsage({ folder, trashFolder }: Library): Promise<CallReply<"sessions.usage">> {
 	const trash = await listSessionFiles(trashFolder);
 	return {
 		sessionBytes: await totalBytes(await listSessionFiles(folder)),

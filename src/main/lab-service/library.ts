@@ -10,7 +10,7 @@ import { homedir } from "node:os";
 import { basename, join } from "node:path";
 import { sessionId } from "../../shared/contract/schema.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { fileSizeOf, identityOf, isUnclosed, sidecarSuffixes } from "../session-store/identity.ts";
+import { fileSizeOf, isUnclosed, readFileIdentity, sidecarSuffixes } from "../session-store/identity.ts";
 import { lockSession, type SessionLock } from "../session-store/lock.ts";
 import { requireWritableName } from "../session-store/path.ts";
 import { ScratchFiles } from "./scratch-files.ts";
@@ -196,7 +196,7 @@ export class Library {
 	/** Whether the names differ only in case and refer to one file, as on the default disks of Windows and macOS. */
 	isCaseAlias(session: string, otherName: string): boolean {
 		if (session === otherName || session.toLowerCase() !== otherName.toLowerCase()) return false;
-		return identityOf(this.requirePath(session)) === identityOf(this.pathOf(otherName));
+		return readFileIdentity(this.requirePath(session)) === readFileIdentity(this.pathOf(otherName));
 	}
 
 	/** @throws QuorateError `session-not-found`, `session-exists`; QuorateError `usage` when the name is too long */

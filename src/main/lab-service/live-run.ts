@@ -146,13 +146,13 @@ export class LiveRun {
 
 	/** The view model of the current time, for a status push. */
 	currentView({ view, virtualUs, checks, renderState = emptyRenderState }: RunStatus): CurrentView {
-		const { flights, omitted, lost, wallsUs } = renderState;
+		const { flights, omitted, lost, wallClocksUs } = renderState;
 		const shownFlights = flights.slice(0, flightsMax - lost.length);
 		return {
 			view,
 			flights: [...lost.map((flight) => toFlightView(flight, flight.lostUs)), ...shownFlights.map((flight) => toFlightView(flight, null))],
 			flightsOmitted: omitted + flights.length - shownFlights.length,
-			clocks: wallsUs.map((wallUs) => ({ wallUs, skewUs: wallUs - virtualUs })),
+			clocks: wallClocksUs.map((wallUs) => ({ wallUs, skewUs: wallUs - virtualUs })),
 			checks,
 		};
 	}
@@ -272,7 +272,7 @@ export class LiveRun {
 	}
 }
 
-const emptyRenderState: RenderState = { wallsUs: [], flights: [], omitted: 0, lost: [] };
+const emptyRenderState: RenderState = { wallClocksUs: [], flights: [], omitted: 0, lost: [] };
 
 function toFlightView(
 	{ from, to, sequence, copy, name, isReply, link, direction, enteredUs, arrivesUs }: InFlightSummary,

@@ -104,7 +104,7 @@ export class RunRegistry {
 		}
 	}
 
-	freeSessionName(preferredName: string): string {
+	uniqueSessionName(preferredName: string): string {
 		const { library } = this.#dependencies;
 		const name = library.uniqueName(preferredName);
 		return this.#reservedNames.has(name) ? library.uniqueName(`${preferredName} ${this.#lastId + 1}`) : name;

@@ -168,7 +168,7 @@ export class Runs {
 			});
 		const session =
 			options.session ??
-			this.#registry.freeSessionName(`${options.lessonTitle ?? plan.labId}${variant === null ? "" : `-${variant}`} ${localTimestamp(nowMs())}`);
+			this.#registry.uniqueSessionName(`${options.lessonTitle ?? plan.labId}${variant === null ? "" : `-${variant}`} ${localTimestamp(nowMs())}`);
 		return this.#reserveNameAndRecord(this.#withNewSessionFile(baseTask, { ...setup, session }));
 	}
 
@@ -214,7 +214,7 @@ export class Runs {
 			catchUpUs: atUs,
 			initialCommands: commands.map((line) => ({ atUs, line })),
 		};
-		const session = this.#registry.freeSessionName(`${title} ${localTimestamp(nowMs())}`);
+		const session = this.#registry.uniqueSessionName(`${title} ${localTimestamp(nowMs())}`);
 		return this.#reserveNameAndRecord(this.#withNewSessionFile(task, { session, parent: null, plan, seed, detail, labText, guide }, title));
 	}
 
@@ -227,7 +227,7 @@ export class Runs {
 		const { plan, seed, detail, labText, guide, live } = parent;
 		const { library, nowMs, executor } = this.#dependencies;
 		const scenario = commands.map((line) => `${formatDurationUs(atUs)} ${line}`);
-		const session = separate ? this.#registry.freeSessionName(`${parent.session} branch`) : parent.session;
+		const session = separate ? this.#registry.uniqueSessionName(`${parent.session} branch`) : parent.session;
 		if (!separate) await this.#stopWriters(parent.session);
 		if (separate && live !== null && !live.isOver) {
 			requireReached(live, atUs);
@@ -300,7 +300,7 @@ export class Runs {
 		await this.#registry.limit.ensureLiveSlot();
 		const task: RunTask = { ...defaultTask({ ...setup, executor, speed: 1 }), commands, untilUs, catchUpUs: reachedUs, startPaused: true };
 		return this.#reserveNameAndRecord(
-			this.#withNewSessionFile(task, { ...setup, parent: null, session: this.#registry.freeSessionName(`${savedSession} again`) }),
+			this.#withNewSessionFile(task, { ...setup, parent: null, session: this.#registry.uniqueSessionName(`${savedSession} again`) }),
 		);
 	}
 
@@ -439,7 +439,7 @@ export class Runs {
 		};
 		if (setup.scratch === undefined) await this.#registry.limit.ensureLiveSlot({ isStarting: true });
 		const live = new LiveRun(
-			{ ...task, statusEveryMs: statusIntervalMs, reportsLines: true, forWindow: true },
+			{ ...task, statusEveryMs: statusIntervalMs, reportsLines: true, tracksLiveState: true },
 			{
 				onStatus: (_, status) => {
 					fileWatch?.poll();

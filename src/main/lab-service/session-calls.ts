@@ -4,7 +4,7 @@ import { QuorateError } from "../../shared/errors.ts";
 import type { ReaderClient } from "../log-queries/reader-client.ts";
 import { type CallHandlers, emptyReply } from "./call-handlers.ts";
 import type { Library } from "./library.ts";
-import { emptyTrash, libraryUsage } from "./library-usage.ts";
+import { emptyTrash, measureLibraryUsage } from "./library-usage.ts";
 import type { Runs } from "./runs.ts";
 import type { SessionFileAccess } from "./session-file-access.ts";
 import type { SummaryCache } from "./summary-cache.ts";
@@ -80,7 +80,7 @@ export function sessionCalls({ library, runs, access, summaries, fileReader, tra
 			onChange();
 			return {};
 		},
-		"sessions.usage": () => libraryUsage(library),
+		"sessions.usage": () => measureLibraryUsage(library),
 		"sessions.emptyTrash": async () => emptyReply(await emptyTrash(library).finally(onChange)),
 		"sessions.readLayout": ({ session }) => ({ text: library.readLayout(session) }),
 		"sessions.writeLayout": ({ session, text }) => emptyReply(library.writeLayout(session, text)),

@@ -5,16 +5,16 @@
 
 import { QuorateError } from "../../shared/errors.ts";
 import { isExpression } from "../../shared/lesson/expressions.ts";
-import type { PlanOf } from "../../shared/lesson/lab-validator.ts";
+import type { PlanCompiler } from "../../shared/lesson/lab-validator.ts";
 import type { BlockOf, Lesson, LessonBlock, LessonStep } from "../../shared/lesson/lesson.ts";
-import { fillValues, valuesIn } from "../../shared/lesson/lesson-text.ts";
+import { fillPlaceholders, findPlaceholders } from "../../shared/lesson/lesson-text.ts";
 import { expectedNumber, firstSelection } from "../../shared/lesson/marking.ts";
 import type { ParsedLesson } from "../../shared/lesson/parse-lesson.ts";
 import type { BlockProgress } from "../../shared/lesson/progress.ts";
 import { asksForHiddenFault } from "../../shared/lesson/selection.ts";
 import { defaultLessonSeed, type RunPoint, type Simulated, valuesAt } from "../../shared/lesson/simulation.ts";
 import type { TeacherNotes } from "../../shared/lesson/teacher-notes.ts";
-import { numberText } from "../../shared/lesson/typed-number.ts";
+import { formatNumberWithUnit } from "../../shared/lesson/typed-number.ts";
 import { walkLesson } from "../run/lesson-walk.ts";
 
 /** A question that can be answered without a run. `context` is the text that precedes it in its step. */
@@ -25,9 +25,9 @@ export interface FilledLesson {
 	readonly teacher: TeacherNotes | null;
 	readonly seed: number;
 	/** Ids of the questions that cannot be answered without the run. */
-	readonly needRun: readonly string[];
+	readonly runDependentQuestionIds: readonly string[];
 	/** The sentences that contain run values, by step. */
-	readonly results: readonly (readonly string[])[];
+	readonly valueSentences: readonly (readonly string[])[];
 }
 
 const findingsMax = 5;
@@ -45,7 +45,7 @@ function fillBlock({ block, before, after }: BlockProgress, lesson: Lesson, simu
 	if (block.kind === "task" && resolved.kind === "task") return { ...resolved, feedback: fillDeep(block.feedback, valueFormatterAt(after, simulate), lesson) };
 	if (resolved.kind === "number" && isExpression(resolved.answer)) {
 		const expected = simulate(expectedNumber(resolved, before));
-		return { ...resolved, answer: expected === null ? "" : numberText({ ...expected, unit: resolved.unit === "" ? expected.unit : "" }) };
+		return { ...resolved, answer: expected === null ? "" : formatNumberWithUnit({ ...expected, unit: resolved.unit === "" ? expected.unit : "" }) };
 	}
 	if (resolved.kind !== "select" || !asksForHiddenFault(resolved)) return resolved;
 	// Prepend the faulty node as the first hint, which the teacher page prints as the answer.
@@ -53,10 +53,10 @@ function fillBlock({ block, before, after }: BlockProgress, lesson: Lesson, simu
 }
 
 /** @throws QuorateError `lab-invalid` if the lesson's runs contradict its claims */
-export function fillLesson(parsed: ParsedLesson, planOf: PlanOf): FilledLesson {
+export function fillLesson(parsed: ParsedLesson, planOf: PlanCompiler): FilledLesson {
 	const { lesson } = parsed;
 	const steps: LessonStep[] = [];
-	const results: (readonly string[])[] = [];
+	const valueSentences: (readonly string[])[] = [];
 	const findings = walkLesson(parsed, {
 		seed: defaultLessonSeed,
 		planOf,
@@ -66,7 +66,7 @@ export function fillLesson(parsed: ParsedLesson, planOf: PlanOf): FilledLesson {
 				isOptional,
 				blocks: blocks.map((block) => fillBlock(block, lesson, simulate)),
 			});
-			results.push(blocks.flatMap((progress) => fillDeep(sentencesWithValues(progress.block), valueFormatterAt(progress.before, simulate), lesson)));
+			valueSentences.push(blocks.flatMap((progress) => fillDeep(sentencesWithValues(progress.block), valueFormatterAt(progress.before, simulate), lesson)));
 		},
 	});
 	const { id, title } = parsed.lesson;
@@ -76,13 +76,15 @@ export function fillLesson(parsed: ParsedLesson, planOf: PlanOf): FilledLesson {
 			advice: `To see everything: quorate lessons ${id}`,
 		});
 	}
-	const needRun = parsed.lesson.steps.flatMap(({ blocks }) => blocks.flatMap((block) => ("id" in block && asksForHiddenFault(block) ? [block.id] : [])));
-	return { lesson: { ...parsed.lesson, steps }, teacher: parsed.teacher, seed: defaultLessonSeed, needRun, results };
+	const runDependentQuestionIds = parsed.lesson.steps.flatMap(({ blocks }) =>
+		blocks.flatMap((block) => ("id" in block && asksForHiddenFault(block) ? [block.id] : [])),
+	);
+	return { lesson: { ...parsed.lesson, steps }, teacher: parsed.teacher, seed: defaultLessonSeed, runDependentQuestionIds, valueSentences };
 }
 
 /** Fills the placeholders of all strings, recursively. Safe for commands and expressions, which never contain braces. */
 function fillDeep<Part>(part: Part, formatValue: (expression: string) => string, lesson: Lesson): Part {
-	if (typeof part === "string") return fillValues(part, formatValue, lesson) as Part;
+	if (typeof part === "string") return fillPlaceholders(part, formatValue, lesson) as Part;
 	if (Array.isArray(part)) return part.map((inner) => fillDeep(inner, formatValue, lesson)) as Part;
 	if (typeof part !== "object" || part === null) return part;
 	const entries = Object.entries(part).map(([key, inner]) => [key, fillDeep(inner, formatValue, lesson)]);
@@ -92,15 +94,15 @@ function fillDeep<Part>(part: Part, formatValue: (expression: string) => string,
 function sentencesWithValues(block: LessonBlock): readonly string[] {
 	const text =
 		block.kind === "text" || block.kind === "note" ? block.text : block.kind === "result" ? block.happened : block.kind === "show" ? block.heading : "";
-	return text.split(/(?<=[.!?])\s+|\n{2,}/).filter((sentence) => valuesIn(sentence).length > 0);
+	return text.split(/(?<=[.!?])\s+|\n{2,}/).filter((sentence) => findPlaceholders(sentence).length > 0);
 }
 
 /** The exportable questions. Predictions become single-choice questions; optional steps and questions that need a run are omitted. */
-export function questionsOf({ lesson, needRun }: FilledLesson): readonly Question[] {
+export function exportableQuestions({ lesson, runDependentQuestionIds }: FilledLesson): readonly Question[] {
 	const questions = lesson.steps.flatMap((step) =>
 		step.isOptional ? [] : step.blocks.flatMap((block, index) => toQuestions(block, precedingText(step, index))),
 	);
-	return questions.filter(({ id }) => !needRun.includes(id));
+	return questions.filter(({ id }) => !runDependentQuestionIds.includes(id));
 }
 
 function precedingText({ blocks }: LessonStep, blockIndex: number): string {

@@ -7,10 +7,10 @@
 import type { Element } from "@xmldom/xmldom";
 import type { BlockOf } from "../../shared/lesson/lesson.ts";
 import { refersToOthers } from "../../shared/lesson/shuffle.ts";
-import { type FilledLesson, plainNumber, type Question, questionsOf } from "./filled-lesson.ts";
+import { exportableQuestions, type FilledLesson, plainNumber, type Question } from "./filled-lesson.ts";
 import { questionName } from "./question-name.ts";
 import { renderBlocks, renderInline } from "./rich-text.ts";
-import { type Child, XmlTree, xmlFile, xmlText } from "./xml.ts";
+import { type Child, serialiseDocument, serialiseFragment, XmlTree } from "./xml.ts";
 
 /** Moodle accepts grade fractions of 1/n only up to this n. */
 const fractionDenominatorMax = 10;
@@ -20,9 +20,9 @@ export function moodleXml(lessons: readonly FilledLesson[]): string {
 	const writer = new MoodleWriter(tree);
 	const children = lessons.flatMap((filled) => [
 		writer.category(filled.lesson.title),
-		...questionsOf(filled).map((question) => writer.question(filled.lesson.title, question)),
+		...exportableQuestions(filled).map((question) => writer.question(filled.lesson.title, question)),
 	]);
-	return xmlFile(tree.element("quiz", {}, ["\n", ...children.flatMap((child) => [child, "\n"])]));
+	return serialiseDocument(tree.element("quiz", {}, ["\n", ...children.flatMap((child) => [child, "\n"])]));
 }
 
 class MoodleWriter {
@@ -103,14 +103,14 @@ class MoodleWriter {
 
 	/** Wraps text or HTML in a `<text>` element, as CDATA on one line: Moodle's parser drops line breaks and spaces next to entities. */
 	#text(value: string): Element {
-		return this.#element("text", {}, [this.#tree.literal(value.replaceAll(/\s*\n\s*/g, " "))]);
+		return this.#element("text", {}, [this.#tree.cdata(value.replaceAll(/\s*\n\s*/g, " "))]);
 	}
 
 	#html(name: string, markdown: string): Element {
-		return this.#element(name, { format: "html" }, [this.#text(xmlText(renderBlocks(this.#tree, markdown)).replaceAll("\n", "&#10;"))]);
+		return this.#element(name, { format: "html" }, [this.#text(serialiseFragment(renderBlocks(this.#tree, markdown)).replaceAll("\n", "&#10;"))]);
 	}
 
 	#inlineHtml(markdown: string): string {
-		return xmlText(renderInline(this.#tree, markdown));
+		return serialiseFragment(renderInline(this.#tree, markdown));
 	}
 }

@@ -8,10 +8,10 @@ import type { Element } from "@xmldom/xmldom";
 import { strToU8, zipSync } from "fflate";
 import type { BlockOf } from "../../shared/lesson/lesson.ts";
 import { refersToOthers } from "../../shared/lesson/shuffle.ts";
-import { type FilledLesson, plainNumber, type Question, questionsOf } from "./filled-lesson.ts";
+import { exportableQuestions, type FilledLesson, plainNumber, type Question } from "./filled-lesson.ts";
 import { questionName } from "./question-name.ts";
 import { renderBlocks, renderInline } from "./rich-text.ts";
-import { type Child, XmlTree, xmlFile } from "./xml.ts";
+import { type Child, serialiseDocument, XmlTree } from "./xml.ts";
 
 const qtiNamespace = "http://www.imsglobal.org/xsd/imsqti_v2p1";
 const packagingNamespace = "http://www.imsglobal.org/xsd/imscp_v1p1";
@@ -30,7 +30,7 @@ export function qtiPackage(lessons: readonly FilledLesson[]): Uint8Array {
 	const sections = lessons.map((filled) => ({
 		id: `lesson-${filled.lesson.id}`,
 		title: filled.lesson.title,
-		items: questionsOf(filled).map((question): Item => {
+		items: exportableQuestions(filled).map((question): Item => {
 			const id = `${filled.lesson.id}-${question.id}`;
 			const name = questionName(tree, filled.lesson.title, question.text);
 			return { id, href: `items/${id}.xml`, question, root: new ItemWriter(tree, question).item(id, name) };
@@ -51,7 +51,7 @@ export function qtiPackage(lessons: readonly FilledLesson[]): Uint8Array {
 		),
 	]);
 	const files = { "imsmanifest.xml": buildManifest(items), "test.xml": test, ...Object.fromEntries(items.map(({ href, root }) => [href, root])) };
-	return zipSync(Object.fromEntries(Object.entries(files).map(([name, root]) => [name, strToU8(xmlFile(root))])), { mtime: zipTimestamp });
+	return zipSync(Object.fromEntries(Object.entries(files).map(([name, root]) => [name, strToU8(serialiseDocument(root))])), { mtime: zipTimestamp });
 }
 
 function buildManifest(items: readonly Item[]): Element {

@@ -4,13 +4,13 @@
  */
 import type { Element } from "@xmldom/xmldom";
 import type { BlockOf, LessonBlock } from "../../shared/lesson/lesson.ts";
-import { nounAfter } from "../../shared/lesson/noun-after-number.ts";
+import { inflectNoun } from "../../shared/lesson/noun-after-number.ts";
 import type { TeacherNotes } from "../../shared/lesson/teacher-notes.ts";
 import { text } from "../export/report-html.ts";
 import type { FilledLesson } from "./filled-lesson.ts";
 import { renderBlocks, renderInline } from "./rich-text.ts";
 import { teacherPageStyle } from "./teacher-page-style.ts";
-import { type Child, XmlTree, xmlText } from "./xml.ts";
+import { type Child, serialiseFragment, XmlTree } from "./xml.ts";
 
 /** An HTML document with one page per lesson. */
 export function teacherDocument(lessons: readonly FilledLesson[]): string {
@@ -22,7 +22,7 @@ export function teacherDocument(lessons: readonly FilledLesson[]): string {
 }
 
 function teacherPage(lesson: FilledLesson): string {
-	return xmlText([new PageWriter(lesson).page()]);
+	return serialiseFragment([new PageWriter(lesson).page()]);
 }
 
 /** Character counts above which the font shrinks by one size, so that long lessons fit the page. */
@@ -42,7 +42,7 @@ class PageWriter {
 		const content = [
 			earlier === null ? undefined : this.#section("↩", `From the lesson “${earlier.title}”`, this.#block(earlier.question)),
 			...steps.map(({ heading, blocks }, index) => {
-				const valueLines = (this.#filled.results[index] ?? []).map((sentence) => this.#line("p", "result", sentence));
+				const valueLines = (this.#filled.valueSentences[index] ?? []).map((sentence) => this.#line("p", "result", sentence));
 				const items = [...valueLines, ...blocks.flatMap((block) => this.#block(block))];
 				return items.length === 0 ? undefined : this.#section(String(index + 1), heading, items);
 			}),
@@ -111,7 +111,7 @@ class PageWriter {
 	}
 
 	#quantity(count: string, unit: string): string {
-		return `${count} ${nounAfter(count, unit, this.#filled.lesson)}`.trim();
+		return `${count} ${inflectNoun(count, unit, this.#filled.lesson)}`.trim();
 	}
 
 	#options({ options }: Pick<BlockOf<"choice">, "options">): Element {

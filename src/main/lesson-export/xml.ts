@@ -26,18 +26,18 @@ export class XmlTree {
 	}
 
 	/** A CDATA section: `<![CDATA[a < b]]>`. */
-	literal(value: string): Node {
+	cdata(value: string): Node {
 		return this.#document.createCDATASection(sanitiseXmlText(value).replaceAll("]]>", "]] >"));
 	}
 }
 
 /** Serialises a whole document, with the XML declaration. */
-export function xmlFile(root: Element): string {
-	return `<?xml version="1.0" encoding="UTF-8"?>\n${xmlText([root])}\n`;
+export function serialiseDocument(root: Element): string {
+	return `<?xml version="1.0" encoding="UTF-8"?>\n${serialiseFragment([root])}\n`;
 }
 
 /** Serialises nodes as a fragment. */
-export function xmlText(nodes: readonly Node[]): string {
+export function serialiseFragment(nodes: readonly Node[]): string {
 	const serializer = new XMLSerializer();
 	return nodes.map((node) => serializer.serializeToString(node, { requireWellFormed: true })).join("");
 }

@@ -9,7 +9,7 @@ import { decodeRecord } from "../../shared/event-record.ts";
 import { planIndexOf } from "../../shared/plan-index.ts";
 import { messageKey } from "../../shared/projection/causal-cone.ts";
 import type { OpenLog } from "../session-store/log-location.ts";
-import { causalityOf } from "./causality.ts";
+import { computeCausalCone } from "./causality.ts";
 
 const runs = [
 	["front-door", { untilUs: 900_000, story: ["300ms crash web-3", "400ms cut balancer web-2", "600ms heal all", "700ms restart web-3"] }],
@@ -71,8 +71,8 @@ function reachableFrom(edges: readonly (readonly [number, number])[], from: numb
 }
 
 /** Uses short slices, which must not affect the result. */
-function queryCone(openLog: OpenLog, index: number, limit: number): ReturnType<typeof causalityOf> {
-	return causalityOf({ log: () => openLog, sliceEvents: 100, yieldControl: () => Promise.resolve() }, index, limit);
+function queryCone(openLog: OpenLog, index: number, limit: number): ReturnType<typeof computeCausalCone> {
+	return computeCausalCone({ log: () => openLog, sliceEvents: 100, yieldControl: () => Promise.resolve() }, index, limit);
 }
 
 describe.each(runs)("in %s", (lab, overrides) => {

@@ -10,7 +10,7 @@ import { type DropReason, dropReasons, eventKinds, eventSchema } from "../../sha
 import { ConeBuilder, type ConeMessageSide, messageKey } from "../../shared/projection/causal-cone.ts";
 import { atUsOf, idOf, kindOf, nodeOf, type OpenLog } from "../session-store/log-location.ts";
 import type { StoredEvent } from "../session-store/reader.ts";
-import { deliveredKey, sentKey, wordOf } from "./message-keys.ts";
+import { deliveredMessageKey, readWord, sentMessageKey } from "./message-keys.ts";
 import { type ScanContext, scanInSlices } from "./sliced-scan.ts";
 
 const sentToOffset = offsetOf("messageSent", "to");
@@ -51,7 +51,7 @@ export function eventAt({ session, branch }: OpenLog, index: number): StoredEven
 /** Key of the message that a network event refers to; null for other events. */
 function networkMessageKey(event: StoredEvent): string | null {
 	const offset = sequenceOffsets.get(kindOf(event));
-	return offset === undefined ? null : messageKey(nodeOf(event), wordOf(event, offset));
+	return offset === undefined ? null : messageKey(nodeOf(event), readWord(event, offset));
 }
 
 /** A message with one end in the cone. */
@@ -102,7 +102,7 @@ class ConeSideScan {
 	/** Adds the link that the event changed, if any. */
 	addChangedLink(event: StoredEvent): void {
 		const offset = linkOffsets.get(kindOf(event));
-		if (offset !== undefined) this.#cone.addLink(wordOf(event, offset), this.#side);
+		if (offset !== undefined) this.#cone.addLink(readWord(event, offset), this.#side);
 	}
 
 	addRoute(event: StoredEvent, from: number, { to, via }: TrackedMessage): void {
@@ -112,17 +112,17 @@ class ConeSideScan {
 
 	/** Adds the message of a send event to this side. */
 	addMessage(event: StoredEvent): void {
-		this.#cone.addMessage({ from: nodeOf(event), sequence: wordOf(event, sentSequenceOffset), side: this.#side });
+		this.#cone.addMessage({ from: nodeOf(event), sequence: readWord(event, sentSequenceOffset), side: this.#side });
 	}
 }
 
 /** The known route of the origin's message: its vertex if the origin is a forward event. */
 function initialRoute(origin: StoredEvent): number[] {
-	return kindOf(origin) === idOf.messageForwarded ? [wordOf(origin, forwardedVertexOffset)] : [];
+	return kindOf(origin) === idOf.messageForwarded ? [readWord(origin, forwardedVertexOffset)] : [];
 }
 
 function isCommandEffect(event: StoredEvent): boolean {
-	if (kindOf(event) === idOf.messageDropped) return commandDropReasons.has(dropReasons[wordOf(event, dropReasonOffset)]);
+	if (kindOf(event) === idOf.messageDropped) return commandDropReasons.has(dropReasons[readWord(event, dropReasonOffset)]);
 	return controlKinds.has(kindOf(event)) && !commandKinds.has(kindOf(event));
 }
 
@@ -131,7 +131,7 @@ async function scanPast(context: ScanContext, origin: StoredEvent, side: ConeSid
 	let commandUs = controlKinds.has(kindOf(origin)) && !commandKinds.has(kindOf(origin)) ? atUsOf(origin) : -1;
 	const trackMessage = (event: StoredEvent): void => {
 		if (kindOf(event) === idOf.messageDelivered)
-			side.messages.set(deliveredKey(event), { copy: wordOf(event, deliveredCopyOffset), to: nodeOf(event), via: [] });
+			side.messages.set(deliveredMessageKey(event), { copy: readWord(event, deliveredCopyOffset), to: nodeOf(event), via: [] });
 	};
 	const originKey = networkMessageKey(origin);
 	if (originKey !== null) side.messages.set(originKey, { copy: null, to: -1, via: initialRoute(origin) });
@@ -144,8 +144,8 @@ async function scanPast(context: ScanContext, origin: StoredEvent, side: ConeSid
 		if (key !== null) {
 			const message = side.messages.get(key);
 			if (message === undefined || kind === idOf.messageDropped) return false;
-			if (kind === idOf.messageForwarded && (message.copy === null || message.copy === wordOf(event, forwardedCopyOffset)))
-				message.via.unshift(wordOf(event, forwardedVertexOffset));
+			if (kind === idOf.messageForwarded && (message.copy === null || message.copy === readWord(event, forwardedCopyOffset)))
+				message.via.unshift(readWord(event, forwardedVertexOffset));
 			side.addEvent(event);
 			return false;
 		}
@@ -154,7 +154,7 @@ async function scanPast(context: ScanContext, origin: StoredEvent, side: ConeSid
 			commandUs = -1;
 			return false;
 		}
-		const message = kind === idOf.messageSent ? side.messages.get(sentKey(event)) : undefined;
+		const message = kind === idOf.messageSent ? side.messages.get(sentMessageKey(event)) : undefined;
 		if (message === undefined && !side.nodes.has(nodeOf(event))) return false;
 		if (message !== undefined) side.addRoute(event, nodeOf(event), message);
 		side.addNode(nodeOf(event));
@@ -171,7 +171,7 @@ async function scanFuture(context: ScanContext, origin: StoredEvent, side: ConeS
 	let commandUs = kindOf(origin) === idOf.commandApplied ? atUsOf(origin) : -1;
 	const trackMessage = (event: StoredEvent): void => {
 		if (kindOf(event) !== idOf.messageSent) return;
-		side.messages.set(sentKey(event), { copy: null, to: wordOf(event, sentToOffset), via: [] });
+		side.messages.set(sentMessageKey(event), { copy: null, to: readWord(event, sentToOffset), via: [] });
 		side.addMessage(event);
 	};
 	const originKey = networkMessageKey(origin);
@@ -187,14 +187,14 @@ async function scanFuture(context: ScanContext, origin: StoredEvent, side: ConeS
 			const message = side.messages.get(key);
 			if (commandUs >= 0) side.addEvent(event);
 			if (message === undefined || commandUs >= 0) return false;
-			if (kind === idOf.messageForwarded) message.via.push(wordOf(event, forwardedVertexOffset));
+			if (kind === idOf.messageForwarded) message.via.push(readWord(event, forwardedVertexOffset));
 			side.addEvent(event);
 			return false;
 		}
 		if (commandUs >= 0) side.addChangedLink(event);
-		const message = kind === idOf.messageDelivered ? side.messages.get(deliveredKey(event)) : undefined;
+		const message = kind === idOf.messageDelivered ? side.messages.get(deliveredMessageKey(event)) : undefined;
 		if (message === undefined && commandUs < 0 && (nodeOf(event) < 0 || !side.nodes.has(nodeOf(event)))) return false;
-		if (message !== undefined) side.addRoute(event, wordOf(event, deliveredFromOffset), { ...message, to: nodeOf(event) });
+		if (message !== undefined) side.addRoute(event, readWord(event, deliveredFromOffset), { ...message, to: nodeOf(event) });
 		if (nodeOf(event) >= 0) side.addNode(nodeOf(event));
 		trackMessage(event);
 		side.addEvent(event);
@@ -204,7 +204,7 @@ async function scanFuture(context: ScanContext, origin: StoredEvent, side: ConeS
 }
 
 /** @param limit maximum number of events per side; the scan for nodes and links goes a little further */
-export async function causalityOf(context: ScanContext, index: number, limit: number): Promise<CallReply<"log.causality">> {
+export async function computeCausalCone(context: ScanContext, index: number, limit: number): Promise<CallReply<"log.causality">> {
 	const log = context.log();
 	const cone = new ConeBuilder(log.session.plan, { messagesMax: limit });
 	const past = new ConeSideScan(cone, "past", limit);
@@ -213,7 +213,7 @@ export async function causalityOf(context: ScanContext, index: number, limit: nu
 	if (origin !== undefined) {
 		if (networkMessageKey(origin) === null) cone.addNode(nodeOf(origin), "both");
 		const linkOffset = linkOffsets.get(kindOf(origin));
-		if (linkOffset !== undefined) cone.addLink(wordOf(origin, linkOffset), "both");
+		if (linkOffset !== undefined) cone.addLink(readWord(origin, linkOffset), "both");
 		await scanPast(context, origin, past);
 		await scanFuture(context, origin, future);
 	}

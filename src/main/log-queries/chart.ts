@@ -67,7 +67,7 @@ function parseCurve(expression: string, inputs: { readonly plan: Plan; readonly 
 	return new Curve(value, inputs);
 }
 
-export async function chartOf(
+export async function computeChart(
 	context: ScanContext,
 	{ fromUs, toUs, points, expressions }: ChartRequest,
 	inputs: { readonly plan: Plan; readonly registry: ServiceRegistry; readonly reachUs: number },

@@ -6,7 +6,7 @@ import type { Plan } from "../../shared/plan.ts";
 type ClusterThumbnail = CallReply<"labs.list">["labs"][number]["cluster"];
 
 /** Takes the first nodes, then switches up to the limit, and the links between them. */
-export function clusterThumbnailOf({ nodes, switches, links }: Plan): ClusterThumbnail {
+export function buildClusterThumbnail({ nodes, switches, links }: Plan): ClusterThumbnail {
 	const indexByVertex = new Map<number, number>();
 	const included: { role: string; region: number }[] = [];
 	const vertices = [...nodes, ...switches.map(({ region }) => ({ role: "switch", region }))];

@@ -4,7 +4,7 @@ import type { CallReply } from "../../shared/contract/calls.ts";
 import { recordLengthWord } from "../../shared/event-record.ts";
 import { atUsOf, type OpenLog } from "../session-store/log-location.ts";
 import type { StoredEvent } from "../session-store/reader.ts";
-import { textOf } from "./pages.ts";
+import { formatEventText } from "./pages.ts";
 
 function isSameEvent(a: StoredEvent, b: StoredEvent): boolean {
 	const length = a.words[a.start + recordLengthWord] as number;
@@ -47,7 +47,7 @@ async function firstDifferingBlock({ logs, sliceEvents, yieldControl }: Comparis
 export async function compareLogs(context: ComparisonContext): Promise<CallReply<"log.compare">> {
 	const [thisEventCount, otherEventCount] = context.logs().map(({ eventCount }) => eventCount) as [number, number];
 	const summarise = (event: StoredEvent | undefined, log: OpenLog): { index: number; atUs: number; text: string } | null =>
-		event === undefined ? null : { index: event.index, atUs: atUsOf(event), text: textOf(event, log.session.plan).slice(0, 1_000) };
+		event === undefined ? null : { index: event.index, atUs: atUsOf(event), text: formatEventText(event, log.session.plan).slice(0, 1_000) };
 	let sameEvents = await firstDifferingBlock(context, thisEventCount);
 	for (;;) {
 		const [thisLog, otherLog] = context.logs();

@@ -5,7 +5,7 @@ import { QuorateError } from "../../shared/errors.ts";
 import { describeLab } from "../../shared/lab/compile.ts";
 import { FileSummaries } from "../run/file-summaries.ts";
 import { compile, guideOfIdenticalLab, type LabText, readCatalogue, readLab, readLabFile, stripFileName } from "../run/lab-catalog.ts";
-import { clusterThumbnailOf } from "./cluster-thumbnail.ts";
+import { buildClusterThumbnail } from "./cluster-thumbnail.ts";
 
 const invalidLabsListedMax = 100;
 const problemCharsMax = 4_000;
@@ -22,7 +22,7 @@ export function listLabs(registry: ServiceRegistry, { folder, summaries = new Fi
 	const summariseLab = (lab: LabText, id: string) => {
 		const { plan, description } = compile(lab, registry, {});
 		const { title, shows, durationUs, topic, place } = description;
-		return { id, title, shows, durationUs, topic, place, cluster: clusterThumbnailOf(plan) };
+		return { id, title, shows, durationUs, topic, place, cluster: buildClusterThumbnail(plan) };
 	};
 	const { labs, invalid } = readCatalogue((lab, id) => summaries.getOrCompute({ kind: "lab", id, text: lab.text }, () => summariseLab(lab, id)), folder);
 	return {

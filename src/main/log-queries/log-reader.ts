@@ -7,11 +7,11 @@ import type { ServiceRegistry } from "../../core/node-api.ts";
 import { pageBytesMax } from "../../shared/contract/views.ts";
 import { QuorateError, type SerialisedError, serialiseError } from "../../shared/errors.ts";
 import { questionsToAssign } from "../assignment/new-assignment.ts";
-import { takeRun } from "../assignment/save-hand-in.ts";
+import { extractRun } from "../assignment/save-hand-in.ts";
 import { SeriesFold } from "../export/series.ts";
 import { exportLessons } from "../lesson-export/export-lessons.ts";
+import { externalCommands } from "../run/external-commands.ts";
 import { FileSummaries } from "../run/file-summaries.ts";
-import { givenCommands } from "../run/given-commands.ts";
 import { listLessons, readLesson } from "../run/lesson-catalog.ts";
 import { defaultTask, prepareLab } from "../run/options.ts";
 import { recoverOverrides } from "../run/recover-overrides.ts";
@@ -24,22 +24,22 @@ import { recoverSession } from "../session-store/recover-session.ts";
 import { SessionWriter } from "../session-store/writer.ts";
 import type { RunTask } from "../simulation/cluster-protocol.ts";
 import { runCouplingBenchmark } from "../threads/coupling/coupling-benchmark.ts";
-import { causalityOf, eventAt } from "./causality.ts";
-import { chartOf } from "./chart.ts";
+import { computeCausalCone, eventAt } from "./causality.ts";
+import { computeChart } from "./chart.ts";
 import { compareLogs } from "./compare.ts";
 import { exportLog } from "./export-job.ts";
 import { describeLabFully, listLabs, readUserLab } from "./labs.ts";
-import { messagesWithin } from "./messages.ts";
-import { neighboursOf } from "./neighbours.ts";
+import { findMessagesInRange } from "./messages.ts";
+import { findNeighbours } from "./neighbours.ts";
 import { OpenLogs } from "./open-logs.ts";
-import { eventPage, singleEventPage } from "./pages.ts";
+import { queryEventPage, singleEventPage } from "./pages.ts";
 import type { QueryHooks, QueryName, QueryParams, QueryResult } from "./reader-protocol.ts";
 import { type ScanContext, scanInSlices } from "./sliced-scan.ts";
 import { lastEventUs, type StateIndex } from "./state-index.ts";
-import { describeSession, summaryOf } from "./summaries.ts";
+import { describeSession, summariseSession } from "./summaries.ts";
 import { SpanFold, TraceFold } from "./traces.ts";
 import { verifySession } from "./verify-job.ts";
-import { xrayOf } from "./xray.ts";
+import { computeXray } from "./xray.ts";
 
 const notesReturnedMax = 100_000;
 /** Events per slice of a long scan; a slice takes some tens of milliseconds. */
@@ -70,18 +70,18 @@ export class LogReader {
 	}
 
 	readonly #handlers: { readonly [Name in QueryName]: (params: QueryParams<Name>, hooks: QueryHooks) => QueryResult<Name> | Promise<QueryResult<Name>> } = {
-		"log.events": ({ location, request }, hooks) => eventPage(this.#scanContext(location, hooks), request),
+		"log.events": ({ location, request }, hooks) => queryEventPage(this.#scanContext(location, hooks), request),
 		"log.event": ({ location, request: { index } }) => {
 			const log = this.#logs.open(location);
 			const event = eventAt(log, index);
-			return { page: singleEventPage(event, log.eventCount), neighbours: event === undefined ? [] : neighboursOf(log, event) };
+			return { page: singleEventPage(event, log.eventCount), neighbours: event === undefined ? [] : findNeighbours(log, event) };
 		},
-		"log.causality": ({ location, request: { index, limit } }, hooks) => causalityOf(this.#scanContext(location, hooks), index, limit),
+		"log.causality": ({ location, request: { index, limit } }, hooks) => computeCausalCone(this.#scanContext(location, hooks), index, limit),
 		"log.density": async ({ location, request }, { onProgress, yieldControl }) => {
 			requireValidRange(request);
 			let log = this.#logs.open(location);
 			requireResultSize(request.buckets * (request.nodes?.length ?? log.session.plan.nodes.length) * 4);
-			const { density } = this.#logs.learnt(location, log);
+			const { density } = this.#logs.indexesFor(location, log);
 			const isLong = log.eventCount - density.eventCount > this.#sliceEvents;
 			while (!density.advance(log, this.#sliceEvents)) {
 				onProgress(density.eventCount, log.eventCount);
@@ -94,7 +94,7 @@ export class LogReader {
 		},
 		"log.messages": ({ location, request }, hooks) => {
 			requireValidRange(request);
-			return messagesWithin(this.#scanContext(location, hooks), request);
+			return findMessagesInRange(this.#scanContext(location, hooks), request);
 		},
 		"log.view": async ({ location, request: { atUs } }, hooks) => {
 			const { log, stateIndex } = await this.#advanceIndex(location, atUs, hooks);
@@ -115,7 +115,7 @@ export class LogReader {
 			await scanInSlices(this.#scanContext(location, hooks), {}, (event) => fold.apply(event));
 			return fold.result();
 		},
-		"log.xray": ({ location, request }, hooks) => xrayOf(this.#scanContext(location, hooks), request),
+		"log.xray": ({ location, request }, hooks) => computeXray(this.#scanContext(location, hooks), request),
 		"log.series": async ({ location, request }, hooks) => {
 			requireValidRange(request);
 			const { session } = this.#logs.open(location);
@@ -135,13 +135,13 @@ export class LogReader {
 			const log = this.#logs.open(location);
 			const nodes = (request.nodes ?? log.session.plan.nodes.map((_, node) => node)).filter((node) => node < log.session.plan.nodes.length);
 			const grid = { fromUs: request.fromUs, stepUs: (request.toUs - request.fromUs) / (request.points - 1), points: request.points };
-			const wallTimesUs = this.#logs.learnt(location, log).stateIndex.clocks(log, nodes, grid);
+			const wallTimesUs = this.#logs.indexesFor(location, log).stateIndex.clocks(log, nodes, grid);
 			return { ...grid, nodes, wallUs: new Uint8Array(wallTimesUs.buffer) };
 		},
 		"log.chart": ({ location, request }, hooks) => {
 			requireValidRange(request);
 			const { session } = this.#logs.open(location);
-			return chartOf(this.#scanContext(location, hooks), request, {
+			return computeChart(this.#scanContext(location, hooks), request, {
 				plan: session.plan,
 				registry: this.#registry,
 				reachUs: session.head(location.branch).untilUs,
@@ -177,7 +177,7 @@ export class LogReader {
 				guide: session.guide() ?? "",
 			};
 		},
-		summary: ({ path }) => withSession(path, "structure", (session) => ({ content: summaryOf(session), problem: serialiseProblem(session) })),
+		summary: ({ path }) => withSession(path, "structure", (session) => ({ content: summariseSession(session), problem: serialiseProblem(session) })),
 		describe: ({ path }) => withSession(path, "structure", describeSession),
 		notes: ({ path }) => withSession(path, "structure", (session) => ({ notes: [...session.notes()].slice(0, notesReturnedMax) })),
 		addNote: ({ path, note }) => {
@@ -204,7 +204,7 @@ export class LogReader {
 		prepareContinue: (params) => prepareContinue(params),
 		questions: ({ lessons }) => questionsToAssign(lessons),
 		takeRun: ({ path, run, target }) => {
-			takeRun(target, { path, run });
+			extractRun(target, { path, run });
 			return null;
 		},
 		forget: ({ path }) => {
@@ -236,7 +236,7 @@ export class LogReader {
 	/** Advances the state index to `atUs`, in slices. */
 	async #advanceIndex(location: LogLocation, atUs: number, { yieldControl }: QueryHooks): Promise<{ readonly log: OpenLog; readonly stateIndex: StateIndex }> {
 		let log = this.#logs.open(location);
-		const { stateIndex } = this.#logs.learnt(location, log);
+		const { stateIndex } = this.#logs.indexesFor(location, log);
 		while (!stateIndex.advanceTowards(log, atUs, this.#sliceEvents)) {
 			await yieldControl();
 			log = this.#logs.open(location);
@@ -277,7 +277,7 @@ async function prepareContinue({ path, branch, executor, speed }: QueryParams<"p
 		const { plan, header } = session;
 		return {
 			...defaultTask({ plan, seed: header.seed, executor, speed }),
-			commands: givenCommands(session, branch),
+			commands: externalCommands(session, branch),
 			untilUs: Math.max(plan.untilUs, untilUs),
 			catchUpUs: untilUs,
 			recording: { kind: "at-once", target: { kind: "continue", path, branch } },

@@ -9,9 +9,9 @@ const deliveredFromOffset = offsetOf("messageDelivered", "from");
 const deliveredSequenceOffset = offsetOf("messageDelivered", "sequence");
 
 /** Reads the 32-bit word at `offset` in an event's record. */
-export const wordOf = ({ words, start }: StoredEvent, offset: number): number => words[start + offset] as number;
+export const readWord = ({ words, start }: StoredEvent, offset: number): number => words[start + offset] as number;
 
 /** Key of a `messageSent` event. */
-export const sentKey = (event: StoredEvent): string => messageKey(nodeOf(event), wordOf(event, sentSequenceOffset));
+export const sentMessageKey = (event: StoredEvent): string => messageKey(nodeOf(event), readWord(event, sentSequenceOffset));
 /** Key of a `messageDelivered` event. */
-export const deliveredKey = (event: StoredEvent): string => messageKey(wordOf(event, deliveredFromOffset), wordOf(event, deliveredSequenceOffset));
+export const deliveredMessageKey = (event: StoredEvent): string => messageKey(readWord(event, deliveredFromOffset), readWord(event, deliveredSequenceOffset));

@@ -117,7 +117,7 @@ const lookBackEvents = 20_000;
 const lookAheadEvents = 50_000;
 
 /** @returns the messages in flight at any time in the range, in send order */
-export async function messagesWithin(
+export async function findMessagesInRange(
 	context: ScanContext,
 	{ fromUs, toUs, nodes, limit }: MessageRange,
 ): Promise<{ readonly messages: readonly Arrow[]; readonly truncated: boolean }> {

@@ -5,10 +5,10 @@
 import type { CallReply } from "../../shared/contract/calls.ts";
 import { offsetOf } from "../../shared/event-record.ts";
 import { messageKey } from "../../shared/projection/causal-cone.ts";
-import { atUsOf, backwards, idOf, kindOf, nodeOf, type OpenLog } from "../session-store/log-location.ts";
+import { atUsOf, idOf, iterateBackwards, kindOf, nodeOf, type OpenLog } from "../session-store/log-location.ts";
 import type { StoredEvent } from "../session-store/reader.ts";
-import { deliveredKey, sentKey, wordOf } from "./message-keys.ts";
-import { textOf } from "./pages.ts";
+import { deliveredMessageKey, readWord, sentMessageKey } from "./message-keys.ts";
+import { formatEventText } from "./pages.ts";
 
 const inReplyToOffset = offsetOf("messageSent", "inReplyTo");
 const recipientOffset = offsetOf("messageSent", "to");
@@ -18,11 +18,12 @@ type Neighbour = CallReply<"log.event">["neighbours"][number];
 const neighbourScanMax = 50_000;
 const neighboursMax = 64;
 
-export function neighboursOf(log: OpenLog, origin: StoredEvent): readonly Neighbour[] {
+export function findNeighbours(log: OpenLog, origin: StoredEvent): readonly Neighbour[] {
 	const { plan } = log.session;
 	const neighbours: Neighbour[] = [];
 	const add = (event: StoredEvent, relation: Neighbour["relation"]): void => {
-		if (neighbours.length < neighboursMax) neighbours.push({ index: event.index, atUs: atUsOf(event), relation, text: textOf(event, plan).slice(0, 1_000) });
+		if (neighbours.length < neighboursMax)
+			neighbours.push({ index: event.index, atUs: atUsOf(event), relation, text: formatEventText(event, plan).slice(0, 1_000) });
 	};
 	scanBackward(log, origin, add);
 	scanForward(log, origin, add);
@@ -33,21 +34,21 @@ type AddNeighbour = (event: StoredEvent, relation: Neighbour["relation"]) => voi
 
 function scanBackward(log: OpenLog, origin: StoredEvent, add: AddNeighbour): void {
 	const node = nodeOf(origin);
-	const originMessageKey = kindOf(origin) === idOf.messageDelivered ? deliveredKey(origin) : null;
+	const originMessageKey = kindOf(origin) === idOf.messageDelivered ? deliveredMessageKey(origin) : null;
 	const requestKey =
-		kindOf(origin) === idOf.messageSent && wordOf(origin, inReplyToOffset) !== 0
-			? messageKey(wordOf(origin, recipientOffset), wordOf(origin, inReplyToOffset))
+		kindOf(origin) === idOf.messageSent && readWord(origin, inReplyToOffset) !== 0
+			? messageKey(readWord(origin, recipientOffset), readWord(origin, inReplyToOffset))
 			: null;
 	let missingCount = 1 + (originMessageKey === null ? 0 : 1) + (requestKey === null ? 0 : 1);
 	let hasFoundPrevious = false;
 	let scannedCount = 0;
-	for (const event of backwards(log, origin.index - 1)) {
+	for (const event of iterateBackwards(log, origin.index - 1)) {
 		if (missingCount === 0 || ++scannedCount > neighbourScanMax) return;
 		const kind = kindOf(event);
-		if (kind === idOf.messageSent && sentKey(event) === originMessageKey) {
+		if (kind === idOf.messageSent && sentMessageKey(event) === originMessageKey) {
 			add(event, "sending");
 			missingCount--;
-		} else if (kind === idOf.messageDelivered && requestKey !== null && deliveredKey(event) === requestKey) {
+		} else if (kind === idOf.messageDelivered && requestKey !== null && deliveredMessageKey(event) === requestKey) {
 			add(event, "request");
 			missingCount--;
 		} else if (!hasFoundPrevious && nodeOf(event) === node) {
@@ -60,21 +61,25 @@ function scanBackward(log: OpenLog, origin: StoredEvent, add: AddNeighbour): voi
 
 function scanForward({ session, branch, eventCount }: OpenLog, origin: StoredEvent, add: AddNeighbour): void {
 	const node = nodeOf(origin);
-	const originMessageKey = kindOf(origin) === idOf.messageSent ? sentKey(origin) : null;
-	const requestKey = kindOf(origin) === idOf.messageDelivered ? deliveredKey(origin) : null;
+	const originMessageKey = kindOf(origin) === idOf.messageSent ? sentMessageKey(origin) : null;
+	const requestKey = kindOf(origin) === idOf.messageDelivered ? deliveredMessageKey(origin) : null;
 	let hasFoundNext = false;
 	let scannedCount = 0;
 	for (const event of session.events({ branch, fromIndex: origin.index + 1, toIndex: eventCount - 1 })) {
 		if (++scannedCount > neighbourScanMax || (hasFoundNext && originMessageKey === null && requestKey === null)) return;
 		const kind = kindOf(event);
-		if (kind === idOf.messageDelivered && originMessageKey !== null && deliveredKey(event) === originMessageKey) add(event, "delivery");
-		else if (kind === idOf.messageDropped && originMessageKey !== null && messageKey(nodeOf(event), wordOf(event, droppedSequenceOffset)) === originMessageKey)
+		if (kind === idOf.messageDelivered && originMessageKey !== null && deliveredMessageKey(event) === originMessageKey) add(event, "delivery");
+		else if (
+			kind === idOf.messageDropped &&
+			originMessageKey !== null &&
+			messageKey(nodeOf(event), readWord(event, droppedSequenceOffset)) === originMessageKey
+		)
 			add(event, "loss");
 		else if (
 			kind === idOf.messageSent &&
 			nodeOf(event) === node &&
 			requestKey !== null &&
-			messageKey(wordOf(event, recipientOffset), wordOf(event, inReplyToOffset)) === requestKey
+			messageKey(readWord(event, recipientOffset), readWord(event, inReplyToOffset)) === requestKey
 		) {
 			add(event, "reply");
 			return;

@@ -59,7 +59,7 @@ export class OpenLogs {
 	}
 
 	/** The cached indexes of a log, created on first use. */
-	learnt(location: LogLocation, log: OpenLog): LogIndexes {
+	indexesFor(location: LogLocation, log: OpenLog): LogIndexes {
 		const key = `${location.branch} ${location.path}`;
 		const cached = this.#indexes.find((candidate) => candidate.key === key);
 		const indexes = cached ?? {

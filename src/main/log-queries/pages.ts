@@ -54,7 +54,7 @@ export function singleEventPage(event: StoredEvent | undefined, eventCount: numb
 	return builder.page({ backwards: false, nextIndex: null, eventCount });
 }
 
-export function textOf({ words, start }: StoredEvent, plan: Plan): string {
+export function formatEventText({ words, start }: StoredEvent, plan: Plan): string {
 	const event = decodeRecord(words, start);
 	return typeof event === "string" ? event : eventText(event, plan);
 }
@@ -68,14 +68,14 @@ function createMatcher({ kinds, nodes, text, fromUs, toUs }: PageRequest, plan: 
 		if (nodeFilter !== null && !nodeFilter.has(nodeOf(event))) return false;
 		if (fromUs !== null && atUsOf(event) < fromUs) return false;
 		if (toUs !== null && atUsOf(event) > toUs) return false;
-		return needle === null || textOf(event, plan).toLowerCase().includes(needle);
+		return needle === null || formatEventText(event, plan).toLowerCase().includes(needle);
 	};
 }
 
 /** Cost of formatting one event as text, in scanned events. */
 const textCostEvents = 8;
 
-export async function eventPage(context: ScanContext, request: PageRequest): Promise<EventPage> {
+export async function queryEventPage(context: ScanContext, request: PageRequest): Promise<EventPage> {
 	const { session, eventCount } = context.log();
 	const { backwards, limit, fromUs, toUs } = request;
 	const matches = createMatcher(request, session.plan);

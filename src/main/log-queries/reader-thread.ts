@@ -5,7 +5,7 @@
 import { parentPort } from "node:worker_threads";
 import { registry } from "../../os/registry.ts";
 import { assert, serialiseError } from "../../shared/errors.ts";
-import { fileSystemErrorOf } from "../session-store/file-errors.ts";
+import { translateFileSystemError } from "../session-store/file-errors.ts";
 import { LogReader } from "./log-reader.ts";
 import type { FromReader, ReaderRequest, ToReader } from "./reader-protocol.ts";
 import { cancelledError, RequestScheduler } from "./request-scheduler.ts";
@@ -17,7 +17,7 @@ const progressIntervalMs = 100;
 let lastProgressMs = 0;
 
 const post = (message: FromReader): void => port.postMessage(message);
-const postError = (id: number, error: unknown): void => post({ kind: "error", id, error: serialiseError(fileSystemErrorOf(error) ?? error, "thread") });
+const postError = (id: number, error: unknown): void => post({ kind: "error", id, error: serialiseError(translateFileSystemError(error) ?? error, "thread") });
 
 async function runQuery({ id, query, params }: ReaderRequest, yieldControl: () => Promise<void>): Promise<void> {
 	try {

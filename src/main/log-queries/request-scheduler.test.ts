@@ -43,11 +43,11 @@ class FakeReader {
 	}
 
 	/** Runs `action` right after `entry` is recorded. */
-	when(entry: string, action: () => void): void {
+	afterEntry(entry: string, action: () => void): void {
 		this.#actions.set(entry, action);
 	}
 
-	async over(): Promise<readonly string[]> {
+	async finalTrace(): Promise<readonly string[]> {
 		await this.#finished.promise;
 		return this.trace;
 	}
@@ -67,17 +67,17 @@ describe("log queries", () => {
 		const reader = new FakeReader({ 1: 4, 2: 2 });
 		reader.enqueue(1, "log.density");
 		reader.enqueue(2, "log.view");
-		expect(await reader.over()).toEqual(["1.1", "2.1", "1.2", "2.2", "2 answered", "1.3", "1.4", "1 answered"]);
+		expect(await reader.finalTrace()).toEqual(["1.1", "2.1", "1.2", "2.2", "2 answered", "1.3", "1.4", "1 answered"]);
 	});
 
 	test("alternate between new and running queries", async () => {
 		const reader = new FakeReader({ 1: 3, 2: 3 });
 		reader.enqueue(1, "log.density");
 		reader.enqueue(2, "log.series");
-		reader.when("2.1", () => {
+		reader.afterEntry("2.1", () => {
 			for (const id of [11, 12, 13]) reader.enqueue(id, "log.events");
 		});
-		const trace = await reader.over();
+		const trace = await reader.finalTrace();
 		expect(trace.filter((entry) => !entry.endsWith("answered"))).toEqual(["1.1", "2.1", "1.2", "11.1", "2.2", "12.1", "1.3", "13.1", "2.3"]);
 	});
 
@@ -85,8 +85,8 @@ describe("log queries", () => {
 		const reader = new FakeReader({ 1: 3, 2: 2, 5: 2, 6: 2 });
 		reader.enqueue(1, "log.density");
 		reader.enqueue(2, "forget");
-		reader.when("2.1", () => reader.enqueue(6, "log.view"));
-		const trace = await reader.over();
+		reader.afterEntry("2.1", () => reader.enqueue(6, "log.view"));
+		const trace = await reader.finalTrace();
 		expect(trace).toEqual(["1.1", "1.2", "1.3", "1 answered", "2.1", "2.2", "2 answered", "6.1", "6.2", "6 answered"]);
 	});
 
@@ -95,8 +95,8 @@ describe("log queries", () => {
 		reader.enqueue(1, "log.density");
 		reader.enqueue(2, "forget");
 		reader.enqueue(3, "log.series");
-		reader.when("1.2", () => reader.enqueue(4, "log.series"));
-		const trace = await reader.over();
+		reader.afterEntry("1.2", () => reader.enqueue(4, "log.series"));
+		const trace = await reader.finalTrace();
 		const indexOf = (entry: string): number => trace.indexOf(entry);
 		expect([indexOf("3.100") - indexOf("3.1"), indexOf("4.100") - indexOf("4.1")]).toEqual([99, 99]);
 		expect([indexOf("3.1") < indexOf("1.3"), indexOf("1 answered") < indexOf("2.1")]).toEqual([true, true]);
@@ -109,10 +109,10 @@ describe("cancellation", () => {
 		reader.enqueue(1, "log.series");
 		reader.enqueue(2, "log.view");
 		reader.enqueue(3, "log.view");
-		reader.when("2.1", () => {
+		reader.afterEntry("2.1", () => {
 			for (const id of [1, 3]) reader.scheduler.cancel(id);
 		});
-		expect(await reader.over()).toEqual(["1.1", "2.1", "3 dropped", "1 cancelled", "2.2", "2.3", "2 answered"]);
+		expect(await reader.finalTrace()).toEqual(["1.1", "2.1", "3 dropped", "1 cancelled", "2.2", "2.3", "2 answered"]);
 	});
 
 	test("also stops a query that runs without interleaving", async () => {
@@ -120,8 +120,8 @@ describe("cancellation", () => {
 		reader.enqueue(1, "log.density");
 		reader.enqueue(2, "forget");
 		reader.enqueue(3, "log.series");
-		reader.when("3.4", () => reader.scheduler.cancel(3));
-		const trace = await reader.over();
+		reader.afterEntry("3.4", () => reader.scheduler.cancel(3));
+		const trace = await reader.finalTrace();
 		expect(trace.filter((entry) => entry.startsWith("3"))).toEqual(["3.1", "3.2", "3.3", "3.4", "3 cancelled"]);
 		expect(trace.at(-1)).toBe("2 answered");
 	});
@@ -131,7 +131,7 @@ describe("cancellation", () => {
 		reader.enqueue(1, "log.series");
 		reader.enqueue(2, "log.view");
 		reader.scheduler.cancel(1);
-		reader.when("2 answered", () => reader.scheduler.cancel(2));
-		expect(await reader.over()).toEqual(["1 dropped", "2.1", "2 answered"]);
+		reader.afterEntry("2 answered", () => reader.scheduler.cancel(2));
+		expect(await reader.finalTrace()).toEqual(["1 dropped", "2.1", "2 answered"]);
 	});
 });

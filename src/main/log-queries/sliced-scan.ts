@@ -4,7 +4,7 @@
  * Runs on the reader thread.
  */
 
-import { backwards, type OpenLog } from "../session-store/log-location.ts";
+import { iterateBackwards, type OpenLog } from "../session-store/log-location.ts";
 import type { EventQuery, StoredEvent } from "../session-store/reader.ts";
 
 /** The log and the slicing of a scan. */
@@ -49,5 +49,5 @@ export async function scanInSlices(
 
 function readEvents(log: OpenLog, { isBackwards, ...range }: ScanRange & { readonly fromIndex: number; readonly toIndex: number }): Iterable<StoredEvent> {
 	if (range.toIndex < range.fromIndex) return [];
-	return isBackwards === true ? backwards(log, range.toIndex, range.fromIndex) : log.session.events({ ...range, branch: log.branch });
+	return isBackwards === true ? iterateBackwards(log, range.toIndex, range.fromIndex) : log.session.events({ ...range, branch: log.branch });
 }

@@ -1,14 +1,14 @@
 /** Summarises a session for the library without scanning its log. */
-import { storedResultOf } from "../../shared/check/result.ts";
+import { readStoredResult } from "../../shared/check/result.ts";
 import type { CallReply } from "../../shared/contract/calls.ts";
 import { lessonTitleFile } from "../../shared/session.ts";
 import type { Session } from "../session-store/reader.ts";
 import type { QueryResult } from "./reader-protocol.ts";
-import { thumbnailOf } from "./thumbnails.ts";
+import { buildThumbnail } from "./thumbnails.ts";
 
 const damageReasonsMax = 100;
 
-export function summaryOf(session: Session): NonNullable<QueryResult<"summary">["content"]> {
+export function summariseSession(session: Session): NonNullable<QueryResult<"summary">["content"]> {
 	const { header, plan, branches, damage } = session;
 	const mainHead = session.head(0);
 	const longest = branches.reduce((best, { branch, head }) => (head.untilUs > best.head.untilUs ? { branch, head } : best), { branch: 0, head: mainHead });
@@ -26,10 +26,10 @@ export function summaryOf(session: Session): NonNullable<QueryResult<"summary">[
 		branches: branches.length,
 		finished: damage === null && branches.every(({ head }) => head.finished),
 		isFromLesson,
-		checksFailed: checkResults.filter((checkResult) => storedResultOf(checkResult, mainHead.finished) === "failed").length,
-		checksUndecided: checkResults.filter((checkResult) => storedResultOf(checkResult, mainHead.finished) === "undecided").length,
+		checksFailed: checkResults.filter((checkResult) => readStoredResult(checkResult, mainHead.finished) === "failed").length,
+		checksUndecided: checkResults.filter((checkResult) => readStoredResult(checkResult, mainHead.finished) === "undecided").length,
 		nodes: plan.nodes.length,
-		thumbnail: thumbnailOf(session, longest.branch),
+		thumbnail: buildThumbnail(session, longest.branch),
 	};
 }
 
@@ -44,7 +44,7 @@ export function describeSession(session: Session): Omit<CallReply<"sessions.desc
 			eventCount: head.eventCount,
 			untilUs: head.untilUs,
 			finished: head.finished,
-			checks: head.verdicts.map((checkResult) => ({ id: checkResult.id, result: storedResultOf(checkResult, head.finished) })),
+			checks: head.verdicts.map((checkResult) => ({ id: checkResult.id, result: readStoredResult(checkResult, head.finished) })),
 		})),
 		damage: (session.damage?.reasons ?? []).slice(0, damageReasonsMax).map((reason) => reason.slice(0, 4_000)),
 		labText: session.labText,

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { record } from "../../../test/support/recorded-run.ts";
 import { thumbnailBuckets, thumbnailMarksMax, thumbnailView } from "../../shared/contract/library-views.ts";
 import { openSession } from "../session-store/reader.ts";
-import { thumbnailOf } from "./thumbnails.ts";
+import { buildThumbnail } from "./thumbnails.ts";
 
 let folder = "";
 beforeAll(() => {
@@ -25,7 +25,7 @@ describe.each([
 		const recorded = record(path, detail, eventCount);
 		const session = openSession(path, { depth: "structure" });
 		try {
-			const thumbnail = thumbnailOf(session, 0);
+			const thumbnail = buildThumbnail(session, 0);
 			expect(thumbnailView.parse(thumbnail)).toEqual(thumbnail);
 			const { untilUs } = session.head(0);
 			const exactCounts = new Array<number>(thumbnailBuckets).fill(0);

@@ -5,10 +5,10 @@
 import { blockEvents } from "../../core/log-sink.ts";
 import type { CallReply } from "../../shared/contract/calls.ts";
 import { thumbnailBuckets, thumbnailMarksMax } from "../../shared/contract/library-views.ts";
-import { wasHidden } from "../../shared/hidden-fault.ts";
+import { isFromHiddenFault } from "../../shared/hidden-fault.ts";
 import { atUsOf } from "../session-store/log-location.ts";
 import type { Session } from "../session-store/reader.ts";
-import { clusterThumbnailOf } from "./cluster-thumbnail.ts";
+import { buildClusterThumbnail } from "./cluster-thumbnail.ts";
 
 type Thumbnail = NonNullable<CallReply<"sessions.list">["sessions"][number]["content"]>["thumbnail"];
 
@@ -17,7 +17,7 @@ const countedEventsMax = 4 * blockEvents;
 const sampledBlocksMax = 256;
 const verbCharsMax = 16;
 
-export function thumbnailOf(session: Session, branch: number): Thumbnail {
+export function buildThumbnail(session: Session, branch: number): Thumbnail {
 	const { eventCount, untilUs } = session.head(branch);
 	const counts = new Array<number>(thumbnailBuckets).fill(0);
 	const bucketUs = Math.max(1, untilUs + 1) / thumbnailBuckets;
@@ -25,7 +25,7 @@ export function thumbnailOf(session: Session, branch: number): Thumbnail {
 	if (eventCount <= countedEventsMax)
 		for (const event of session.events({ branch })) addSegment(histogram, { fromUs: atUsOf(event), toUs: atUsOf(event), events: 1 });
 	else for (const segment of segments(session, { branch, eventCount, untilUs })) addSegment(histogram, segment);
-	return { ...clusterThumbnailOf(session.plan), untilUs, counts: counts.map(Math.round), ...collectCommandMarks(session, branch) };
+	return { ...buildClusterThumbnail(session.plan), untilUs, counts: counts.map(Math.round), ...collectCommandMarks(session, branch) };
 }
 
 interface Histogram {
@@ -76,7 +76,7 @@ function collectCommandMarks(session: Session, branch: number): Pick<Thumbnail, 
 	let omittedCount = 0;
 	for (const { atUs, line, origin } of session.commands(branch)) {
 		// Do not reveal a hidden fault to the student who has to find it.
-		if (origin === "lab" && wasHidden({ atUs, line }, session.plan)) continue;
+		if (origin === "lab" && isFromHiddenFault({ atUs, line }, session.plan)) continue;
 		if (marks.length < thumbnailMarksMax) marks.push({ atUs, verb: (line.split(" ", 1)[0] ?? "").slice(0, verbCharsMax) });
 		else if (++omittedCount >= marksCountedMax) break;
 	}

@@ -6,8 +6,8 @@ import { type MarkedHandIn, markedHandIn } from "../../shared/assignment/marked-
 import { canonicalJson } from "../../shared/canonical-json.ts";
 import { z } from "../../shared/contract/schema.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { type ClassResults, deriveClass, labelOf } from "../../shared/marking/class-results.ts";
-import { uploaderOf } from "../../shared/marking/platform-names.ts";
+import { type ClassResults, deriveClassResults, studentLabel } from "../../shared/marking/class-results.ts";
+import { parseUploader } from "../../shared/marking/platform-names.ts";
 import { type MarkingRecords, type ReceivedFile, type Roster, receivedFile, type TotalChange } from "../../shared/marking/records.ts";
 import { inParallel, type WorkPool } from "../assignment/work-pool.ts";
 import { hashOf, readCached, replaceFile } from "./durable-file.ts";
@@ -15,8 +15,8 @@ import { isOfOtherAssignment } from "./manifest.ts";
 import { ResultCache } from "./result-cache.ts";
 import { scanHandIns } from "./scan.ts";
 import { TeacherStore } from "./teacher-store.ts";
-import { emptySheet, nativeCopyWarnings, readTexts, type TextsSheet } from "./texts-file.ts";
-import { importTexts, targetFinder } from "./texts-import.ts";
+import { emptySheet, readTexts, type TextsSheet, unreadSpreadsheetWarnings } from "./texts-file.ts";
+import { createTargetFinder, importTexts } from "./texts-import.ts";
 
 /** One shard of a class's hand-ins, as in `--part 3/16`. */
 export interface Part {
@@ -121,7 +121,7 @@ export class ClassMarking {
 
 	#format1Files(): readonly ReceivedFile[] {
 		const hashes = new Map(this.#cache.format1Results().map(({ file, hash }) => [file, hash]));
-		return [...hashes].map(([file, hash]) => ({ file, source: { stored: "", entries: [] }, uploader: uploaderOf(file), content: { kind: "handIn", hash } }));
+		return [...hashes].map(([file, hash]) => ({ file, source: { stored: "", entries: [] }, uploader: parseUploader(file), content: { kind: "handIn", hash } }));
 	}
 
 	records(): MarkingRecords {
@@ -132,14 +132,14 @@ export class ClassMarking {
 		const records = { files, results, marks: stored?.marks ?? [], decisions: stored?.decisions ?? [] };
 		// A new details folder inherits the latest roster that matches at least half of its graded students.
 		const matchesClass = (roster: Roster): boolean => {
-			const graded = deriveClass({ ...records, roster }).students.filter(({ points }) => points !== null);
+			const graded = deriveClassResults({ ...records, roster }).students.filter(({ points }) => points !== null);
 			return graded.filter(({ status }) => status === "marked").length * 2 >= graded.length;
 		};
 		return { ...records, roster: stored?.rosters.get(this.scope) ?? [...(stored?.rosters.values() ?? [])].findLast(matchesClass) ?? null };
 	}
 
 	results(): ClassResults {
-		return deriveClass(this.records());
+		return deriveClassResults(this.records());
 	}
 
 	setRoster(roster: Roster): void {
@@ -154,7 +154,7 @@ export class ClassMarking {
 			const sheet = isOfOtherAssignment(folder, this.store.path) ? emptySheet : readTexts(path);
 			if (sheet.rows.length === 0) return { sheet, rows: [], warnings: [] };
 			results ??= this.results();
-			const findTarget = targetFinder(results, new ResultCache(folder, this.key).format1Results());
+			const findTarget = createTargetFinder(results, new ResultCache(folder, this.key).format1Results());
 			return { sheet, ...this.store.write((tables) => importTexts(tables, sheet, { path, scope, findTarget })) };
 		};
 		const otherScopes = [...(this.store.read((tables) => tables.entries("sheet"))?.keys() ?? [])].filter((scope) => scope !== this.scope);
@@ -168,7 +168,7 @@ export class ClassMarking {
 			}
 		});
 		const ownImport = importFrom(this.scope, this.folder);
-		return { ...ownImport, warnings: [...warnings, ...ownImport.warnings, ...nativeCopyWarnings(join(this.folder, "texts.csv"))] };
+		return { ...ownImport, warnings: [...warnings, ...ownImport.warnings, ...unreadSpreadsheetWarnings(join(this.folder, "texts.csv"))] };
 	}
 
 	/** Stores each total with the key's digest. @returns the totals that changed when the current key was first used */
@@ -190,7 +190,7 @@ export class ClassMarking {
 							: { before: previous.points, after: points };
 				for (const name of entryKeys)
 					if (totals.get(name)?.key !== keyDigest || previous?.points !== points) tables.put("total", name, { key: keyDigest, points, change });
-				return change === null ? [] : { student: labelOf(result), ...change };
+				return change === null ? [] : { student: studentLabel(result), ...change };
 			});
 		});
 	}

@@ -3,7 +3,7 @@ import { createHash, randomUUID } from "node:crypto";
 import { createReadStream, existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Infer, z } from "../../shared/contract/schema.ts";
-import { fileSystemErrorOf } from "../session-store/file-errors.ts";
+import { translateFileSystemError } from "../session-store/file-errors.ts";
 
 export const hashOf = (content: string | Uint8Array): string => createHash("sha256").update(content).digest("hex");
 
@@ -22,7 +22,7 @@ export function replaceFile(path: string, content: string | Uint8Array, { flush 
 		renameSync(tempPath, path);
 	} catch (error) {
 		rmSync(tempPath, { force: true });
-		throw fileSystemErrorOf(error, path) ?? error;
+		throw translateFileSystemError(error, path) ?? error;
 	}
 }
 

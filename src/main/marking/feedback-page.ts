@@ -2,10 +2,10 @@
 import { Marked } from "marked";
 import type { MarkState } from "../../shared/assignment/points.ts";
 import type { Mark } from "../../shared/marking/attempts.ts";
-import { type ClassResults, labelOf, type StudentResult } from "../../shared/marking/class-results.ts";
-import { folderName } from "../../shared/marking/platform-names.ts";
+import { type ClassResults, type StudentResult, studentLabel } from "../../shared/marking/class-results.ts";
+import { sanitiseMoodleName } from "../../shared/marking/platform-names.ts";
 import { formatCount } from "../../shared/units.ts";
-import { elementOf, section, text } from "../export/report-html.ts";
+import { htmlElement, section, text } from "../export/report-html.ts";
 import { reportStyle } from "../export/report-style.ts";
 
 const stateLabels: { readonly [state in MarkState]: readonly [label: string, className: string] } = {
@@ -36,22 +36,22 @@ function questionHtml(mark: Mark): string {
 	const hasOptions = mark.kind === "choice" || mark.kind === "order";
 	const comment = mark.given?.value.comment ?? "";
 	const parts = [
-		elementOf("div", renderMarkdown(mark.asked), "asked"),
+		htmlElement("div", renderMarkdown(mark.asked), "asked"),
 		`<strong>Your answer</strong>${(hasOptions ? renderMarkdown : renderPlainText)(mark.answer || "–")}`,
 		mark.state === "right" && mark.kind !== "write"
 			? ""
 			: `<strong>Expected answer</strong>${(hasOptions || mark.kind === "write" ? renderMarkdown : renderPlainText)(mark.expected)}`,
 		comment === "" ? "" : `<strong>Comment</strong>${renderPlainText(comment)}`,
 	];
-	return elementOf("div", `<h3><span class="mark">${text(points)}</span></h3>${parts.join("")}`, `check ${className}`);
+	return htmlElement("div", `<h3><span class="mark">${text(points)}</span></h3>${parts.join("")}`, `check ${className}`);
 }
 
 function feedbackPage({ student, points, isOverridden, attempts: [bestAttempt] }: StudentResult, title: string, pointsMax: number): string {
 	const unmarkedCount = bestAttempt?.total.toMark ?? 0;
 	const total = points === null ? "Not marked" : `${points} of ${formatCount(pointsMax, "point")}`;
-	const unmarkedNote = unmarkedCount === 0 ? "" : elementOf("p", `${formatCount(unmarkedCount, "answer")} not marked yet.`, "facts");
+	const unmarkedNote = unmarkedCount === 0 ? "" : htmlElement("p", `${formatCount(unmarkedCount, "answer")} not marked yet.`, "facts");
 	const reason = isOverridden ? "Your teacher set this total." : bestAttempt?.problem?.reason;
-	const reasonNote = reason === undefined ? "" : elementOf("p", text(reason), "lead");
+	const reasonNote = reason === undefined ? "" : htmlElement("p", text(reason), "lead");
 	const parts = (bestAttempt?.marks ?? []).map(questionHtml);
 	const head = `<header><h1>${text(title)}</h1><p class="by">${text(student.name)}</p><p class="verdict open">${text(total)}</p>${unmarkedNote}${reasonNote}</header>`;
 	const body = parts.length === 0 ? "" : section("Your answers", ...parts);
@@ -83,13 +83,13 @@ function pageStem(result: StudentResult, hasGroupFolders: boolean): string {
 	const isUploader = bestAttempt?.group.some((member) => member.student.id === student.id && member.role === "author") === true;
 	const isSoleAuthor = bestAttempt?.group.length === 1;
 	const uploader = isUploader ? bestAttempt?.uploader : null;
-	const moodleFolder = (name: string, id: string): string => `${safeFileName(folderName(name))}_${id}_assignsubmission_file`;
+	const moodleFolder = (name: string, id: string): string => `${safeFileName(sanitiseMoodleName(name))}_${id}_assignsubmission_file`;
 	if (uploader?.platform === "moodle" && (bestAttempt?.isGroupFolder === true || student.account?.platform !== "moodle"))
-		return `${moodleFolder(uploader.name, uploader.id)}/${isSoleAuthor ? "feedback" : safeFileName(`feedback ${labelOf(result)}`)}`;
-	if (hasGroupFolders) return safeFileName(folderName(labelOf(result)));
+		return `${moodleFolder(uploader.name, uploader.id)}/${isSoleAuthor ? "feedback" : safeFileName(`feedback ${studentLabel(result)}`)}`;
+	if (hasGroupFolders) return safeFileName(sanitiseMoodleName(studentLabel(result)));
 	if (student.account?.platform === "moodle") return `${moodleFolder(student.name, student.account.id)}/feedback`;
 	const isOwnFile = isUploader && (isSoleAuthor || (uploader?.id ?? "") === student.account?.id);
-	const parts = isOwnFile ? (bestAttempt?.files[0] ?? "").replace(/\.quorate$/i, "").split("/") : [labelOf(result)];
+	const parts = isOwnFile ? (bestAttempt?.files[0] ?? "").replace(/\.quorate$/i, "").split("/") : [studentLabel(result)];
 	return parts
 		.slice(uploader?.platform === "canvas" ? -1 : -2)
 		.map(safeFileName)

@@ -1,6 +1,6 @@
 /** Turns the results of a class into the text of a table or gradebook. */
 import { QuorateError } from "../../shared/errors.ts";
-import { type ClassResults, deriveClass, labelOf, type StudentResult } from "../../shared/marking/class-results.ts";
+import { type ClassResults, deriveClassResults, type StudentResult, studentLabel } from "../../shared/marking/class-results.ts";
 import { fillGradebook } from "../../shared/marking/gradebook-fill.ts";
 import { type Gradebook, type GradeTable, gradescopeResults, marksTable, moodleGradebook, newPlatformTable } from "../../shared/marking/gradebooks.ts";
 import { readPlatformTable, readRoster, type Table } from "../../shared/marking/platform-tables.ts";
@@ -40,7 +40,7 @@ function gradescopeText({ students }: ClassResults): string {
 }
 
 function studentListWarning(text: string, students: readonly StudentResult[]): readonly string[] {
-	return students.length === 0 ? [] : [`${text}: ${students.map(labelOf).join("; ")}.`];
+	return students.length === 0 ? [] : [`${text}: ${students.map(studentLabel).join("; ")}.`];
 }
 
 /** Stores the exported totals, so that a later export may replace them in the gradebook, and collects warnings. */
@@ -67,7 +67,7 @@ export function exportGradebook(marking: ClassMarking, { gradebook, fill, column
 	if (fill !== null && (gradebook === "moodle" || gradebook === "canvas")) {
 		const sheet = readPlatformTable(fill.table, gradebook);
 		const roster = readRoster(fill.table);
-		const results = deriveClass({ ...marking.records(), roster });
+		const results = deriveClassResults({ ...marking.records(), roster });
 		const previousExports = marking.store.read((tables) => tables.entries("exported"));
 		const mayReplace = (student: string, points: number): boolean => overwrite || previousExports?.get(student)?.includes(points) === true;
 		const filledTable = fillGradebook(results, sheet, { title, column, mayReplace });
@@ -77,7 +77,7 @@ export function exportGradebook(marking: ClassMarking, { gradebook, fill, column
 		return { text: tableText({ ...fill, table: filledTable.table }, escapeCell), results, ...recordExport(marking, results, filledTable) };
 	}
 	const records = marking.records();
-	const results = deriveClass(records);
+	const results = deriveClassResults(records);
 	if (gradebook === "table") return { text: spreadsheetText(marksTable(results)), results, filled: results.students.length, warnings: [] };
 	if (gradebook === "gradescope") return { text: gradescopeText(results), results, filled: 1, warnings: [] };
 	const newTable = gradebook === "moodle-gradebook" ? moodleGradebook(results, title, records.roster) : newPlatformTable(results, gradebook, title);

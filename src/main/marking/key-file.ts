@@ -1,7 +1,7 @@
 /** Reads and writes key files. Each replacement backs up the previous key as `NAME.before-N.json`. */
 import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { type AssignmentKey, readKey } from "../../shared/assignment/assignment.ts";
-import { isMarked, questionName } from "../../shared/assignment/questions.ts";
+import { isMarked, qualifiedQuestionId } from "../../shared/assignment/questions.ts";
 import { canonicalJson } from "../../shared/canonical-json.ts";
 import { parseValue } from "../../shared/check/check-grammar.ts";
 import { QuorateError } from "../../shared/errors.ts";
@@ -56,7 +56,7 @@ export function restorePreviousKey(path: string): void {
 /** Parses an answer that is an expression over the run, using the plan of the last lab started before that question. */
 function checkAnswer(lesson: Lesson, name: string): void {
 	const blocks = lesson.steps.flatMap((step) => step.blocks);
-	const index = blocks.findIndex((block) => isMarked(block) && questionName(lesson.id, block.id) === name);
+	const index = blocks.findIndex((block) => isMarked(block) && qualifiedQuestionId(lesson.id, block.id) === name);
 	const question = blocks[index];
 	if (question?.kind !== "select" && !(question?.kind === "number" && isExpression(question.answer))) return;
 	const details = { kept: "The key was not changed.", advice: "Write the answer as in a lesson file; a number has no unit." };

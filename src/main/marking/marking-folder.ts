@@ -4,13 +4,13 @@ import { basename, dirname, join, relative } from "node:path";
 import type { AssignmentKey } from "../../shared/assignment/assignment.ts";
 import type { CallReply } from "../../shared/contract/calls.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { deriveClass } from "../../shared/marking/class-results.ts";
+import { deriveClassResults } from "../../shared/marking/class-results.ts";
 import { type KeyCorrection, keyQuestions } from "../../shared/marking/key-correction.ts";
 import type { MarkingRecords } from "../../shared/marking/records.ts";
 import { ClassMarking, type MarkOptions } from "./class-marking.ts";
 import { hashOfFile } from "./durable-file.ts";
 import { correctKeyFile, hasKey, keyBackups, readKeyFile, restorePreviousKey, saveKey } from "./key-file.ts";
-import { extractAgain } from "./scan.ts";
+import { extractScannedFile } from "./scan.ts";
 import { TeacherStore } from "./teacher-store.ts";
 
 export class MarkingFolder {
@@ -99,7 +99,7 @@ export class MarkingFolder {
 		const { id: assignment, title } = marking.key.assignment;
 		const hashes = new Set(records.results.map(({ hash }) => hash));
 		const isMarked = records.files.every(({ content }) => content.kind !== "handIn" || hashes.has(content.hash));
-		const changes = isMarked ? marking.trackTotals(deriveClass(records)) : [];
+		const changes = isMarked ? marking.trackTotals(deriveClassResults(records)) : [];
 		const hasRetries = records.results.some(({ flags }) => flags.some(({ kind }) => kind === "failed" || kind === "version"));
 		const isScanned = isMarked && this.#isScanned(records);
 		const isComplete = isScanned && !hasRetries;
@@ -131,7 +131,7 @@ export class MarkingFolder {
 		if (received === undefined) throw new QuorateError("session-not-found", "Hand-in not found", details);
 		const name = basename(received.file);
 		return marking.withScratch(async (scratch) => {
-			const path = await extractAgain(received.source, { root: this.#handInsFolder, scratch }).catch((cause: Error) => {
+			const path = await extractScannedFile(received.source, { root: this.#handInsFolder, scratch }).catch((cause: Error) => {
 				throw new QuorateError("session-damaged", `${name} could not be unpacked: ${cause.message}`, { ...details, cause });
 			});
 			return read(path, name).catch((error: unknown) => {

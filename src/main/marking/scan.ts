@@ -5,7 +5,7 @@
 import { closeSync, openSync, readdirSync, readSync, rmSync, statSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { QuorateError } from "../../shared/errors.ts";
-import { uploaderOf } from "../../shared/marking/platform-names.ts";
+import { parseUploader } from "../../shared/marking/platform-names.ts";
 import { markingLimits, type ReceivedFile } from "../../shared/marking/records.ts";
 import { sanitiseText } from "../session-store/database.ts";
 import { applicationId } from "../session-store/schema.ts";
@@ -71,26 +71,26 @@ class Scanner implements Scan {
 		this.#options = options;
 	}
 
-	async folder(root: string, prefix: string): Promise<void> {
+	async scanFolder(root: string, prefix: string): Promise<void> {
 		for (const entry of readdirSync(join(root, prefix), { withFileTypes: true }).sort((a, b) => (a.name < b.name ? -1 : 1))) {
 			const stored = `${prefix}${entry.name}`;
 			const path = join(root, stored);
 			if (this.#options.ownPaths.includes(path)) continue;
 			if (this.files.length >= 2 * markingLimits.files) throw new QuorateError("usage", `${root} has more than ${2 * markingLimits.files} files`);
-			const location = { file: stored, source: { stored, entries: [] }, uploader: uploaderOf(`${basename(root)}/${stored}`) };
+			const location = { file: stored, source: { stored, entries: [] }, uploader: parseUploader(`${basename(root)}/${stored}`) };
 			await this.#tryRead(location, async () => {
-				if (entry.isDirectory() && (!entry.name.startsWith(".") || location.uploader !== null)) await this.folder(root, `${stored}/`);
-				else if (statSync(path).isFile()) await this.file(path, location, null);
+				if (entry.isDirectory() && (!entry.name.startsWith(".") || location.uploader !== null)) await this.scanFolder(root, `${stored}/`);
+				else if (statSync(path).isFile()) await this.scanFile(path, location, null);
 				else this.#add(location, { kind: "skipped", reason: "Hidden folders, linked folders and special files are not opened." });
 			});
 		}
 	}
 
 	/** @returns whether `path` is needed for marking */
-	async file(path: string, location: Location, budget: Budget | null): Promise<boolean> {
+	async scanFile(path: string, location: Location, budget: Budget | null): Promise<boolean> {
 		const kind = detectFileKind(path, location.file);
 		if (kind === "other") this.#add(location, notAHandIn);
-		if (kind === "archive") await this.archive(path, location, budget);
+		if (kind === "archive") await this.scanArchive(path, location, budget);
 		if (kind !== "handIn") return false;
 		const hash = await hashOfFile(path);
 		this.#add(location, { kind, hash });
@@ -99,19 +99,19 @@ class Scanner implements Scan {
 		return true;
 	}
 
-	async archive(path: string, location: Location, parentBudget: Budget | null): Promise<void> {
+	async scanArchive(path: string, location: Location, parentBudget: Budget | null): Promise<void> {
 		const { file, source } = location;
 		if (source.entries.length >= depthMax) throw new Error(`archives are nested more than ${depthMax} deep`);
 		await withArchive(path, Math.min(parentBudget?.entries ?? Infinity, this.#classBudget.entries), async (entries) => {
 			if (entries.length === 0 || isOfficeDocument(entries)) return this.#add(location, notAHandIn);
 			// A class archive can be named like a Canvas upload by chance.
-			const isClassArchive = location.uploader?.platform !== "moodle" && new Set(entries.flatMap(({ name }) => uploaderOf(name)?.id ?? [])).size > 1;
+			const isClassArchive = location.uploader?.platform !== "moodle" && new Set(entries.flatMap(({ name }) => parseUploader(name)?.id ?? [])).size > 1;
 			const uploader = isClassArchive && parentBudget === null ? null : location.uploader;
 			const budget = parentBudget ?? (uploader === null ? null : { entries: 1_000, bytes: gibibyte });
 			this.#chargeBudget(entries, budget);
 			for (const [index, entry] of entries.entries()) {
 				const name = file === "" ? entry.name : `${file}/${entry.name}`;
-				const entryLocation = { file: name, source: { ...source, entries: [...source.entries, index] }, uploader: uploader ?? uploaderOf(entry.name) };
+				const entryLocation = { file: name, source: { ...source, entries: [...source.entries, index] }, uploader: uploader ?? parseUploader(entry.name) };
 				await this.#tryRead(entryLocation, () => this.#scanEntry(entry, entryLocation, budget));
 			}
 		});
@@ -133,7 +133,7 @@ class Scanner implements Scan {
 		let isNeeded = false;
 		try {
 			await entry.extract(path);
-			isNeeded = await this.file(path, location, budget);
+			isNeeded = await this.scanFile(path, location, budget);
 		} finally {
 			if (!isNeeded) rmSync(path, { force: true });
 		}
@@ -170,9 +170,9 @@ export async function scanHandIns(input: string, options: ScanOptions): Promise<
 	const file = basename(path);
 	const source = { stored: file, entries: [] };
 	try {
-		if (stat.isDirectory()) await scanner.folder(path, "");
-		else if (detectFileKind(path, file) === "archive") await scanner.archive(path, { file: "", source, uploader: uploaderOf(file) }, null);
-		else await scanner.file(path, { file, source, uploader: uploaderOf(`${basename(dirname(path))}/${file}`) }, null);
+		if (stat.isDirectory()) await scanner.scanFolder(path, "");
+		else if (detectFileKind(path, file) === "archive") await scanner.scanArchive(path, { file: "", source, uploader: parseUploader(file) }, null);
+		else await scanner.scanFile(path, { file, source, uploader: parseUploader(`${basename(dirname(path))}/${file}`) }, null);
 	} catch (error) {
 		if (isFatal(error)) throw error;
 		throw new QuorateError("usage", `${input} cannot be opened: ${sanitiseText((error as Error).message)}`, {
@@ -183,7 +183,7 @@ export async function scanHandIns(input: string, options: ScanOptions): Promise<
 }
 
 /** @returns the path of a scanned file, which is in `scratch` if it had to be unpacked */
-export async function extractAgain(
+export async function extractScannedFile(
 	{ stored, entries }: ReceivedFile["source"],
 	{ root, scratch }: { readonly root: string; readonly scratch: string },
 ): Promise<string> {

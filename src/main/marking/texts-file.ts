@@ -4,7 +4,7 @@
  */
 import { existsSync, statSync } from "node:fs";
 import { QuorateError } from "../../shared/errors.ts";
-import { type Attempt, type Mark, targetOf } from "../../shared/marking/attempts.ts";
+import { type Attempt, type Mark, toMarkTarget } from "../../shared/marking/attempts.ts";
 import type { ClassResults } from "../../shared/marking/class-results.ts";
 import { extraCell } from "../../shared/marking/mark-merge.ts";
 import { compareText } from "../../shared/marking/names.ts";
@@ -95,7 +95,7 @@ export function readTexts(path: string): TextsSheet {
 }
 
 /** Spreadsheets suggest their own format when saving, which leaves the CSV file without the teacher's input. */
-export function nativeCopyWarnings(path: string): readonly string[] {
+export function unreadSpreadsheetWarnings(path: string): readonly string[] {
 	const copies = ["xlsx", "xls", "ods", "numbers"].map((extension) => path.replace(/csv$/, extension)).filter((copy) => existsSync(copy));
 	const newer = copies.filter((copy) => statSync(copy).mtimeMs > (statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0));
 	return newer.map((copy) => `${copy} is not read. If it has your points, save it as ${path} in CSV format.`);
@@ -116,7 +116,7 @@ function buildRow(attempt: Attempt, mark: Mark, decimalSign: string): Pick<TextR
 		lesson: mark.lesson,
 		id: mark.question,
 		file: attempt.files[0],
-		text: targetOf(attempt, mark).answer,
+		text: toMarkTarget(attempt, mark).answer,
 		mark: `${attempt.id}:${mark.name}:${mark.given?.revision ?? ""}`,
 	};
 	return { cells, value };

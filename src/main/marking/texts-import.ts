@@ -1,10 +1,10 @@
 /** Stores the edits that a teacher made in a texts.csv. Importing the same file again changes nothing. */
 import type { MarkedHandIn } from "../../shared/assignment/marked-hand-in.ts";
-import { questionName } from "../../shared/assignment/questions.ts";
+import { qualifiedQuestionId } from "../../shared/assignment/questions.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import type { ClassResults } from "../../shared/marking/class-results.ts";
 import { extraCell } from "../../shared/marking/mark-merge.ts";
-import { uploaderOf } from "../../shared/marking/platform-names.ts";
+import { parseUploader } from "../../shared/marking/platform-names.ts";
 import { emptyMark, type MarkTarget, type MarkValue } from "../../shared/marking/records.ts";
 import { answerDigest, uploadId } from "../../shared/marking/uploads.ts";
 import type { TeacherTables } from "./teacher-store.ts";
@@ -13,11 +13,11 @@ import type { TextRow, TextsSheet } from "./texts-file.ts";
 type TargetFinder = (row: TextRow) => MarkTarget | undefined;
 
 /** Finds the answer for a row without a reference: by path, or by name and text if the file has moved. */
-export function targetFinder({ files }: ClassResults, format1Results: readonly MarkedHandIn[]): TargetFinder {
+export function createTargetFinder({ files }: ClassResults, format1Results: readonly MarkedHandIn[]): TargetFinder {
 	const current = files.flatMap(({ file, attempt: { id, result } }) => (result === null ? [] : { file, id, result }));
 	const legacy = format1Results.map((result) => {
 		const sameFile = current.find((candidate) => candidate.result.hash === result.hash && `/${candidate.file}`.endsWith(`/${result.file.normalize("NFC")}`));
-		return { file: result.file, id: sameFile?.id ?? uploadId(uploaderOf(result.file), result), result };
+		return { file: result.file, id: sameFile?.id ?? uploadId(parseUploader(result.file), result), result };
 	});
 	return ({ cells }) => {
 		const findTargets = (sources: typeof current): readonly MarkTarget[] =>
@@ -25,7 +25,7 @@ export function targetFinder({ files }: ClassResults, format1Results: readonly M
 				.flatMap(({ id, result }) =>
 					result.questions
 						.filter(({ lesson, question }) => lesson === cells.lesson.trim() && question === cells.id.trim())
-						.map(({ lesson, question, answer }) => ({ attempt: id, question: questionName(lesson, question), answer: answerDigest(answer) })),
+						.map(({ lesson, question, answer }) => ({ attempt: id, question: qualifiedQuestionId(lesson, question), answer: answerDigest(answer) })),
 				)
 				.filter(({ answer }) => cells.text.trim() === "" || answer === cells.text.trim());
 		const uniqueTarget = (targets: readonly MarkTarget[]): MarkTarget | undefined =>

@@ -9,7 +9,7 @@ import { convertFormat1, type Format1File, type RunReference } from "./format-1.
 import type { LearnerRecord } from "./learner-record.ts";
 
 /** Sessions that belong to other students' work. Names consist of a lesson title and a minute, so they repeat across a classroom. */
-export function sessionsOfOthers(file: Format1File, localFiles: readonly Format1File[]): ReadonlySet<string> {
+export function findOtherStudentsSessions(file: Format1File, localFiles: readonly Format1File[]): ReadonlySet<string> {
 	const worksOf = ({ assignments = {} }: Format1File) => Object.values(assignments);
 	const ownWorkIds = new Set(worksOf(file).map(({ work }) => work));
 	const otherWorks = localFiles.flatMap(worksOf).filter(({ work }) => !ownWorkIds.has(work));

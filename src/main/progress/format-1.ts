@@ -39,12 +39,12 @@ export type Format1File = Infer<typeof format1File>;
 
 type RecoverRun = (reference: RunReference) => RecoveredRun | null;
 
-export const hashOf = (value: unknown): string => createHash("sha256").update(JSON.stringify(value)).digest("hex").slice(0, 16);
+export const shortHash = (value: unknown): string => createHash("sha256").update(JSON.stringify(value)).digest("hex").slice(0, 16);
 
 /** Format 1 has no ids. They are derived from the names and the time of saving, so the same file always gives the same entries. */
 export function convertFormat1(file: Format1File, recover: RecoverRun): LearnerRecord {
 	const { people, lesson, savedMs, assignments = {} } = file;
-	const id = hashOf([people, savedMs]);
+	const id = shortHash([people, savedMs]);
 	const toLogEntries = (saved: Infer<typeof snapshot>): readonly LogEntry[] => {
 		const sessions = new Set<string>();
 		const answers = Object.entries(saved.answers).map(([block, { run: reference, ...input }]) => {
@@ -56,7 +56,7 @@ export function convertFormat1(file: Format1File, recover: RecoverRun): LearnerR
 			{ kind: "restore", ...saved, answers: Object.fromEntries(answers) } as const,
 			...[...sessions].map((session) => ({ kind: "attach", session }) as const),
 		];
-		return actions.map((action) => ({ atMs: savedMs, writer: hashOf([id, action]), action }));
+		return actions.map((action) => ({ atMs: savedMs, writer: shortHash([id, action]), action }));
 	};
 	const toLessonLogs = (snapshots: Infer<typeof lessons>): LessonLogs =>
 		Object.entries(snapshots).map(([lesson, saved]) => ({ lesson, entries: toLogEntries(saved) }));

@@ -17,7 +17,7 @@ type Work = LearnerView["works"][number];
 /** The `work` column of practice logs, which belong to no assignment. NULL would bypass the unique index. */
 const practiceWorkId = "";
 
-export function learnerRemoved(): QuorateError {
+export function learnerRemovedError(): QuorateError {
 	return new QuorateError("usage", "Your progress was removed from this computer, perhaps in another window.", {
 		advice: "Go to the start page. Then begin again, or continue with your progress file.",
 	});
@@ -65,7 +65,7 @@ export function findLearner(database: Database, id: string): LearnerView | undef
 /** @throws QuorateError if the learner was removed */
 export function getLearner(database: Database, id: string): LearnerView {
 	const learner = findLearner(database, id);
-	if (learner === undefined) throw learnerRemoved();
+	if (learner === undefined) throw learnerRemovedError();
 	return learner;
 }
 

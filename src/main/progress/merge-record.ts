@@ -34,7 +34,7 @@ function relatedLearners(database: Database, record: LearnerRecord): readonly Le
  * names and work stay apart: they come from a group that has split up.
  * @param currentId the learner of the importing window, who may have typed their name just before opening the file
  */
-export function ownerOf(database: Database, record: LearnerRecord, currentId: string | null): string {
+export function resolveOwnerId(database: Database, record: LearnerRecord, currentId: string | null): string {
 	const related = relatedLearners(database, record);
 	const owner =
 		related.find((local) => nameKey(local) === nameKey(record)) ?? related.find((local) => includesEntries(local, record) || includesEntries(record, local));

@@ -11,7 +11,7 @@ import {
 	findLearner,
 	findWork,
 	getLearner,
-	learnerRemoved,
+	learnerRemovedError,
 	listLearners,
 	putLearner,
 	putWork,
@@ -83,7 +83,7 @@ export class ProgressStore {
 			const before = getLearner(database, key.learner);
 			if (key.work !== null) {
 				const work = before.works.find(({ work }) => work === key.work);
-				if (work === undefined) throw learnerRemoved();
+				if (work === undefined) throw learnerRemovedError();
 				// Another tab may have deactivated it; the hand-in must show the work that is being answered.
 				activateWork(database, key.learner, work);
 			}

@@ -3,18 +3,18 @@ import { join } from "node:path";
 import { type LearnerView, progressLimits, type UnreadableFile } from "../../shared/contract/progress-calls.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import type { Database } from "../session-store/database.ts";
-import { type Format1File, hashOf } from "./format-1.ts";
+import { type Format1File, shortHash } from "./format-1.ts";
 import { format1Folder, readFormat1Folder } from "./format-1-folder.ts";
-import { convertWithRuns, sessionsOfOthers } from "./format-1-runs.ts";
-import { findLearner, learnerRemoved, readRecord } from "./learner-tables.ts";
-import { mergeRecord, ownerOf } from "./merge-record.ts";
+import { convertWithRuns, findOtherStudentsSessions } from "./format-1-runs.ts";
+import { findLearner, learnerRemovedError, readRecord } from "./learner-tables.ts";
+import { mergeRecord, resolveOwnerId } from "./merge-record.ts";
 import { ProgressDatabase } from "./progress-database.ts";
 import { encodeProgressFile, readProgressFile } from "./progress-file.ts";
 
 /** A file is migrated again if an older Quorate has changed it since, unless its learner was removed. */
 function needsMigration(database: Database, id: string, file: Format1File): boolean {
 	const migrated = database.prepare("SELECT hash FROM migrated_files WHERE learner = ?").get(id);
-	return migrated === undefined || (migrated.hash !== hashOf(file) && findLearner(database, id) !== undefined);
+	return migrated === undefined || (migrated.hash !== shortHash(file) && findLearner(database, id) !== undefined);
 }
 
 export class ProgressTransfer {
@@ -28,14 +28,15 @@ export class ProgressTransfer {
 
 	exportFile(learner: string): Uint8Array {
 		const record = this.#database.read((database) => readRecord(database, learner));
-		if (record === undefined) throw learnerRemoved();
+		if (record === undefined) throw learnerRemovedError();
 		return encodeProgressFile(record);
 	}
 
 	importFile({ path, name, current }: { readonly path: string; readonly name: string; readonly current: string | null }): LearnerView {
 		const file = readProgressFile({ path, name });
-		const record = file.version === 1 ? convertWithRuns(file, this.#folder, sessionsOfOthers(file, [...readFormat1Folder(this.#folder).files.values()])) : file;
-		return this.#database.write((database) => mergeRecord(database, { ...record, id: ownerOf(database, record, current) }));
+		const record =
+			file.version === 1 ? convertWithRuns(file, this.#folder, findOtherStudentsSessions(file, [...readFormat1Folder(this.#folder).files.values()])) : file;
+		return this.#database.write((database) => mergeRecord(database, { ...record, id: resolveOwnerId(database, record, current) }));
 	}
 
 	/** Copies the library's format 1 files into the database, and leaves them in place. @returns the files that failed */
@@ -48,7 +49,7 @@ export class ProgressTransfer {
 				this.#database.write((database) => {
 					if (!needsMigration(database, id, file)) return; // another process was faster
 					mergeRecord(database, { ...record, id });
-					database.prepare("INSERT OR REPLACE INTO migrated_files VALUES (?, ?)").run(id, hashOf(file));
+					database.prepare("INSERT OR REPLACE INTO migrated_files VALUES (?, ?)").run(id, shortHash(file));
 				});
 			} catch (error) {
 				if (!(error instanceof QuorateError) || error.code === "session-locked") throw error;

@@ -18,11 +18,11 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }));
 test("an internal error is logged once with its stack and cause, and the advice names the log", () => {
 	const log = new ErrorLog(folder);
 	const error = new TypeError("x is not a function", { cause: new RangeError("too deep") });
-	const view = log.viewOf(error);
+	const view = log.toView(error);
 	expect(view.code).toBe("internal");
 	expect(view.advice).toContain(path);
-	expect(log.viewOf(error)).toEqual(view);
-	expect(log.viewOf(log.toUserError(error))).toEqual(view);
+	expect(log.toView(error)).toEqual(view);
+	expect(log.toView(log.toUserError(error))).toEqual(view);
 	const text = readFileSync(path, "utf8");
 	expect(text.match(/TypeError: x is not a function\n {4}at .*error-log\.test\.ts/g)).toHaveLength(1);
 	expect(text).toMatch(/caused by: RangeError: too deep/);
@@ -31,13 +31,13 @@ test("an internal error is logged once with its stack and cause, and the advice 
 test("an expected error is not logged", () => {
 	const log = new ErrorLog(folder);
 	for (const error of [new QuorateError("usage", "no such lab"), new QuorateError("too-busy", "wait"), Object.assign(new Error("full"), { code: "ENOSPC" })])
-		expect(log.viewOf(error).code).not.toBe("internal");
+		expect(log.toView(error).code).not.toBe("internal");
 	expect(readdirSync(folder)).toEqual([]);
 });
 
 test("a large log is rotated", () => {
 	writeFileSync(path, "x".repeat(1_000_001));
-	new ErrorLog(folder).viewOf(new Error("one more"));
+	new ErrorLog(folder).toView(new Error("one more"));
 	expect(readFileSync(path, "utf8").length).toBeLessThan(20_000);
 	expect(readFileSync(`${path}.old`, "utf8")).toHaveLength(1_000_001);
 });
@@ -45,7 +45,7 @@ test("a large log is rotated", () => {
 test("falls back to the second folder if the first is not writable", () => {
 	const file = join(folder, "no folder");
 	writeFileSync(file, "");
-	expect(new ErrorLog(file, folder).viewOf(new Error("lost?")).advice).toContain(path);
+	expect(new ErrorLog(file, folder).toView(new Error("lost?")).advice).toContain(path);
 	expect(readFileSync(path, "utf8")).toContain("lost?");
-	expect(new ErrorLog(file, file).viewOf(new Error("lost")).advice).toBe("The error log could not be written.");
+	expect(new ErrorLog(file, file).toView(new Error("lost")).advice).toBe("The error log could not be written.");
 });

@@ -7,7 +7,7 @@ import { appendFileSync, mkdirSync, renameSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { QuorateError, type SerialisedError, serialiseError } from "../../shared/errors.ts";
-import { fileSystemErrorOf } from "../session-store/file-errors.ts";
+import { translateFileSystemError } from "../session-store/file-errors.ts";
 
 const fileName = "quorate-errors.log";
 /** A larger log is rotated to `.old`. */
@@ -36,8 +36,8 @@ export class ErrorLog {
 	}
 
 	/** Converts an error to its user-facing form, logging it if it is internal. */
-	viewOf(error: unknown): SerialisedError {
-		const serialised = serialiseError(fileSystemErrorOf(error) ?? error);
+	toView(error: unknown): SerialisedError {
+		const serialised = serialiseError(translateFileSystemError(error) ?? error);
 		if (serialised.code !== "internal") return serialised;
 		const key = typeof error === "object" && error !== null ? error : undefined;
 		const cached = key === undefined ? undefined : loggedErrors.get(key);
@@ -50,11 +50,11 @@ export class ErrorLog {
 	}
 
 	/** For fire-and-forget work: logs internal errors and ignores expected ones. */
-	readonly logUnexpected = (error: unknown): void => void this.viewOf(error);
+	readonly logUnexpected = (error: unknown): void => void this.toView(error);
 
 	/** Like `toView`, but returns an error that can be thrown without being logged again. */
 	toUserError(error: unknown): QuorateError {
-		const { code, message, kept, advice } = this.viewOf(error);
+		const { code, message, kept, advice } = this.toView(error);
 		const userError = new QuorateError(code, message, { kept, advice });
 		loggedErrors.set(userError, { code, message, kept, advice });
 		return userError;

@@ -8,9 +8,9 @@ import { LRUCache } from "lru-cache";
 import { registry } from "../../os/registry.ts";
 import type { CallReply } from "../../shared/contract/calls.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import type { LabFiles, PlanOf, RunSetup } from "../../shared/lesson/lab-validator.ts";
+import type { LabFiles, PlanCompiler, RunSetup } from "../../shared/lesson/lab-validator.ts";
 import { type EarlierQuestion, type Lesson, lessonLimits } from "../../shared/lesson/lesson.ts";
-import { type EarlierOf, type LessonFile, type ParsedLesson, parseLesson } from "../../shared/lesson/parse-lesson.ts";
+import { type EarlierQuestionLookup, type LessonFile, type ParsedLesson, parseLesson } from "../../shared/lesson/parse-lesson.ts";
 import { suggestionHint } from "../../shared/nearest.ts";
 import type { Plan } from "../../shared/plan.ts";
 import { normaliseText } from "../../shared/typed-text.ts";
@@ -57,7 +57,7 @@ export function prepareLessonLab({ lab, labText, variant, parameters, commands }
 }
 
 /** Compiles each lab once for all blocks that use it. */
-export function createPlanCache(): PlanOf {
+export function createPlanCache(): PlanCompiler {
 	const plans = new LRUCache<string, Plan>({ max: 200 });
 	return (setup) => {
 		const key = JSON.stringify([setup.lab, setup.labText, setup.variant, setup.parameters, setup.commands]);
@@ -76,8 +76,8 @@ function readSiblingLabFiles(path: string, lessonText: string): LabFiles {
 }
 
 interface ReadOptions {
-	readonly planOf?: PlanOf | undefined;
-	readonly earlierOf?: EarlierOf | undefined;
+	readonly planOf?: PlanCompiler | undefined;
+	readonly earlierOf?: EarlierQuestionLookup | undefined;
 }
 
 function loadText({ id, path, language }: LessonLocation): LessonText {
@@ -87,9 +87,10 @@ function loadText({ id, path, language }: LessonLocation): LessonText {
 }
 
 /** @throws QuorateError `lab-invalid` listing all errors */
-const loadLesson = (file: LessonLocation, { planOf, earlierOf }: ReadOptions): ParsedLesson => parseLesson({ ...loadText(file), planOf, earlierOf });
+const loadLesson = (file: LessonLocation, { planOf: compilePlan, earlierOf: findEarlierQuestion }: ReadOptions): ParsedLesson =>
+	parseLesson({ ...loadText(file), compilePlan, findEarlierQuestion });
 
-function createEarlierQuestionLookup(language: string, folder: string): EarlierOf {
+function createEarlierQuestionLookup(language: string, folder: string): EarlierQuestionLookup {
 	return (lesson, question) => {
 		const ids = lessonIds(folder);
 		if (!ids.includes(lesson)) return `no lesson is called ${lesson}${suggestionHint(lesson, ids)}`;
@@ -175,8 +176,8 @@ export function readLessonText(path: string): LessonText {
 }
 
 /** @throws QuorateError `lab-invalid` */
-export function parseWithLabs(lesson: LessonText, planOf = createPlanCache()): ParsedLesson {
-	return parseLesson({ ...lesson, planOf, earlierOf: createEarlierQuestionLookup(lesson.language, lessonsFolder()) });
+export function parseWithLabs(lesson: LessonText, compilePlan = createPlanCache()): ParsedLesson {
+	return parseLesson({ ...lesson, compilePlan, findEarlierQuestion: createEarlierQuestionLookup(lesson.language, lessonsFolder()) });
 }
 
 /** Reads a lesson from any path. @throws QuorateError `lab-not-found`, `lab-invalid` */

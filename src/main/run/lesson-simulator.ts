@@ -8,10 +8,10 @@ import { parseCommand } from "../../shared/command-grammar.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { decodeRecord, kindId } from "../../shared/event-record.ts";
 import { conditionParts } from "../../shared/lesson/expressions.ts";
-import type { PlanOf } from "../../shared/lesson/lab-validator.ts";
-import { fitsEvent, parseSelection, readSelected, selectionText } from "../../shared/lesson/selection.ts";
+import type { PlanCompiler } from "../../shared/lesson/lab-validator.ts";
+import { formatSelected, matchesEvent, parseSelected, parseSelection } from "../../shared/lesson/selection.ts";
 import {
-	leadsTo,
+	canContinueTo,
 	type RunPoint,
 	type RunValues,
 	type Simulated,
@@ -39,7 +39,7 @@ interface Snapshot {
 const snapshotKey = ({ setup, seed, commands, atUs }: RunPoint): string => cacheKey([setup, seed, atUs, commands.filter((command) => command.atUs < atUs)]);
 
 export class LessonSimulator {
-	readonly planOf: PlanOf;
+	readonly planOf: PlanCompiler;
 	readonly #results = new LRUCache<string, SimulationResult>(cacheLimits);
 	readonly #snapshots = new LRUCache<string, Snapshot>(cacheLimits);
 	readonly #selections = new LRUCache<string, readonly string[]>({ max: 500, maxSize: 200_000, sizeCalculation: (matches) => matches.length + 1 });
@@ -47,7 +47,7 @@ export class LessonSimulator {
 	/** Most recently used first. */
 	#liveRuns: readonly LessonRun[] = [];
 
-	constructor(planOf: PlanOf) {
+	constructor(planOf: PlanCompiler) {
 		this.planOf = planOf;
 	}
 
@@ -103,8 +103,8 @@ export class LessonSimulator {
 				});
 			case "selection": {
 				const plan = this.planOf(query.point.setup);
-				const selected = readSelected(query.selected ?? "", plan);
-				const selectedText = selected === null ? "" : selectionText(selected, plan);
+				const selected = parseSelected(query.selected ?? "", plan);
+				const selectedText = selected === null ? "" : formatSelected(selected, plan);
 				const key = `${snapshotKey(query.point)} ${query.condition}`;
 				const candidates = this.#selections.get(key) ?? this.#matchingSelections(query, watch);
 				this.#selections.set(key, candidates);
@@ -137,7 +137,7 @@ export class LessonSimulator {
 		{ needed, watch }: { readonly needed: readonly string[]; readonly watch: readonly string[] },
 		use: (run: LessonRun) => Result,
 	): Result {
-		const reusable = this.#liveRuns.find((live) => leadsTo(live.point, point) && needed.every((name) => live.observes(name)));
+		const reusable = this.#liveRuns.find((live) => canContinueTo(live.point, point) && needed.every((name) => live.observes(name)));
 		const run = reusable ?? new LessonRun(this.planOf(point.setup), point, new Set([...needed, ...watch]));
 		// A run that throws must not be used again.
 		this.#liveRuns = this.#liveRuns.filter((live) => live !== run);
@@ -159,7 +159,7 @@ export class LessonSimulator {
 	#matchingSelections({ point, condition }: QueryOf<"selection">, watch: readonly string[]): readonly string[] {
 		const plan = this.planOf(point.setup);
 		const criteria = parseSelection(condition, plan);
-		if (criteria.kind === "link") return [selectionText(criteria, plan)];
+		if (criteria.kind === "link") return [formatSelected(criteria, plan)];
 		if (criteria.kind !== "event") {
 			const faultValues =
 				criteria.kind === "node"
@@ -171,7 +171,7 @@ export class LessonSimulator {
 						);
 			return criteria.nodes
 				.filter((_, index) => faultValues === null || faultValues[index]?.number === 1)
-				.map((node) => selectionText({ kind: "node", node }, plan));
+				.map((node) => formatSelected({ kind: "node", node }, plan));
 		}
 		const matches: string[] = [];
 		const run = new LessonRun(plan, point);
@@ -179,7 +179,7 @@ export class LessonSimulator {
 			kindIds: new Set([kindId(criteria.subject.kind === "count" ? criteria.subject.event : "factStated")]),
 			onEvent(words, start, index) {
 				const event = decodeRecord(words, start);
-				if (typeof event !== "string" && fitsEvent(criteria, event)) matches.push(selectionText({ kind: "event", index }, plan));
+				if (typeof event !== "string" && matchesEvent(criteria, event)) matches.push(formatSelected({ kind: "event", index }, plan));
 			},
 		});
 		run.advanceTo(point);

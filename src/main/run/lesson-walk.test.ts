@@ -3,7 +3,7 @@ import { parseLesson } from "../../shared/lesson/parse-lesson.ts";
 import { createPlanCache } from "./lesson-catalog.ts";
 import { walkLesson } from "./lesson-walk.ts";
 
-const planOf = createPlanCache();
+const compilePlan = createPlanCache();
 /** A thousand visitors a second need six servers. */
 const lesson = (solution: number): string => `---
 title: How many?
@@ -35,8 +35,8 @@ Now there are errors.
 `;
 
 const walk = (solution: number): readonly string[] => {
-	const parsed = parseLesson({ text: lesson(solution), fileName: "lesson.md", id: "try", language: "en", planOf });
-	return walkLesson(parsed, { seed: 42, planOf }).map(({ line, message }) => `${line}: ${message}`);
+	const parsed = parseLesson({ text: lesson(solution), fileName: "lesson.md", id: "try", language: "en", compilePlan });
+	return walkLesson(parsed, { seed: 42, planOf: compilePlan }).map(({ line, message }) => `${line}: ${message}`);
 };
 
 test("a lesson continues with the value that solves a try block", () => expect(walk(6)).toEqual([]));

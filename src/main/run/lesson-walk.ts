@@ -1,8 +1,8 @@
 /** Checks a lesson against its runs: drives the engine like a student who asks for every solution, and tests each claim and value. */
 import type { LessonAction } from "../../shared/lesson/action-log.ts";
 import { deriveProgress } from "../../shared/lesson/engine.ts";
-import { conditionParts, expressionsInLesson, expressionsInTexts, textsOf } from "../../shared/lesson/expressions.ts";
-import type { PlanOf } from "../../shared/lesson/lab-validator.ts";
+import { blockTexts, conditionParts, expressionsInLesson, expressionsInTexts } from "../../shared/lesson/expressions.ts";
+import type { PlanCompiler } from "../../shared/lesson/lab-validator.ts";
 import { foldLog } from "../../shared/lesson/lesson-work.ts";
 import { expectedNumber, firstSelection } from "../../shared/lesson/marking.ts";
 import type { ParsedLesson } from "../../shared/lesson/parse-lesson.ts";
@@ -19,7 +19,7 @@ export interface Finding {
 
 export interface WalkOptions {
 	readonly seed: number;
-	readonly planOf: PlanOf;
+	readonly planOf: PlanCompiler;
 	/** Called with each solved step. */
 	readonly onStep?: (step: StepProgress, simulate: <Result>(task: Simulated<Result>) => Result) => void;
 }
@@ -59,7 +59,7 @@ export function* checkStep({ claims, lines }: ParsedLesson, step: StepProgress):
 			report(line, yield* describeUnmet(condition, point, (part) => `"${part}" is not true`));
 		const progress = step.blocks[index];
 		if (progress === undefined) break;
-		const { before, after } = textsOf(progress.block);
+		const { before, after } = blockTexts(progress.block);
 		const messages = [...(yield* missingValues(before, progress.before)), ...(yield* checkBlock(progress)), ...(yield* missingValues(after, progress.after))];
 		report(lines[step.index]?.[index] ?? 1, messages);
 	}

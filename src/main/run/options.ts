@@ -13,7 +13,7 @@ import { normaliseQuantity } from "../../shared/typed-text.ts";
 import type { NewSession } from "../session-store/recording.ts";
 import { type ExecutorName, type ExecutorOptions, type RunTask, type Speed, speedMax, speedMin } from "../simulation/cluster-protocol.ts";
 import { compile, type LabText, readLab } from "./lab-catalog.ts";
-import { serviceVersionsOf } from "./parts.ts";
+import { collectServiceVersions } from "./parts.ts";
 
 export const seedDefault = 1;
 /** Random seeds are short enough to read out in class. */
@@ -129,7 +129,7 @@ export function newSession({ plan, seed, labText, guide = "", lessonTitle = "", 
 	const header: SessionHeader = {
 		formatVersion: sessionFormatVersion,
 		engineVersion,
-		serviceVersions: serviceVersionsOf(plan, registry),
+		serviceVersions: collectServiceVersions(plan, registry),
 		eventSchemaVersion,
 		labId,
 		labVersion,

@@ -20,7 +20,7 @@ export interface ChangedPart {
 	readonly present: number;
 }
 
-export function serviceVersionsOf({ nodes }: Plan, registry: ServiceRegistry): SessionHeader["serviceVersions"] {
+export function collectServiceVersions({ nodes }: Plan, registry: ServiceRegistry): SessionHeader["serviceVersions"] {
 	const services = new Set(nodes.flatMap((node) => node.services.map(({ service }) => service)));
 	return Object.fromEntries([...services].sort().map((service) => [service, registry.get(service)?.version ?? 0]));
 }
@@ -31,7 +31,7 @@ type RecordedSession = Pick<Session, "header" | "plan" | "branches" | "commands"
 export function changedParts(session: RecordedSession, registry: ServiceRegistry): readonly ChangedPart[] {
 	const { header, plan, branches } = session;
 	const recordedVersions = new Map(Object.entries(header.serviceVersions));
-	const services = Object.entries(serviceVersionsOf(plan, registry))
+	const services = Object.entries(collectServiceVersions(plan, registry))
 		.map(([part, present]) => ({ part, recorded: recordedVersions.get(part) ?? 0, present }))
 		.filter((service) => service.recorded !== service.present);
 	const commandLines = branches.flatMap(({ branch }) => [...session.commands(branch)].map(({ line }) => line));
@@ -42,5 +42,5 @@ export function changedParts(session: RecordedSession, registry: ServiceRegistry
 /** Names of the changed parts for messages, including a newer lab format. */
 export function changedPartNames(session: Session, registry: ServiceRegistry): readonly string[] {
 	const names = changedParts(session, registry).map(({ part }) => (part === kernelPart ? "the simulator" : `the service ${part}`));
-	return session.laterFields.length > 0 ? [...names, "the lab format"] : names;
+	return session.unknownFields.length > 0 ? [...names, "the lab format"] : names;
 }

@@ -13,7 +13,7 @@ import type { SessionDetail } from "../../shared/session.ts";
 import { formatDurationUs } from "../../shared/units.ts";
 import { openSession, type Session } from "../session-store/reader.ts";
 import type { ForkPoint, RunTask, Speed } from "../simulation/cluster-protocol.ts";
-import { givenCommands } from "./given-commands.ts";
+import { externalCommands } from "./external-commands.ts";
 import { defaultTask, type ExecutorOverrides, executorOptionsFor, newSession } from "./options.ts";
 import { changedPartNames } from "./parts.ts";
 import { tryReproduce } from "./verify-session.ts";
@@ -40,7 +40,7 @@ export async function requireReproducible(session: Session, branch: number): Pro
 	const changed = changedPartNames(session, registry);
 	if (changed.length === 0) return;
 	const lastDigest = [...session.blocks({ branch })].at(-1)?.digest;
-	const key = hash("sha256", JSON.stringify([session.header, session.planText, givenCommands(session, branch), lastDigest]));
+	const key = hash("sha256", JSON.stringify([session.header, session.planText, externalCommands(session, branch), lastDigest]));
 	if (!reproducibleCache.has(key) && (await tryReproduce(session, branch, { registry, executor: executorOptionsFor("inline") })) === null)
 		throw new QuorateError(
 			"session-outdated",
@@ -81,7 +81,7 @@ function buildForkTask(session: Session, { path, branch, atUs, untilUs, story, s
 	const task = defaultTask({ plan, seed, executor, speed });
 	return {
 		...task,
-		commands: givenCommands(session, branch).filter((command) => command.atUs < atUs),
+		commands: externalCommands(session, branch).filter((command) => command.atUs < atUs),
 		untilUs: endUs,
 		fork: { atUs, expected: lastBlockBefore(session, branch, atUs) },
 		initialCommands: forkCommands,

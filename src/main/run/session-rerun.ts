@@ -3,7 +3,7 @@ import type { RecordedCommand } from "../../core/kernel.ts";
 import type { Plan } from "../../shared/plan.ts";
 import type { SessionDetail } from "../../shared/session.ts";
 import { openSession } from "../session-store/reader.ts";
-import { givenCommands } from "./given-commands.ts";
+import { externalCommands } from "./external-commands.ts";
 import { compileLabText, recoverOverrides } from "./recover-overrides.ts";
 
 export interface Rerun {
@@ -26,7 +26,7 @@ export function prepareRerun(path: string, branch: number): Rerun {
 		// The saved plan lists the message and timer names of the old services, so the lab is compiled again.
 		const plan = compileLabText(labText, recoverOverrides(session.plan, labText));
 		// The watchdog's commands refer to handlers of the old run.
-		const commands = givenCommands(session, branch).filter(({ origin }) => origin === "user");
+		const commands = externalCommands(session, branch).filter(({ origin }) => origin === "user");
 		const { untilUs: reachedUs, finished } = session.head(branch);
 		const untilUs = finished ? reachedUs : Math.max(plan.untilUs, reachedUs);
 		return { plan, seed: header.seed, labText, guide: session.guide() ?? "", detail: header.detail, commands, reachedUs, untilUs };

@@ -4,7 +4,7 @@
  * (core/playback-executor.ts). The file is read on the calling thread; the re-execution has its own.
  */
 import type { ServiceRegistry } from "../../core/node-api.ts";
-import { type PlayedNodes, playedNodes } from "../../core/playback-executor.ts";
+import { isNeededForPlayback, type PlaybackRecording } from "../../core/playback-executor.ts";
 import { digestBytes, type RecordedRun, type Verification } from "../../core/verify.ts";
 import { differingResults } from "../../shared/check/result.ts";
 import { deserialiseError, QuorateError } from "../../shared/errors.ts";
@@ -15,7 +15,7 @@ import type { Session } from "../session-store/reader.ts";
 import { ClusterClient } from "../simulation/cluster-client.ts";
 import { type ExecutorOptions, sharesThreads } from "../simulation/cluster-protocol.ts";
 import { watchInlineHandlers, watchLimits } from "../simulation/inline-watchdog.ts";
-import { givenCommands } from "./given-commands.ts";
+import { externalCommands } from "./external-commands.ts";
 import { changedParts, kernelPart } from "./parts.ts";
 
 /** A mismatch between the file (`recorded`) and the re-execution (`repeated`). Null means no event. */
@@ -75,9 +75,9 @@ export function overallResult(results: readonly BranchVerification[]): VerifyRes
 type Coverage = { readonly leftOut: readonly number[] } | { readonly obstacle: Obstacle };
 
 function determineCoverage(session: Session, registry: ServiceRegistry): Coverage {
-	const { plan, header, laterFields } = session;
+	const { plan, header, unknownFields } = session;
 	const changed = new Set(changedParts(session, registry).map(({ part }) => part));
-	if (laterFields.length > 0) return { obstacle: "later" };
+	if (unknownFields.length > 0) return { obstacle: "later" };
 	if (changed.has(kernelPart)) return { obstacle: "kernel" };
 	const leftOut = plan.nodes.flatMap(({ services }, node) => (services.some(({ service }) => changed.has(service)) ? [node] : []));
 	if (leftOut.length === plan.nodes.length) return { obstacle: "services" };
@@ -101,7 +101,7 @@ function requireValidOptions({ path, plan }: Session, registry: ServiceRegistry,
 const playbackWordsMax = 100_000_000;
 
 /** Collects the records of `nodes` for playback. @returns undefined if they exceed `playbackWordsMax` */
-function collectPlayback(session: Session, branch: number, nodes: readonly number[]): PlayedNodes | undefined {
+function collectPlayback(session: Session, branch: number, nodes: readonly number[]): PlaybackRecording | undefined {
 	const playbackNodes = new Set(nodes);
 	const records: Int32Array[] = [];
 	let buffer = new RecordBuffer();
@@ -111,7 +111,7 @@ function collectPlayback(session: Session, branch: number, nodes: readonly numbe
 		buffer = new RecordBuffer();
 	};
 	for (const { words, start } of session.events({ branch })) {
-		if (!playbackNodes.has(words[start + recordNodeWord] as number) || !playedNodes(words, start)) continue;
+		if (!playbackNodes.has(words[start + recordNodeWord] as number) || !isNeededForPlayback(words, start)) continue;
 		const length = words[start + recordLengthWord] as number;
 		totalWords += length;
 		if (totalWords > playbackWordsMax) return undefined;
@@ -135,7 +135,7 @@ function loadRecordedRun(session: Session, branch: number): RecordedRun {
 	return {
 		plan: session.plan,
 		seed: session.header.seed,
-		commands: givenCommands(session, branch),
+		commands: externalCommands(session, branch),
 		eventCount,
 		untilUs: finished ? untilUs : lastUs,
 		finished,
@@ -154,7 +154,7 @@ export interface VerifyOptions {
  * @returns null if the events differ, or if this version cannot run the plan
  */
 export async function tryReproduce(session: Session, branch: number, options: VerifyOptions): Promise<Extract<Verification, { kind: "same" }> | null> {
-	if (session.laterFields.length > 0) return null;
+	if (session.unknownFields.length > 0) return null;
 	const recorded = loadRecordedRun(session, branch);
 	try {
 		const verification = await reexecute(recorded, options);

@@ -1,7 +1,7 @@
 /** Writes notes, answers and fields to a session. The session writer commits them. */
 import { canonicalJson, type JsonValue } from "../../shared/canonical-json.ts";
 import { assert } from "../../shared/errors.ts";
-import { type FieldName, type NoteChange, type SessionAnswer, type SessionNote, sessionLimits } from "../../shared/session.ts";
+import { type NoteChange, type SessionAnswer, type SessionFieldKey, type SessionNote, sessionLimits } from "../../shared/session.ts";
 import { deleteAnnotation, findNoteId, insertAnswer, insertNote, putField } from "./annotations.ts";
 import type { Database } from "./database.ts";
 
@@ -62,7 +62,7 @@ export class AnnotationWriter {
 	}
 
 	/** Sets or replaces a field's value. */
-	setField(field: FieldName, value: JsonValue): void {
+	setField(field: SessionFieldKey, value: JsonValue): void {
 		assert(canonicalJson(value).length * 3 <= sessionLimits.fieldBytes && field.name.length * 3 <= sessionLimits.nameBytes, "The field is too long");
 		this.#annotate(0, (database) => putField(database, this.#runId, field, value));
 	}

@@ -4,9 +4,9 @@
  */
 import { sameBytes } from "../../shared/bytes.ts";
 import { canonicalJson, type JsonValue } from "../../shared/canonical-json.ts";
-import { type FieldName, type LabFile, type SessionAnswer, type SessionNote, sessionLimits } from "../../shared/session.ts";
+import { type LabFile, type SessionAnswer, type SessionFieldKey, type SessionNote, sessionLimits } from "../../shared/session.ts";
 import type { Database, Row } from "./database.ts";
-import { anyNaN, integer, isHash, isIntegerInRange, isText, storedBranch } from "./rows.ts";
+import { anyNaN, isHash, isIntegerInRange, isText, readIntegerColumn, storedBranch } from "./rows.ts";
 import { SealHash, sha256 } from "./seal.ts";
 
 /** Path prefix of lab files in the `files` table. Other paths belong to later versions and are preserved. */
@@ -46,10 +46,10 @@ export function deleteAnnotation(database: Database, subject: "note" | "answer",
 function readCommonColumns(row: Row, run: number, afterId: number): Omit<SessionNote, "text"> | undefined {
 	const firstBranch = storedBranch(run, 0);
 	const common = {
-		id: integer(row, "id", afterId + 1),
-		branch: integer(row, "branch", firstBranch, firstBranch + sessionLimits.branches - 1) - firstBranch,
-		eventIndex: integer(row, "event_index", -1),
-		wallMs: integer(row, "wall_ms", 0),
+		id: readIntegerColumn(row, "id", afterId + 1),
+		branch: readIntegerColumn(row, "branch", firstBranch, firstBranch + sessionLimits.branches - 1) - firstBranch,
+		eventIndex: readIntegerColumn(row, "event_index", -1),
+		wallMs: readIntegerColumn(row, "wall_ms", 0),
 	};
 	return anyNaN(Object.values(common)) ? undefined : common;
 }
@@ -127,13 +127,13 @@ export function filesAreIntact(database: Database): boolean {
 
 // --- fields
 
-function subjectId(run: number, { subject, of }: FieldName): number {
+function subjectId(run: number, { subject, of }: SessionFieldKey): number {
 	if (subject === "branch") return storedBranch(run, of);
 	return subject === "run" ? run : of;
 }
 
 /** Sets or replaces a field's value. */
-export function putField(database: Database, run: number, field: FieldName, value: JsonValue): void {
+export function putField(database: Database, run: number, field: SessionFieldKey, value: JsonValue): void {
 	const bindings = [field.subject, subjectId(run, field), field.name] as const;
 	const where = "WHERE subject = ? AND of = ? AND name = ?";
 	// UPDATE instead of DELETE and INSERT, to preserve the columns of later versions.
@@ -143,7 +143,7 @@ export function putField(database: Database, run: number, field: FieldName, valu
 }
 
 /** @returns undefined if the field is missing or unreadable */
-export function fieldValue(database: Database, run: number, field: FieldName): JsonValue | undefined {
+export function fieldValue(database: Database, run: number, field: SessionFieldKey): JsonValue | undefined {
 	const where = "FROM fields WHERE subject = ? AND of = ? AND name = ? ORDER BY id LIMIT 1";
 	const bindings = [field.subject, subjectId(run, field), field.name] as const;
 	const bytes = database.prepare(`SELECT octet_length(value) AS bytes ${where}`).get(...bindings)?.bytes;

@@ -36,7 +36,7 @@ function packPart(selection: SelectedRecords, fromWord: number, toWord: number, 
 }
 
 /** Most blocks have one part. A block of huge messages is split to bound the reader's memory. */
-export function packRun(selection: SelectedRecords): PackedPart[] {
+export function packRecords(selection: SelectedRecords): PackedPart[] {
 	const { words, wordCount, prefixed } = selection;
 	if (selection.storedCount === 0) return [];
 	const prefixWords = prefixed ? 1 : 0;

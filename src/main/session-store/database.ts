@@ -6,7 +6,7 @@
  */
 import Sqlite from "better-sqlite3";
 import { QuorateError } from "../../shared/errors.ts";
-import { diskFullError, fileSystemErrorOf, isDiskFull } from "./file-errors.ts";
+import { diskFullError, isDiskFull, translateFileSystemError } from "./file-errors.ts";
 
 export type SqlValue = null | number | string | Uint8Array;
 /** An untrusted row. Validate each column before use. */
@@ -32,7 +32,7 @@ export function notASessionError(path: string): QuorateError {
 
 /** Translates SQLite and file system errors into user-facing ones. Returns other errors unchanged. */
 export function translateError(error: unknown, path: string): Error {
-	if (!(error instanceof Sqlite.SqliteError)) return fileSystemErrorOf(error, path) ?? (error as Error);
+	if (!(error instanceof Sqlite.SqliteError)) return translateFileSystemError(error, path) ?? (error as Error);
 	const { code } = error;
 	const message = sanitiseText(error.message);
 	if (code === "SQLITE_FULL") return diskFullError(path);

@@ -12,7 +12,7 @@ import { Database } from "./database.ts";
 import { openSession, type Session } from "./reader.ts";
 import { allBranches } from "./rows.ts";
 import { schemaVersion } from "./schema.ts";
-import { sealOfRoot, sealOfSession } from "./seal.ts";
+import { computeRootSeal, computeSessionSeal } from "./seal.ts";
 import { SessionWriter } from "./writer.ts";
 
 const guide = "# Guide\n\n1. Was ist passiert? 发生了什么?\n";
@@ -163,12 +163,12 @@ function writeAsLaterVersion(file: string): void {
 	database.execute(
 		"INSERT INTO files (run, path, checksum, content) VALUES (0, 'sounds/a', x'6e340b9cffb37a989ca544e6bb780a2c78901d3fb33738768511a30617afa01d', x'00')",
 	);
-	const root = sealOfRoot({ header, lab: session.lab, plan });
+	const root = computeRootSeal({ header, lab: session.lab, plan });
 	const branches = allBranches(database, 0).map((row) => ({ ...row, blockSeal: root, commandSeal: root }));
 	database.prepare("UPDATE branches SET block_seal = ?, command_seal = ?").run(root, root);
 	database
 		.prepare("UPDATE seal SET value = ? WHERE id = 0")
-		.run(sealOfSession([{ root, branches }], annotationsDigest(database, schemaVersion), schemaVersion));
+		.run(computeSessionSeal([{ root, branches }], annotationsDigest(database, schemaVersion), schemaVersion));
 	database.close();
 }
 
@@ -193,7 +193,7 @@ describe("data added by a later version", () => {
 			writer.annotations.setField(personField, "Grace");
 		});
 		expect(readFutureRows()).toEqual(before);
-		expect(withSession(path, (session) => [session.laterFields, [...session.notes()].length, session.field(personField)])).toEqual([
+		expect(withSession(path, (session) => [session.unknownFields, [...session.notes()].length, session.field(personField)])).toEqual([
 			["mood", "weather"],
 			1,
 			"Grace",

@@ -10,7 +10,7 @@ import { layoutOf } from "../../shared/event-record.ts";
 import { eventKinds } from "../../shared/event-schema.ts";
 import { sessionDetails } from "../../shared/session.ts";
 import { exportFormats, exportSession } from "../export/export.ts";
-import { type PackedBlock, packRun } from "./compression.ts";
+import { type PackedBlock, packRecords } from "./compression.ts";
 import { openSession } from "./reader.ts";
 import { sha256 } from "./seal.ts";
 import { SessionWriter } from "./writer.ts";
@@ -60,7 +60,7 @@ it("forged records are either read or rejected as damaged", async () => {
 	await fc.assert(
 		fc.asyncProperty(plausibleWords, fc.integer({ min: 1, max: 8 }), fc.constantFrom(...sessionDetails), async (words, storedCount, detail) => {
 			const path = join(folder, `${fileCount++}.quorate`);
-			const [part] = packRun({ words, wordCount: words.length, storedCount: 1, prefixed: true });
+			const [part] = packRecords({ words, wordCount: words.length, storedCount: 1, prefixed: true });
 			if (part === undefined) throw new Error("expected one part");
 			forge(path, detail, { eventCount: 8, storedCount, parts: [{ ...part, firstOffset: 0, storedCount }] });
 			try {

@@ -2,7 +2,7 @@
 import { existsSync, statSync } from "node:fs";
 
 /** @returns "" if the file does not exist */
-export function identityOf(path: string): string {
+export function readFileIdentity(path: string): string {
 	const stat = statSync(path, { throwIfNoEntry: false, bigint: true });
 	return stat === undefined ? "" : `${stat.dev}:${stat.ino}:${stat.birthtimeNs}`;
 }

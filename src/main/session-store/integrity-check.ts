@@ -16,7 +16,7 @@ import { annotationsDigest, filesAreIntact } from "./annotations.ts";
 import { type Database, notASessionError, sanitiseText, translateError } from "./database.ts";
 import { allBranches, type BlockRow, blockRow, branchCount, branchRow, commandRow, partRecords, runCount, storedBranch } from "./rows.ts";
 import { applicationId, isKnownFormat, matchesFormat, type SchemaRow, schemaVersion } from "./schema.ts";
-import { type BranchRow, sealOfBlock, sealOfCommand, sealOfRoot, sealOfSession, sha256 } from "./seal.ts";
+import { type BranchRow, computeBlockSeal, computeCommandSeal, computeRootSeal, computeSessionSeal, sha256 } from "./seal.ts";
 import { readHeader, readPlan, type StoredHeader } from "./session-json.ts";
 
 /** `full` verifies every byte of the log. `structure` skips the records, which are verified when read. */
@@ -164,7 +164,7 @@ function followBlocks(database: Database, branch: number, { run, firstBlock, fro
 		if (row === undefined) return end(undefined);
 		if (typeof row === "string") return end(row);
 		if (last !== undefined && last.eventCount < blockEvents) return end(`block ${block} follows one that is not full`);
-		if (!sameBytes(row.seal, sealOfBlock(seal, branch, row))) return end(`block ${block} does not match its checksum`);
+		if (!sameBytes(row.seal, computeBlockSeal(seal, branch, row))) return end(`block ${block} does not match its checksum`);
 		const recordsResult = depth === "structure" || tryRead(() => recordsAreIntact(database, storedBranchId, row));
 		if (recordsResult !== true) return end(typeof recordsResult === "string" ? recordsResult : `the records of block ${block} do not match their checksum`);
 		seal = row.seal;
@@ -188,7 +188,7 @@ function followCommands(database: Database, branch: number, run: number, from: C
 		if (commands >= sessionLimits.commands) return end("there are too many commands");
 		const row = tryRead(() => commandRow(database, storedBranch(run, branch), sequence));
 		if (row === undefined || typeof row === "string") return end(row);
-		if (!sameBytes(row.seal, sealOfCommand(seal, branch, row))) return end(`command ${row.sequence} does not match its checksum`);
+		if (!sameBytes(row.seal, computeCommandSeal(seal, branch, row))) return end(`command ${row.sequence} does not match its checksum`);
 		seal = row.seal;
 		sequence = row.sequence;
 	}
@@ -287,7 +287,7 @@ export function checkSession(database: Database, path: string, { depth, run = 0 
 		const texts = readTexts(database, path, run);
 		const { header, unknownFields } = parseHeader(texts.header, path, formatVersion);
 		const plan = unwrap(readPlan(texts.plan, header.formatVersion), path);
-		const roots = Array.from({ length: runs }, (_, runIndex) => sealOfRoot(runIndex === run ? texts : readTexts(database, path, runIndex)));
+		const roots = Array.from({ length: runs }, (_, runIndex) => computeRootSeal(runIndex === run ? texts : readTexts(database, path, runIndex)));
 		const branches = checkBranches(database, { formatVersion, run, roots, depth, reasons, damaged: damagedParts, known: new Map() });
 		return {
 			formatVersion,
@@ -367,7 +367,7 @@ function isSealValid(database: Database, { formatVersion, run, roots }: CheckCon
 		root,
 		branches: runIndex === run ? [...branches.values()].map(({ row }) => row) : allBranches(database, runIndex),
 	}));
-	const seal = sealOfSession(runs, annotationsDigest(database, formatVersion), formatVersion);
+	const seal = computeSessionSeal(runs, annotationsDigest(database, formatVersion), formatVersion);
 	const value = database.prepare("SELECT value FROM seal WHERE id = 0").get()?.value;
 	return value instanceof Uint8Array && sameBytes(value, seal);
 }

@@ -8,7 +8,7 @@
 import { rmSync } from "node:fs";
 import { QuorateError } from "../../shared/errors.ts";
 import { Database } from "./database.ts";
-import { identityOf } from "./identity.ts";
+import { readFileIdentity } from "./identity.ts";
 
 export interface SessionLock {
 	release(): void;
@@ -17,7 +17,7 @@ export interface SessionLock {
 const attemptsMax = 8;
 
 function tryLock(path: string): Database | "busy" | "moved" {
-	const identityBefore = identityOf(path);
+	const identityBefore = readFileIdentity(path);
 	const database = Database.open(path, "create");
 	try {
 		database.execute("PRAGMA journal_mode = MEMORY; BEGIN EXCLUSIVE");
@@ -27,7 +27,7 @@ function tryLock(path: string): Database | "busy" | "moved" {
 		throw error;
 	}
 	// The previous holder may have deleted the file between our open and our lock.
-	if (identityBefore !== "" && identityOf(path) === identityBefore) return database;
+	if (identityBefore !== "" && readFileIdentity(path) === identityBefore) return database;
 	database.close();
 	return "moved";
 }

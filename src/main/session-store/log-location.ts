@@ -38,7 +38,7 @@ export const nodeOf = ({ words, start }: StoredEvent): number => words[start + r
 export const atUsOf = ({ words, start }: StoredEvent): number => readUs(words, start + recordAtWord);
 
 /** Yields events from `fromIndex` down to `toIndex`, holding one block in memory at a time. */
-export function* backwards({ session, branch }: OpenLog, fromIndex: number, toIndex = 0): Generator<StoredEvent> {
+export function* iterateBackwards({ session, branch }: OpenLog, fromIndex: number, toIndex = 0): Generator<StoredEvent> {
 	for (let block = Math.floor(fromIndex / blockEvents); block >= 0 && (block + 1) * blockEvents > toIndex; block--) {
 		const events = [
 			...session.events({ branch, fromIndex: Math.max(toIndex, block * blockEvents), toIndex: Math.min(fromIndex, (block + 1) * blockEvents - 1) }),

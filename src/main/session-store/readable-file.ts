@@ -10,7 +10,7 @@ import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { QuorateError } from "../../shared/errors.ts";
 import { Database, isUnreadable, needsCopy } from "./database.ts";
-import { fileSizeOf, identityOf } from "./identity.ts";
+import { fileSizeOf, readFileIdentity } from "./identity.ts";
 import { pageBytes } from "./schema.ts";
 
 /** Describes the missing part of a file and how to recover it. */
@@ -161,8 +161,8 @@ export function openReadable(path: string): ReadableFile {
 	try {
 		const database = open(path, "read");
 		const missingData = closeOnError(database, () => detectMissingData(path, database, journalBytes));
-		const identity = identityOf(path);
-		return { database, missingData, isCurrent: () => identityOf(path) === identity, close: () => database.close() };
+		const identity = readFileIdentity(path);
+		return { database, missingData, isCurrent: () => readFileIdentity(path) === identity, close: () => database.close() };
 	} catch (error) {
 		if (needsCopy(error)) {
 			const missingData = journalBytes === 0 && readFileHeader(path)?.usesWal === true ? missingWal(path) : null;

@@ -14,12 +14,12 @@ import { readUs, recordAtWord } from "../../shared/event-record.ts";
 import type { Plan } from "../../shared/plan.ts";
 import {
 	type DamagedPart,
-	type FieldName,
 	guideFile,
 	type RecordedCommand,
 	type SessionAnswer,
 	type SessionBranch,
 	type SessionDamage,
+	type SessionFieldKey,
 	type SessionHead,
 	type SessionHeader,
 	type SessionNote,
@@ -93,7 +93,7 @@ export class Session {
 	/** Index of this run in the file. */
 	readonly run: number;
 	/** Paths of header and plan fields that only a newer version knows. They are preserved in the file. */
-	readonly laterFields: readonly string[];
+	readonly unknownFields: readonly string[];
 	readonly #database: Database;
 	readonly #branches: ReadonlyMap<number, BranchView>;
 	readonly #file: ReadableFile;
@@ -109,7 +109,7 @@ export class Session {
 		this.root = checked.root;
 		this.run = checked.run;
 		this.roots = checked.roots;
-		this.laterFields = checked.unknownFields;
+		this.unknownFields = checked.unknownFields;
 		this.#database = file.database;
 		this.#file = file;
 		this.#checked = checked;
@@ -176,12 +176,12 @@ export class Session {
 		return this.#hasAnnotations ? this.#read(() => labFilePaths(this.#database, this.run)) : [];
 	}
 
-	field(field: FieldName): JsonValue | undefined {
+	field(field: SessionFieldKey): JsonValue | undefined {
 		return this.#hasAnnotations ? this.#read(() => fieldValue(this.#database, this.run, field)) : undefined;
 	}
 
 	/** Reads a field even from a damaged file, where it may have been tampered with. Callers must tell the user so. */
-	unsealedField(field: FieldName): JsonValue | undefined {
+	unsealedField(field: SessionFieldKey): JsonValue | undefined {
 		return this.#checked.formatVersion === 1 ? undefined : this.#read(() => fieldValue(this.#database, this.run, field));
 	}
 

@@ -4,7 +4,7 @@
  */
 import { QuorateError } from "../../shared/errors.ts";
 import type { NoteChange, RecordedCommand } from "../../shared/session.ts";
-import { packRun } from "./compression.ts";
+import { packRecords } from "./compression.ts";
 import { translateError } from "./database.ts";
 import type { BlockInput, RecordingEnd, RecordingTarget } from "./recording.ts";
 import { SessionWriter } from "./writer.ts";
@@ -53,7 +53,7 @@ export class RecordingJob {
 
 	block(input: BlockInput): void {
 		const { selection, ...rest } = input;
-		const parts = packRun(selection);
+		const parts = packRecords(selection);
 		this.writer.writeBlock(this.branch, { ...rest, storedCount: selection.storedCount, parts });
 		this.#markDirty();
 		this.#uncommittedBlocks++;

@@ -1,13 +1,13 @@
 /** Renames the file of an open session and builds the related errors. Independent of the database. */
 import { renameSync } from "node:fs";
 import { QuorateError } from "../../shared/errors.ts";
-import { identityOf } from "./identity.ts";
+import { readFileIdentity } from "./identity.ts";
 
 const kept = "Its name was not changed, and the run continues.";
 
 /** @param identity of the expected file @throws QuorateError `session-not-found` if the file is missing or was replaced */
 export function requireSameFile(path: string, identity: string): void {
-	if (identityOf(path) !== identity) throw renameError(path, "it was moved or replaced");
+	if (readFileIdentity(path) !== identity) throw renameError(path, "it was moved or replaced");
 }
 
 /** @throws QuorateError `session-not-found` */

@@ -17,7 +17,7 @@ export function isIntegerInRange(value: unknown, min: number, max: number = Numb
 }
 
 /** Returns the column if it is an integer in range, otherwise NaN, which fails every comparison. */
-export function integer(row: Row, column: string, min: number, max?: number): number {
+export function readIntegerColumn(row: Row, column: string, min: number, max?: number): number {
 	const value = row[column];
 	return isIntegerInRange(value, min, max) ? value : Number.NaN;
 }
@@ -52,14 +52,14 @@ export function branchRow(database: Database, run: number, branch: number): Bran
 	if (row === undefined) return undefined;
 	const { name, verdicts, digest, block_seal: blockSeal, command_seal: commandSeal } = row;
 	const numbers = {
-		parent: row.parent === -1 ? -1 : integer(row, "parent", storedBranch(run, 0), storedBranchId - 1) - storedBranch(run, 0),
-		forkIndex: integer(row, "fork_index", 0),
-		forkUs: integer(row, "fork_us", 0),
-		eventCount: integer(row, "event_count", 0, sessionLimits.blocks * blockEvents),
-		untilUs: integer(row, "until_us", 0),
-		finished: integer(row, "finished", 0, 1),
-		blockCount: integer(row, "block_count", 0, sessionLimits.blocks),
-		commandCount: integer(row, "command_count", 0, sessionLimits.commands),
+		parent: row.parent === -1 ? -1 : readIntegerColumn(row, "parent", storedBranch(run, 0), storedBranchId - 1) - storedBranch(run, 0),
+		forkIndex: readIntegerColumn(row, "fork_index", 0),
+		forkUs: readIntegerColumn(row, "fork_us", 0),
+		eventCount: readIntegerColumn(row, "event_count", 0, sessionLimits.blocks * blockEvents),
+		untilUs: readIntegerColumn(row, "until_us", 0),
+		finished: readIntegerColumn(row, "finished", 0, 1),
+		blockCount: readIntegerColumn(row, "block_count", 0, sessionLimits.blocks),
+		commandCount: readIntegerColumn(row, "command_count", 0, sessionLimits.commands),
 	};
 	if (anyNaN(Object.values(numbers)) || (branch === 0) !== (numbers.parent === -1)) return `branch ${branch} has an invalid number`;
 	if (!isHash(digest) || !isHash(blockSeal) || !isHash(commandSeal)) return `branch ${branch} has an invalid hash`;
@@ -147,11 +147,11 @@ export function blockRow(database: Database, branch: number, block: number): Blo
 		.prepare("SELECT event_count, stored_count, from_us, until_us, part_count, digest, seal FROM blocks WHERE branch = ? AND block = ?")
 		.get(branch, block);
 	if (row === undefined) return undefined;
-	const eventCount = integer(row, "event_count", 1, blockEvents);
-	const storedCount = integer(row, "stored_count", 0, blockEvents);
-	const fromUs = integer(row, "from_us", 0);
-	const untilUs = integer(row, "until_us", 0);
-	const partCount = integer(row, "part_count", 0, sessionLimits.partsPerBlock);
+	const eventCount = readIntegerColumn(row, "event_count", 1, blockEvents);
+	const storedCount = readIntegerColumn(row, "stored_count", 0, blockEvents);
+	const fromUs = readIntegerColumn(row, "from_us", 0);
+	const untilUs = readIntegerColumn(row, "until_us", 0);
+	const partCount = readIntegerColumn(row, "part_count", 0, sessionLimits.partsPerBlock);
 	const { digest, seal } = row;
 	if (anyNaN([eventCount, storedCount, fromUs, untilUs, partCount]) || storedCount > eventCount || fromUs > untilUs)
 		return `block ${block} has an invalid number`;
@@ -171,9 +171,9 @@ function partRow(database: Database, branch: number, block: number, part: number
 		.prepare("SELECT first_offset, stored_count, raw_bytes, checksum FROM parts WHERE branch = ? AND block = ? AND part = ?")
 		.get(branch, block, part);
 	if (row === undefined) return undefined;
-	const firstOffset = integer(row, "first_offset", 0, blockEvents - 1);
-	const storedCount = integer(row, "stored_count", 1, blockEvents);
-	const rawBytes = integer(row, "raw_bytes", 1, sessionLimits.partBytes);
+	const firstOffset = readIntegerColumn(row, "first_offset", 0, blockEvents - 1);
+	const storedCount = readIntegerColumn(row, "stored_count", 1, blockEvents);
+	const rawBytes = readIntegerColumn(row, "raw_bytes", 1, sessionLimits.partBytes);
 	const { checksum } = row;
 	if (anyNaN([firstOffset, storedCount, rawBytes]) || !isHash(checksum)) return `part ${part} of block ${block} has an invalid number or hash`;
 	return { firstOffset, storedCount, rawBytes, checksum };
@@ -226,8 +226,8 @@ export function commandRow(database: Database, branch: number, afterSequence: nu
 	if (!isIntegerInRange(size.line, 0, sessionLimits.lineBytes)) return `the command after number ${afterSequence} has an invalid size`;
 	const row = database.prepare(`SELECT sequence, at_us, origin, line, seal ${where}`).get(branch, afterSequence);
 	if (row === undefined) return undefined;
-	const sequence = integer(row, "sequence", afterSequence + 1);
-	const atUs = integer(row, "at_us", 0);
+	const sequence = readIntegerColumn(row, "sequence", afterSequence + 1);
+	const atUs = readIntegerColumn(row, "at_us", 0);
 	const { origin, line, seal } = row;
 	if (anyNaN([sequence, atUs]) || !isText(line, sessionLimits.lineBytes) || !isHash(seal)) return `the command after number ${afterSequence} is unreadable`;
 	if (!commandOrigins.includes(origin as CommandOrigin)) return `the command after number ${afterSequence} has no origin`;

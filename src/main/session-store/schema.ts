@@ -45,13 +45,13 @@ const tablesOfFormat1: Tables = [
 ];
 
 /** Tables added in format 2. A format 1 file gets them on its first write. */
-export const tablesSinceFormat1: Tables = [
+export const tablesAddedInFormat2: Tables = [
 	["files", "CREATE TABLE files (id INTEGER PRIMARY KEY, run INTEGER NOT NULL, path TEXT NOT NULL, checksum BLOB NOT NULL, content BLOB NOT NULL) STRICT"],
 	["fields", "CREATE TABLE fields (id INTEGER PRIMARY KEY, subject TEXT NOT NULL, of INTEGER NOT NULL, name TEXT NOT NULL, value TEXT NOT NULL) STRICT"],
 ];
 
 /** All tables, in creation order. */
-export const tables: Tables = [...tablesOfFormat1, ...tablesSinceFormat1];
+export const tables: Tables = [...tablesOfFormat1, ...tablesAddedInFormat2];
 
 /** A row of `sqlite_schema`. */
 export interface SchemaRow {

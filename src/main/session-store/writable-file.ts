@@ -7,7 +7,7 @@
  * Thread: the writer's.
  */
 import { type Database, isBusy } from "./database.ts";
-import { identityOf } from "./identity.ts";
+import { readFileIdentity } from "./identity.ts";
 import { leaveWal } from "./leave-wal.ts";
 import type { SessionLock } from "./lock.ts";
 import { limitSize, requireAbsent, withDatabase, withLock } from "./open-for-writing.ts";
@@ -42,7 +42,7 @@ export class WritableFile {
 	/** Configures the connection for writing. Call once the file contains a session. */
 	begin(): void {
 		prepareToWrite(this.#database, this.#bytesMax);
-		this.#identity = identityOf(this.#path);
+		this.#identity = readFileIdentity(this.#path);
 	}
 
 	/**
@@ -50,7 +50,7 @@ export class WritableFile {
 	 * until the file is back.
 	 */
 	beginTransaction(): void {
-		const isMoved = identityOf(this.#path) !== this.#identity;
+		const isMoved = readFileIdentity(this.#path) !== this.#identity;
 		if (isMoved !== this.#isMoved) this.#database.pragma(`journal_mode = ${isMoved ? "MEMORY" : "TRUNCATE"}`);
 		this.#isMoved = isMoved;
 		this.#database.execute("BEGIN IMMEDIATE");

@@ -24,7 +24,7 @@ import { replaceSession } from "./replace-session.ts";
 import { checkExtendedBlock, checkReplayedBlock } from "./replay-check.ts";
 import { allBranches, blockRow, insertBlock, insertBranch, insertCommand, storedBranch, updateBranch } from "./rows.ts";
 import { applicationId, pageBytes, schemaVersion, tables } from "./schema.ts";
-import { type BranchRow, type SealedRun, sealOfBlock, sealOfCommand, sealOfRoot, sealOfSession, sha256 } from "./seal.ts";
+import { type BranchRow, computeBlockSeal, computeCommandSeal, computeRootSeal, computeSessionSeal, type SealedRun, sha256 } from "./seal.ts";
 import { upgradeFormat } from "./upgrade.ts";
 import { WritableFile } from "./writable-file.ts";
 
@@ -71,7 +71,7 @@ function insertRun(database: Database, run: number, session: NewSession): Uint8A
 	assertSizes(session, header);
 	database.prepare("INSERT INTO session (id, header, lab, plan) VALUES (?, ?, ?, ?)").run(run, header, session.labText, session.planText);
 	for (const file of session.labFiles ?? []) insertLabFile(database, run, file);
-	return sealOfRoot({ header, lab: session.labText, plan: session.planText });
+	return computeRootSeal({ header, lab: session.labText, plan: session.planText });
 }
 
 /** Creates the tables of a new session and leaves the transaction open. */
@@ -279,7 +279,7 @@ export class SessionWriter {
 		}
 		branchState.ownsTail = true;
 		this.#transact(() => {
-			const seal = sealOfBlock(branchState.sealBefore, branch, block);
+			const seal = computeBlockSeal(branchState.sealBefore, branch, block);
 			insertBlock(this.#database, storedBranch(this.#runIndex, branch), block, seal);
 			branchState.row = {
 				...branchState.row,
@@ -306,7 +306,7 @@ export class SessionWriter {
 			"too many commands, or the command is too long",
 		);
 		this.#transact(() => {
-			const seal = sealOfCommand(branchState.row.commandSeal, branch, command);
+			const seal = computeCommandSeal(branchState.row.commandSeal, branch, command);
 			insertCommand(this.#database, storedBranch(this.#runIndex, branch), command, seal);
 			branchState.row = { ...branchState.row, commandCount: branchState.row.commandCount + 1, commandSeal: seal };
 			branchState.lastSequence = command.sequence;
@@ -348,7 +348,7 @@ export class SessionWriter {
 			for (const { row } of this.#branches) updateBranch(this.#database, this.#runIndex, row);
 			const branches = this.#branches.map(({ row }) => row);
 			const runs = this.#runs.with(this.#runIndex, { root: this.#rootHash, branches });
-			this.#database.prepare("UPDATE seal SET value = ? WHERE id = 0").run(sealOfSession(runs, this.#annotationsDigest, schemaVersion));
+			this.#database.prepare("UPDATE seal SET value = ? WHERE id = 0").run(computeSessionSeal(runs, this.#annotationsDigest, schemaVersion));
 			this.#file.commit();
 		});
 	}

@@ -39,7 +39,7 @@ export function leaderWatch(
 ): EventObserver {
 	const leaders = new Set<number>();
 	const applyFact = (node: number, name: number, value: FactEntry["value"]): boolean => {
-		const leadership = serviceStanding.leadershipIn(plan.names[name] ?? "", value);
+		const leadership = serviceStanding.classifyLeadership(plan.names[name] ?? "", value);
 		const isNewLeader = leadership === "elected" || (leadership === "leads" && !leaders.has(node));
 		if (leadership === "leads") leaders.add(node);
 		if (leadership === "follows") leaders.delete(node);

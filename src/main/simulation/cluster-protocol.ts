@@ -83,7 +83,7 @@ export interface RunTask {
 	readonly statusEveryMs: number;
 	readonly reportsLines: boolean;
 	/** Whether a UI window shows this run. If so, the driver also tracks the latest facts and in-flight messages. Off by default. */
-	readonly forWindow?: boolean;
+	readonly tracksLiveState?: boolean;
 }
 
 export type ClusterJob =
@@ -132,7 +132,7 @@ export interface RunStatus {
 /** State that only the UI draws. */
 export interface RenderState {
 	/** Each node's simulated wall clock reading, in plan order. */
-	readonly wallsUs: readonly number[];
+	readonly wallClocksUs: readonly number[];
 	/** In-flight messages, in arrival order. */
 	readonly flights: readonly InFlightSummary[];
 	/** Number of in-flight messages beyond the limit of `flights`. */

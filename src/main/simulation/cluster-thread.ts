@@ -120,7 +120,7 @@ function verify({ recorded, executor: options }: ClusterJob & { readonly kind: "
 			const nowMs = performance.now();
 			if (nowMs - lastReportMs < progressIntervalMs) continue;
 			lastReportMs = nowMs;
-			post({ kind: "verifyProgress", events: verifier.events });
+			post({ kind: "verifyProgress", events: verifier.replayedEventCount });
 		}
 	} catch (error) {
 		reportFailure(error, undefined, post);

@@ -46,7 +46,7 @@ class Watchdog {
 		this.#timer.unref();
 	}
 
-	end(): void {
+	stop(): void {
 		this.#isStopped = true;
 		clearInterval(this.#timer);
 	}
@@ -78,7 +78,7 @@ class Watchdog {
 	}
 
 	#report(handler: RunningHandler, failure: HandlerFailure): void {
-		this.end();
+		this.stop();
 		this.#onFailure(handler, failure);
 	}
 }
@@ -90,7 +90,7 @@ export function watchInlineHandlers(
 	onFailure: (handler: RunningHandler, failure: HandlerFailure) => void,
 ): () => void {
 	const watchdog = new Watchdog(thread, limits, onFailure);
-	return () => watchdog.end();
+	return () => watchdog.stop();
 }
 
 /** Limits for an executor with shared threads. With `groups`, per-thread memory is unknown, so only each heap's own limit applies. */

@@ -32,23 +32,23 @@ export class LiveState {
 	/** @param paceRatio simulated seconds per wall second */
 	renderState(paceRatio: number): RenderState {
 		const { nowUs, plan } = this.#kernel;
-		const lost = this.#losses.since(nowUs - lossVisibleMs * 1_000 * paceRatio, this.#flights);
+		const lost = this.#losses.pruneAndList(nowUs - lossVisibleMs * 1_000 * paceRatio, this.#flights);
 		this.#flights = this.#kernel.inFlight(reportedFlightsMax);
-		const wallsUs = plan.nodes.map((_, node) => this.#kernel.wallUs(node));
-		return { wallsUs, flights: this.#flights, omitted: this.#kernel.inFlightCount - this.#flights.length, lost };
+		const wallClocksUs = plan.nodes.map((_, node) => this.#kernel.wallUs(node));
+		return { wallClocksUs, flights: this.#flights, omitted: this.#kernel.inFlightCount - this.#flights.length, lost };
 	}
 
 	/**
 	 * The latest published facts with the given names.
 	 * @param nameIndices indices into the plan's names
 	 */
-	board(nameIndices: readonly number[]): FactQueryResult {
+	latestFacts(nameIndices: readonly number[]): FactQueryResult {
 		return this.#facts.query(new Set(nameIndices));
 	}
 }
 
 /** @param node an invalid index gives empty contents */
-export function contentsOf(kernel: Kernel, node: number): NodeContents {
+export function inspectNodeContents(kernel: Kernel, node: number): NodeContents {
 	if (!Number.isInteger(node) || node < 0 || node >= kernel.plan.nodes.length) return emptyContents;
 	const { services, timers, timersOmitted } = kernel.inspectNode(node) ?? emptyContents;
 	const waiting = kernel.inbox(node);

@@ -33,15 +33,15 @@ const makeFlight = (overrides: Partial<InFlightSummary> = {}): InFlightSummary =
 
 describe("a recently lost message", () => {
 	test("keeps its last seen flight times, or uses the loss time if it was never seen", () => {
-		expect(collectLosses((log) => logDrop(log, 200)).since(0, [makeFlight()])).toMatchObject([{ enteredUs: 100, arrivesUs: 300, lostUs: 200, link: 0 }]);
-		expect(collectLosses((log) => logDrop(log, 200)).since(0, [])).toMatchObject([{ enteredUs: 200, arrivesUs: 200, lostUs: 200 }]);
+		expect(collectLosses((log) => logDrop(log, 200)).pruneAndList(0, [makeFlight()])).toMatchObject([{ enteredUs: 100, arrivesUs: 300, lostUs: 200, link: 0 }]);
+		expect(collectLosses((log) => logDrop(log, 200)).pruneAndList(0, [])).toMatchObject([{ enteredUs: 200, arrivesUs: 200, lostUs: 200 }]);
 		// A different copy, message and link.
 		const others = [makeFlight({ copy: 1 }), makeFlight({ sequence: 8 }), makeFlight({ link: 1 })];
-		expect(collectLosses((log) => logDrop(log, 200)).since(0, others)).toMatchObject([{ enteredUs: 200, arrivesUs: 200 }]);
+		expect(collectLosses((log) => logDrop(log, 200)).pruneAndList(0, others)).toMatchObject([{ enteredUs: 200, arrivesUs: 200 }]);
 	});
 
 	test("that was held on a link keeps its direction and uses the loss time as its arrival time", () => {
-		const [lost] = collectLosses((log) => logDrop(log, 200, { to: firstLink.a }, firstLink.b)).since(0, [
+		const [lost] = collectLosses((log) => logDrop(log, 200, { to: firstLink.a }, firstLink.b)).pruneAndList(0, [
 			makeFlight({ from: firstLink.b, to: firstLink.a, direction: "backward", arrivesUs: Number.POSITIVE_INFINITY }),
 		]);
 		expect(lost).toMatchObject({ enteredUs: 100, arrivesUs: 200, lostUs: 200, direction: "backward" });
@@ -55,7 +55,7 @@ describe("a recently lost message", () => {
 				heal(log);
 				logDrop(log, 4, { link: 1 });
 			})
-				.since(0, [])
+				.pruneAndList(0, [])
 				.map(({ lostUs }) => lostUs);
 		expect(lossTimesAfter((log) => log.add("linkHealed", { atUs: 3 }, { link: 0, direction: "both" }))).toEqual([2, 4]);
 		expect(lossTimesAfter((log) => log.add("networkHealed", { atUs: 3 }, {}))).toEqual([4]);
@@ -66,7 +66,7 @@ describe("a recently lost message", () => {
 			logDrop(log, 1);
 			logDrop(log, 2, { to: firstLink.a }, firstLink.b);
 			logDrop(log, 3, { link: -1 });
-		}).since(0, []);
+		}).pruneAndList(0, []);
 		expect(losses.map(({ link, direction }) => [link, direction])).toEqual([
 			[0, "forward"],
 			[0, "backward"],
@@ -78,17 +78,17 @@ describe("a recently lost message", () => {
 		const losses = collectLosses((log) => {
 			for (let i = 0; i < 1_000; i++) logDrop(log, i, { sequence: i });
 		});
-		expect(losses.since(990, []).map(({ sequence }) => sequence)).toEqual([990, 991, 992, 993, 994, 995, 996, 997, 998, 999]);
-		expect(losses.since(0, [])).toHaveLength(10);
+		expect(losses.pruneAndList(990, []).map(({ sequence }) => sequence)).toEqual([990, 991, 992, 993, 994, 995, 996, 997, 998, 999]);
+		expect(losses.pruneAndList(0, [])).toHaveLength(10);
 		const cappedLosses = collectLosses((log) => {
 			for (let i = 0; i < 1_000; i++) logDrop(log, i, { sequence: i });
-		}).since(0, []);
+		}).pruneAndList(0, []);
 		expect([cappedLosses.length, cappedLosses.at(-1)?.sequence]).toEqual([64, 999]);
 	});
 
 	test("is matched with a flight only once", () => {
 		const losses = collectLosses((log) => logDrop(log, 200));
-		const first = losses.since(0, [makeFlight()]);
-		expect(losses.since(0, [makeFlight({ enteredUs: 1 })])).toEqual(first);
+		const first = losses.pruneAndList(0, [makeFlight()]);
+		expect(losses.pruneAndList(0, [makeFlight({ enteredUs: 1 })])).toEqual(first);
 	});
 });

@@ -80,7 +80,7 @@ export class RecentLosses {
 	 * Discards losses before `fromUs` and returns the rest.
 	 * @param inFlight the in-flight messages at the previous call
 	 */
-	since(fromUs: number, inFlight: readonly InFlightSummary[]): readonly LostMessage[] {
+	pruneAndList(fromUs: number, inFlight: readonly InFlightSummary[]): readonly LostMessage[] {
 		this.#losses = this.#losses.filter(({ flight: { lostUs } }) => lostUs >= fromUs).slice(-retainedMax);
 		const firstIndex = Math.max(0, this.#losses.length - this.#unmatchedCount);
 		this.#unmatchedCount = 0;

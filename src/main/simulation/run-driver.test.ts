@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { type DriverHarness, paused, referenceDigest, runDriver, script, send } from "../../../test/support/driver-harness.ts";
+import { type DriverHarness, hasPaused, referenceDigest, runDriver, script, send } from "../../../test/support/driver-harness.ts";
 import type { RecordedCommand } from "../../core/kernel.ts";
 import type { ToCluster } from "./cluster-protocol.ts";
 
@@ -16,9 +16,9 @@ describe("RunDriver", () => {
 	});
 
 	test("does not wake up for every event, which would keep a core busy", async () => {
-		const { driving, outcome } = await runDriver({ task: { speed: 5 } }); // four events every two milliseconds
+		const { harness, outcome } = await runDriver({ task: { speed: 5 } }); // four events every two milliseconds
 		expect(outcome.wallMs).toBeLessThan(430);
-		expect(driving.sleepCount).toBeLessThan(outcome.wallMs / 4);
+		expect(harness.sleepCount).toBeLessThan(outcome.wallMs / 4);
 	});
 
 	test("takes much longer with a small CPU share, and produces the same digest", async () => {
@@ -37,8 +37,8 @@ describe("RunDriver", () => {
 	});
 
 	test("reports its status at the requested interval and at the end", async () => {
-		const { driving } = await runDriver({ task: { speed: 1, statusEveryMs: 100 } });
-		const statuses = driving.of("status").map(({ status }) => status);
+		const { harness } = await runDriver({ task: { speed: 1, statusEveryMs: 100 } });
+		const statuses = harness.of("status").map(({ status }) => status);
 		expect(statuses.length).toBeGreaterThan(17);
 		expect(statuses.length).toBeLessThan(24);
 		expect(statuses.at(-1)).toMatchObject({ mode: "ended", virtualUs: 2_000_000 });
@@ -47,29 +47,29 @@ describe("RunDriver", () => {
 
 	test("reports in-flight and lost messages only if the task tracks live state", async () => {
 		const lossCommand = { atUs: 1_000_000, line: "set link a b lossRatio 1" };
-		const { driving } = await runDriver({ task: { speed: 0.1, statusEveryMs: 1, forWindow: true, initialCommands: [lossCommand] } });
-		const statuses = driving.of("status").map(({ status }) => status);
+		const { harness } = await runDriver({ task: { speed: 0.1, statusEveryMs: 1, tracksLiveState: true, initialCommands: [lossCommand] } });
+		const statuses = harness.of("status").map(({ status }) => status);
 		const withFlights = statuses.filter(({ renderState }) => (renderState?.flights.length ?? 0) > 0);
 		expect(withFlights.length).toBeGreaterThan(10);
 		for (const { virtualUs, renderState, view } of statuses) {
 			const { sent, delivered, dropped } = view.messages;
-			expect(renderState?.wallsUs).toEqual([virtualUs, virtualUs]);
+			expect(renderState?.wallClocksUs).toEqual([virtualUs, virtualUs]);
 			expect(renderState?.flights).toHaveLength(sent - delivered - (dropped.loss ?? 0));
 			for (const { enteredUs, arrivesUs } of renderState?.flights ?? []) expect([enteredUs < virtualUs, arrivesUs >= virtualUs]).toEqual([true, true]);
 			for (const { lostUs } of renderState?.lost ?? []) expect([lostUs < virtualUs, lostUs >= virtualUs - 70_000]).toEqual([true, true]);
 			expect((renderState?.lost.length ?? 0) > 0).toBe(virtualUs > lossCommand.atUs);
 		}
 		const headless = await runDriver({ task: { speed: 0.1, statusEveryMs: 1 } });
-		expect(headless.driving.of("status").every(({ status }) => status.renderState === undefined)).toBe(true);
+		expect(headless.harness.of("status").every(({ status }) => status.renderState === undefined)).toBe(true);
 	});
 
 	test("stops on request with an unfinished outcome", async () => {
-		const { driving, outcome } = await runDriver({ task: { speed: 1 }, onSleep: script({ when: ({ wallMs }) => wallMs > 500, act: send({ kind: "stop" }) }) });
+		const { harness, outcome } = await runDriver({ task: { speed: 1 }, onSleep: script({ when: ({ wallMs }) => wallMs > 500, act: send({ kind: "stop" }) }) });
 		expect(outcome.finished).toBe(false);
 		expect(outcome.virtualUs).toBeGreaterThan(480_000);
 		expect(outcome.virtualUs).toBeLessThan(520_000);
 		expect(outcome.digest).toBe(referenceDigest([], outcome.virtualUs));
-		expect(driving.of("ended")).toEqual([]); // the cluster thread posts `ended`, not the driver
+		expect(harness.of("ended")).toEqual([]); // the cluster thread posts `ended`, not the driver
 	});
 
 	test("when continuing a file, does not stop before reaching the file's end", async () => {
@@ -89,9 +89,9 @@ describe("pausing", () => {
 			task: { startPaused: true },
 			onSleep: script(
 				{ when: ({ sleepCount }) => sleepCount >= 5, act: send({ kind: "step" }) },
-				{ when: paused(1), act: sampleThenSend({ kind: "step" }) },
-				{ when: paused(2), act: sampleThenSend({ kind: "runUntil", untilUs: 1_000_000 }) },
-				{ when: paused(3), act: sampleThenSend({ kind: "resume" }) },
+				{ when: hasPaused(1), act: sampleThenSend({ kind: "step" }) },
+				{ when: hasPaused(2), act: sampleThenSend({ kind: "runUntil", untilUs: 1_000_000 }) },
+				{ when: hasPaused(3), act: sampleThenSend({ kind: "resume" }) },
 			),
 		});
 		expect(samples.slice(0, 2)).toEqual([0, 1]); // the first node boots
@@ -101,24 +101,24 @@ describe("pausing", () => {
 	});
 
 	test("happens at an event breakpoint", async () => {
-		const { driving, outcome } = await runDriver({
+		const { harness, outcome } = await runDriver({
 			task: { pauseWhen: { kind: "event", event: "messageDelivered", node: "b", afterUs: 700_000 } },
-			onSleep: script({ when: paused(1), act: send({ kind: "pauseWhen", predicate: null }, { kind: "resume" }) }),
+			onSleep: script({ when: hasPaused(1), act: send({ kind: "pauseWhen", predicate: null }, { kind: "resume" }) }),
 		});
-		expect(driving.of("paused")[0]).toMatchObject({ reason: "predicate" });
-		const atUs = driving.of("paused")[0]?.virtualUs ?? 0;
+		expect(harness.of("paused")[0]).toMatchObject({ reason: "predicate" });
+		const atUs = harness.of("paused")[0]?.virtualUs ?? 0;
 		expect(atUs).toBeGreaterThan(700_000);
 		expect(atUs).toBeLessThan(703_000);
 		expect(outcome.digest).toBe(referenceDigest());
 	});
 
 	test("happens once, when a check starts to fail", async () => {
-		const { driving } = await runDriver({
+		const { harness } = await runDriver({
 			task: { pauseWhen: { kind: "checkFails" }, initialCommands: [{ atUs: 500_000, line: "crash b" }] },
-			onSleep: script({ when: paused(1), act: send({ kind: "resume" }) }),
+			onSleep: script({ when: hasPaused(1), act: send({ kind: "resume" }) }),
 		});
-		expect(driving.of("paused").map(({ reason }) => reason)).toEqual(["predicate"]);
-		const atUs = driving.of("paused")[0]?.virtualUs ?? 0;
+		expect(harness.of("paused").map(({ reason }) => reason)).toEqual(["predicate"]);
+		const atUs = harness.of("paused")[0]?.virtualUs ?? 0;
 		expect(atUs).toBeGreaterThan(500_000);
 		expect(atUs).toBeLessThan(520_000);
 	});
@@ -138,8 +138,8 @@ describe("a run that is replayed after a hang", () => {
 
 	test("reports no line twice", async () => {
 		const reportedLines = async (linesFromIndex: number) => {
-			const { driving } = await runDriver({ task: { linesFromIndex, reportsLines: true, commands } });
-			return driving.of("lines").flatMap(({ lines: batch }) => batch);
+			const { harness } = await runDriver({ task: { linesFromIndex, reportsLines: true, commands } });
+			return harness.of("lines").flatMap(({ lines: batch }) => batch);
 		};
 		const allLines = await reportedLines(0);
 		const haltIndex = allLines.findIndex(({ text }) => text === "b was stopped because its program did not respond");

@@ -18,7 +18,7 @@ import { BreakpointRunner } from "./breakpoint-runner.ts";
 import type { Breakpoint, FromCluster, RunMode, RunOutcome, RunTask, ToCluster } from "./cluster-protocol.ts";
 import { CommandRecorder } from "./command-recorder.ts";
 import { EventLines } from "./event-lines.ts";
-import { contentsOf, LiveState } from "./live-state.ts";
+import { inspectNodeContents, LiveState } from "./live-state.ts";
 import { Pacer } from "./pacer.ts";
 import { PendingCommands } from "./pending-commands.ts";
 import { RunRecording } from "./run-recording.ts";
@@ -98,7 +98,7 @@ export class RunDriver {
 		if (task.reportsLines) log.observe(this.#lines);
 		this.#checks = new CheckSet(task.plan, dependencies.services);
 		log.observe(this.#checks);
-		this.#liveState = task.forWindow === true ? new LiveState(this.#kernel) : null;
+		this.#liveState = task.tracksLiveState === true ? new LiveState(this.#kernel) : null;
 		this.#breakpoints = new BreakpointRunner(this.#kernel, this.#checks);
 		this.#recording.attach(this.#kernel);
 		this.#pacer = new Pacer(task.speed, this.#startMs, 0);
@@ -255,7 +255,7 @@ export class RunDriver {
 				this.#recording.onNote(request.note);
 				return;
 			case "inspect":
-				this.#dependencies.post({ kind: "inspected", id: request.id, ...contentsOf(this.#kernel, request.node) });
+				this.#dependencies.post({ kind: "inspected", id: request.id, ...inspectNodeContents(this.#kernel, request.node) });
 				return;
 			case "facts":
 				this.#reportFacts(request.id, request.names);
@@ -304,7 +304,7 @@ export class RunDriver {
 	}
 
 	#setBreakpoint(breakpoint: Breakpoint | null): void {
-		const knownFacts = breakpoint?.kind === "leader" ? this.#liveState?.board(serviceStanding.namesIn(this.#task.plan)).entries : undefined;
+		const knownFacts = breakpoint?.kind === "leader" ? this.#liveState?.latestFacts(serviceStanding.factNameIndexes(this.#task.plan)).entries : undefined;
 		this.#breakpoints.watch(breakpoint, knownFacts ?? []);
 	}
 
@@ -316,7 +316,7 @@ export class RunDriver {
 	}
 
 	#reportFacts(id: number, names: readonly number[]): void {
-		const result = this.#liveState?.board(names) ?? { entries: [], omitted: 0 };
+		const result = this.#liveState?.latestFacts(names) ?? { entries: [], omitted: 0 };
 		this.#dependencies.post({ kind: "facts", id, atUs: this.#kernel.nowUs, ...result });
 	}
 

@@ -5,7 +5,7 @@ import {
 	driverPlan,
 	driverRegistry,
 	driverTask,
-	past,
+	isPast,
 	referenceDigest,
 	runDriver,
 	script,
@@ -21,7 +21,7 @@ describe("recording", () => {
 	const recording: RunTask["recording"] = { kind: "at-once", target: { kind: "continue", path: "memory", branch: 0 } };
 
 	test("writes every block, every command in order, and the end", async () => {
-		const { driving, outcome } = await runDriver({
+		const { harness, outcome } = await runDriver({
 			task: {
 				recording,
 				initialCommands: [
@@ -31,7 +31,7 @@ describe("recording", () => {
 				],
 			},
 		});
-		const { recorder } = driving;
+		const { recorder } = harness;
 		expect(recorder?.committedEvents).toBe(outcome.events);
 		expect(recorder?.commands).toEqual([
 			{ sequence: 1, atUs: 500_000, origin: "user", line: "pause b" },
@@ -43,16 +43,16 @@ describe("recording", () => {
 	});
 
 	test("commits periodically, even when little happens", async () => {
-		const { driving } = await runDriver({ task: { recording, speed: 0.5 } });
-		expect(driving.recorder?.commits).toBeGreaterThanOrEqual(6);
+		const { harness } = await runDriver({ task: { recording, speed: 0.5 } });
+		expect(harness.recorder?.commits).toBeGreaterThanOrEqual(6);
 	});
 
 	test("that fails ends the run and reports the error", async () => {
-		const { outcome, driving } = await runDriver({ task: { recording, speed: 10 }, recorderFailsAt: 0 });
+		const { outcome, harness } = await runDriver({ task: { recording, speed: 10 }, recorderFailsAt: 0 });
 		expect(outcome.finished).toBe(false);
 		expect(outcome.recordingFailure).toMatchObject({ code: "disk-full" });
 		expect(outcome.virtualUs).toBeLessThan(driverPlan.untilUs);
-		expect(driving.recorder?.closed).toBe(true);
+		expect(harness.recorder?.closed).toBe(true);
 	});
 
 	test("that cannot be opened prevents the run from starting", () => {
@@ -87,19 +87,19 @@ describe("a flush request", () => {
 					driving.send(flushRequest(id));
 				}
 			};
-		const { driving } = await runDriver({
+		const { harness } = await runDriver({
 			task: { recording, speed: 0.1 },
 			onSleep: script(
 				{
-					when: past(300_000),
+					when: isPast(300_000),
 					act: (harness) => {
 						if (harness.recorder !== null) harness.recorder.isStuck = true;
 						requestFlush(1)(harness);
 					},
 				},
-				{ when: past(305_000), act: requestFlush(2, 3, 4) },
+				{ when: isPast(305_000), act: requestFlush(2, 3, 4) },
 				{
-					when: past(310_000),
+					when: isPast(310_000),
 					act: (harness) => {
 						expect(harness.of("flushed")).toEqual([]);
 						if (harness.recorder !== null) harness.recorder.isStuck = false;
@@ -112,7 +112,7 @@ describe("a flush request", () => {
 				},
 			),
 		});
-		const replies = driving.of("flushed");
+		const replies = harness.of("flushed");
 		expect(replies.map(({ id }) => id)).toEqual([1, 2, 3, 4]);
 		for (const { id, committedEvents } of replies) expect(committedEvents).toBeGreaterThanOrEqual(eventsAtRequest.get(id) ?? Number.POSITIVE_INFINITY);
 		expect((commitCounts[1] ?? 0) - (commitCounts[0] ?? 0)).toBe(1);
@@ -120,7 +120,7 @@ describe("a flush request", () => {
 
 	test("covers the effects of earlier requests, including steps", async () => {
 		let eventsAtFlush = 0;
-		const { driving } = await runDriver({
+		const { harness } = await runDriver({
 			task: { recording, startPaused: true },
 			onSleep: script(
 				{ when: ({ sleepCount }) => sleepCount >= 5, act: send({ kind: "step" }, { kind: "step" }, { kind: "step" }, flushRequest(7)) },
@@ -134,12 +134,12 @@ describe("a flush request", () => {
 			),
 		});
 		expect(eventsAtFlush).toBeGreaterThanOrEqual(3);
-		expect(driving.of("flushed")).toEqual([{ kind: "flushed", id: 7, committedEvents: eventsAtFlush }]);
+		expect(harness.of("flushed")).toEqual([{ kind: "flushed", id: 7, committedEvents: eventsAtFlush }]);
 	});
 
 	test("is acknowledged immediately if the run is not recorded", async () => {
-		const { driving } = await runDriver({ task: { speed: 1 }, onSleep: script({ when: past(300_000), act: send(flushRequest(1)) }) });
-		expect(driving.of("flushed")).toEqual([{ kind: "flushed", id: 1, committedEvents: 0 }]);
+		const { harness } = await runDriver({ task: { speed: 1 }, onSleep: script({ when: isPast(300_000), act: send(flushRequest(1)) }) });
+		expect(harness.of("flushed")).toEqual([{ kind: "flushed", id: 1, committedEvents: 0 }]);
 	});
 });
 
@@ -153,23 +153,23 @@ describe("a branch", () => {
 	};
 
 	test("replays its parent unpaced, then diverges at the branch point", async () => {
-		const { outcome, driving } = await runDriver({ task: { ...fork, speed: 1 } });
+		const { outcome, harness } = await runDriver({ task: { ...fork, speed: 1 } });
 		expect(outcome.digest).toBe(referenceDigest([...parentCommands, { atUs: 1_200_000, line: "resume b", origin: "user" }]));
 		expect(outcome.wallMs).toBeGreaterThan(990);
 		expect(outcome.wallMs).toBeLessThan(1_100);
-		expect(driving.of("initialCommandsAccepted")[0]?.commands).toEqual([{ atUs: 1_200_000, line: "resume b", origin: "user" }]);
+		expect(harness.of("initialCommandsAccepted")[0]?.commands).toEqual([{ atUs: 1_200_000, line: "resume b", origin: "user" }]);
 	});
 
 	test("records from the branch point, including earlier commands", async () => {
 		const parentKernel = new Kernel({ plan: driverPlan, seed: 1, executor: new InlineExecutor(driverRegistry), commands: parentCommands });
 		parentKernel.advance({ untilUs: 1_000_000 });
-		const { driving } = await runDriver({ task: fork });
-		expect(driving.recorder?.target).toEqual({
+		const { harness } = await runDriver({ task: fork });
+		expect(harness.recorder?.target).toEqual({
 			kind: "fork",
 			path: "memory",
 			branch: { parent: 0, forkIndex: parentKernel.log.eventCount, forkUs: 1_000_000, name: "mine" },
 		});
-		expect(driving.recorder?.commands.map(({ line }) => line)).toEqual(["pause b", "resume b"]);
+		expect(harness.recorder?.commands.map(({ line }) => line)).toEqual(["pause b", "resume b"]);
 	});
 
 	test("is rejected if its replay differs from the recording", async () => {

@@ -58,7 +58,7 @@ function shutDownOnUncaughtError(log: ErrorLog, shutDown: () => void): () => unk
 	let failure: unknown;
 	process.removeAllListeners("uncaughtException");
 	process.on("uncaughtException", (error) => {
-		log.viewOf(error);
+		log.toView(error);
 		if (failure !== undefined) return; // already shutting down
 		failure = error;
 		setTimeout(() => process.exit(exitInternal), shutdownTimeoutMs).unref();
@@ -73,7 +73,7 @@ async function openFile(service: LabService, path: string): Promise<void> {
 		if (isLabFile(path)) service.pushFromHost("ownLab", { lab: await service.openLab(path), isOpened: true });
 		else service.pushFromHost("openSession", { session: await service.importSession(path) });
 	} catch (error) {
-		service.pushFromHost("notice", { run: null, tone: "warning", text: `${path} could not be opened.`, error: service.errors.viewOf(error) });
+		service.pushFromHost("notice", { run: null, tone: "warning", text: `${path} could not be opened.`, error: service.errors.toView(error) });
 	}
 }
 

@@ -24,7 +24,7 @@ const mediaTypes: { readonly [extension: string]: string } = {
 };
 
 /** @returns files by URL path; `/` is an alias of `/index.html` */
-export function pageFiles(folder: string): ReadonlyMap<string, PageFile> {
+export function listPageFiles(folder: string): ReadonlyMap<string, PageFile> {
 	const files = new Map<string, PageFile>();
 	for (const entry of listEntries(folder)) {
 		if (!entry.isFile()) continue;

@@ -10,7 +10,7 @@ import { AccessControl } from "./access.ts";
 import { securityHeaders } from "./headers.ts";
 import { acceptedHosts, type ListenAddress, resolveListenAddress } from "./listen-address.ts";
 import { Sockets } from "./sockets.ts";
-import { type PageFile, pageFiles, readPageFile } from "./static-files.ts";
+import { listPageFiles, type PageFile, readPageFile } from "./static-files.ts";
 
 export interface WebHostOptions {
 	readonly service: LabService;
@@ -54,7 +54,7 @@ export class WebHost {
 		this.#onLogin = onLogin ?? (() => {});
 		this.#server = server;
 		this.#service = service;
-		this.#files = pageFiles(pageFolder);
+		this.#files = listPageFiles(pageFolder);
 		this.#sockets = new Sockets(service);
 		this.#host = hosts[0] ?? "";
 		this.#access = new AccessControl(hosts, port);
@@ -64,7 +64,7 @@ export class WebHost {
 
 	/** @throws QuorateError `usage` if the address or port is unavailable */
 	static async open(options: WebHostOptions): Promise<WebHost> {
-		pageFiles(options.pageFolder); // fail before listening if the page is not built
+		listPageFiles(options.pageFolder); // fail before listening if the page is not built
 		const listenAddress = await resolveListenAddress(options.address);
 		const server = createServer({
 			maxHeaderSize: headerBytesMax,

@@ -69,7 +69,7 @@ export class Desktop {
 				this.#recent.add(path);
 			} catch (error) {
 				this.#recent.remove(path);
-				this.#pushToActiveWindow("notice", { run: null, tone: "warning", text: `${path} could not be opened.`, error: this.#service.errors.viewOf(error) });
+				this.#pushToActiveWindow("notice", { run: null, tone: "warning", text: `${path} could not be opened.`, error: this.#service.errors.toView(error) });
 			}
 		}
 		if (paths.length > 0) this.#updateMenu();

@@ -25,7 +25,7 @@ export class FatalErrorHandler {
 	}
 
 	fail(error: unknown): void {
-		const view = this.#log.viewOf(error);
+		const view = this.#log.toView(error);
 		if (this.#firstError !== null) return;
 		this.#firstError = view;
 		setTimeout(() => app.exit(exitInternal), shutdownTimeoutMs).unref();

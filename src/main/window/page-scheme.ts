@@ -1,7 +1,7 @@
 /** Serves the built page at `app://quorate/`, which gives it an origin and no access to other files. */
 import { protocol, type Session } from "electron";
 import { pageHeaders } from "../web/headers.ts";
-import { pageFiles, readPageFile } from "../web/static-files.ts";
+import { listPageFiles, readPageFile } from "../web/static-files.ts";
 
 const scheme = "app";
 const host = "quorate";
@@ -14,7 +14,7 @@ export function registerPageScheme(): void {
 
 /** @param folder the built page: `out/renderer` */
 export function servePage(session: Session, folder: string): void {
-	const files = pageFiles(folder);
+	const files = listPageFiles(folder);
 	session.protocol.handle(scheme, (request) => {
 		const url = URL.parse(request.url);
 		const file = url?.host === host && request.method === "GET" ? files.get(url.pathname) : undefined;

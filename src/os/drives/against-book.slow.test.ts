@@ -16,7 +16,7 @@ test("one copy: all stripes on failed drives are lost", () => {
 	const dead = before.filter(({ machine, drive }) => (machine === "m2" && drive === 1) || (machine === "m4" && (drive === 3 || drive === 0)));
 	const units = dead.reduce((sum, drive) => sum + drive.units.size, 0);
 	expect(units).toBeGreaterThan(5);
-	expect(new DriveRun({ copies: "1", story }).view.stripesLost).toBe(units);
+	expect(new DriveRun({ copies: "1", story }).coordinatorState.stripesLost).toBe(units);
 });
 
 /**
@@ -40,7 +40,7 @@ function lossesIn({ copies, heartbeatDays, seeds }: { copies: "2" | "3" | "6+3";
 			node: { heartbeat: `${heartbeatDays}d`, report: "1000d", unitGigabytes: 1, repairMegabytesPerSecond: 1_000 },
 		});
 		lost += run.actualCounts().lost;
-		stripes += run.view.stripes as number;
+		stripes += run.coordinatorState.stripes as number;
 	}
 	const chance = lossProbability({ ...codes[copies], failuresPerYear: 1, repairsPerYear: 365 / (heartbeatDays / 2) }, years);
 	return { lost, expected: stripes * chance };
@@ -68,7 +68,7 @@ test("6+3 without repair: the loss agrees with the probability for nine drives, 
 			node: { heartbeat: "10d", report: "1000d" },
 		});
 		lost += run.actualCounts().lost;
-		stripes += run.view.stripes as number;
+		stripes += run.coordinatorState.stripes as number;
 	}
 	const expected = expectedLostTogether({ stripes, ...codes["6+3"], part: 1 - Math.exp(-0.25) });
 	expect(expected).toBeGreaterThan(60);
@@ -93,8 +93,8 @@ function powerCut({ copies, placement, part, seeds }: { copies: CodeName; placem
 			...{ copies, machines: 18, drives: 10, startFailureRatio: part, untilUs: 6 * dayUs, seed: seed + 1, story },
 			coordinator: { unitsPerDrive: 4, placement, permutations: 1, repair: "off" },
 		});
-		expect(run.view.stripesLost, `seed ${seed + 1}`).toBe(run.actualCounts().lost);
-		return { lost: run.actualCounts().lost, stripes: run.view.stripes as number, sets: run.view.sets as number };
+		expect(run.coordinatorState.stripesLost, `seed ${seed + 1}`).toBe(run.actualCounts().lost);
+		return { lost: run.actualCounts().lost, stripes: run.coordinatorState.stripes as number, sets: run.coordinatorState.sets as number };
 	});
 	const { stripes, sets } = lost[0] as (typeof lost)[number];
 	return { mean: lost.reduce((sum, run) => sum + run.lost, 0) / seeds, often: lost.filter((run) => run.lost > 0).length / seeds, stripes, sets };

@@ -15,7 +15,7 @@ describe("a cluster of drives", () => {
 	test.each(["1", "2", "3", "6+3"] as const)("has all units at the start, %s", (copies) => {
 		const run = new DriveRun({ copies, machines: 9, untilUs: dayUs });
 		expect(run.actualCounts()).toEqual(whole);
-		expect(run.view).toMatchObject({ stripes: Math.floor((9 * 4 * 6) / codes[copies].units), stripesMissingUnits: 0, stripesLost: 0 });
+		expect(run.coordinatorState).toMatchObject({ stripes: Math.floor((9 * 4 * 6) / codes[copies].units), stripesMissingUnits: 0, stripesLost: 0 });
 		const held = run.catalogues();
 		expect(held.length).toBe(36);
 		for (const { units } of held) expect(units.size).toBeLessThanOrEqual(24);
@@ -25,7 +25,7 @@ describe("a cluster of drives", () => {
 		const run = new DriveRun({ copies, machines: 10, story: [[2 * dayUs, "fail drive m2 1"]], collectEvents: true });
 		expect(run.exceptions).toEqual([]);
 		expect(run.actualCounts()).toEqual(whole);
-		expect(run.view).toMatchObject({ dead: 1, stripesMissingUnits: 0, stripesLost: 0 });
+		expect(run.coordinatorState).toMatchObject({ dead: 1, stripesMissingUnits: 0, stripesLost: 0 });
 		expect(run.catalogues().some(({ machine, drive }) => machine === "m2" && drive === 1)).toBe(false);
 		expect(run.invariantsHold).toBe(true);
 	});
@@ -83,7 +83,7 @@ describe("the transfer of a unit", () => {
 		expect(pieces.length).toBe(4 * units);
 		// With the header of 64 bytes that every message has on the wire.
 		for (const { body } of pieces) expect(encode(body).length + 64).toBe(1_000);
-		expect(run.view.movedGigabytes).toBe(200 * units);
+		expect(run.coordinatorState.movedGigabytes).toBe(200 * units);
 	});
 
 	test("depends on the bandwidth of the links", () => {
@@ -133,17 +133,17 @@ describe("spares", () => {
 
 	test("have no units until they replace a failed drive", () => {
 		const early = new DriveRun({ ...shelf, untilUs: 4.9 * dayUs, story: [[2 * dayUs, "fail drive m2 1"]] });
-		expect(early.view).toMatchObject({ drives: 24, stripes: 48, dead: 1, replaced: 0 });
+		expect(early.coordinatorState).toMatchObject({ drives: 24, stripes: 48, dead: 1, replaced: 0 });
 		for (const { drive } of early.catalogues()) expect(drive).toBeLessThan(4);
 		const run = new DriveRun({ ...shelf, untilUs: 30 * dayUs, story: [[2 * dayUs, "fail drive m2 1"]] });
-		expect(run.view).toMatchObject({ drives: 24, dead: 1, replaced: 1, stripesMissingUnits: 0 });
+		expect(run.coordinatorState).toMatchObject({ drives: 24, dead: 1, replaced: 1, stripesMissingUnits: 0 });
 		expect(run.list.of("diskWritten", "m2").filter(({ body }) => (body as PlainValue[])[0] === "fitted").length).toBe(1);
 	});
 
 	test("replace all failed drives, while there are any", () => {
 		const story = [0, 1, 2, 3].map((drive): [number, string] => [(2 + drive) * dayUs, `fail drive m2 ${drive}`]);
 		const run = new DriveRun({ ...shelf, untilUs: 60 * dayUs, story });
-		expect(run.view).toMatchObject({ dead: 4, replaced: 2, stripesMissingUnits: 0, stripesLost: 0 });
+		expect(run.coordinatorState).toMatchObject({ dead: 4, replaced: 2, stripesMissingUnits: 0, stripesLost: 0 });
 		expect(run.actualCounts()).toEqual(whole);
 	});
 
@@ -153,7 +153,7 @@ describe("spares", () => {
 			[2 * dayUs, "fail drive m2 1"],
 		];
 		const run = new DriveRun({ ...shelf, untilUs: 30 * dayUs, story });
-		expect(run.view).toMatchObject({ dead: 1, replaced: 1 });
+		expect(run.coordinatorState).toMatchObject({ dead: 1, replaced: 1 });
 		expect(run.list.of("diskWritten", "m2").find(({ body }) => (body as PlainValue[])[0] === "fitted")?.fields.drive).toBe(5);
 	});
 
@@ -165,7 +165,7 @@ describe("spares", () => {
 			[22 * dayUs, "fail drive m4 1"],
 		];
 		const run = new DriveRun({ ...shelf, untilUs: 60 * dayUs, story });
-		expect(run.view).toMatchObject({ dead: 3, replaced: 3, stripesMissingUnits: 0 });
+		expect(run.coordinatorState).toMatchObject({ dead: 3, replaced: 3, stripesMissingUnits: 0 });
 		expect(run.actualCounts()).toEqual(whole);
 		expect(run.exceptions).toEqual([]);
 	});
@@ -198,11 +198,11 @@ describe("a node with drives", () => {
 		];
 		const run = new DriveRun({ story, untilUs: 40 * dayUs });
 		expect(run.actualCounts()).toEqual(whole);
-		expect(run.view).toMatchObject({ silentMachines: 0, stripesMissingUnits: 0 });
+		expect(run.coordinatorState).toMatchObject({ silentMachines: 0, stripesMissingUnits: 0 });
 		const single = new DriveRun({ copies: "1", story, untilUs: 40 * dayUs, collectEvents: true });
 		expect(single.list.of("factStated").some(({ fields }) => fields.name === stripesLost)).toBe(true);
 		expect(single.actualCounts()).toEqual(whole);
-		expect(single.view).toMatchObject({ stripesLost: 0 });
+		expect(single.coordinatorState).toMatchObject({ stripesLost: 0 });
 		expect(single.invariantsHold).toBe(true);
 	});
 
@@ -215,7 +215,7 @@ describe("a node with drives", () => {
 		expect(run.actualCounts()).toEqual(whole);
 		const single = new DriveRun({ copies: "1", story, untilUs: 40 * dayUs });
 		expect(single.actualCounts().lost).toBeGreaterThan(15);
-		expect(single.view.stripesLost).toBe(single.actualCounts().lost);
+		expect(single.coordinatorState.stripesLost).toBe(single.actualCounts().lost);
 		expect(single.invariantsHold).toBe(false);
 	});
 
@@ -251,7 +251,7 @@ describe("the coordinator", () => {
 		const run = new DriveRun({ story, untilUs: 30 * dayUs, collectEvents: true });
 		expect(run.exceptions).toEqual([]);
 		expect(run.actualCounts()).toEqual(whole);
-		expect(run.view).toMatchObject({ state: "running", dead: 2, stripesMissingUnits: 0, stripesLost: 0 });
+		expect(run.coordinatorState).toMatchObject({ state: "running", dead: 2, stripesMissingUnits: 0, stripesLost: 0 });
 		expect(run.invariantsHold).toBe(true);
 	});
 
@@ -263,7 +263,7 @@ describe("the coordinator", () => {
 		];
 		const run = new DriveRun({ story, untilUs: 40 * dayUs });
 		expect(run.actualCounts()).toEqual(whole);
-		expect(run.view).toMatchObject({ silentMachines: 1, stripesLost: 0 });
+		expect(run.coordinatorState).toMatchObject({ silentMachines: 1, stripesLost: 0 });
 	});
 
 	test("answers a command with a sentence", () => {
@@ -293,7 +293,7 @@ describe("the coordinator", () => {
 			const { lost, missing } = run.actualCounts();
 			lostInAll += lost;
 			expect(run.exceptions, `seed ${seed}`).toEqual([]);
-			expect(run.view, `seed ${seed}`).toMatchObject({ stripesLost: lost, stripesMissingUnits: missing });
+			expect(run.coordinatorState, `seed ${seed}`).toMatchObject({ stripesLost: lost, stripesMissingUnits: missing });
 			expect(missing, `seed ${seed}: what is not lost is whole`).toBe(lost);
 			expect(run.invariantsHold, `seed ${seed}`).toBe(lost === 0);
 		}

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { belowOf, Philox } from "../../core/random.ts";
+import { Philox, wordToIntBelow } from "../../core/random.ts";
 import type { Spread } from "./config.ts";
 import { type Chooser, DriveInventory, type Member } from "./drive-inventory.ts";
 import { lossTogether } from "./formulas.ts";
@@ -17,7 +17,7 @@ function chooserOf(seed: number): Chooser {
 	return {
 		below(below) {
 			philox.draw(purpose, ++draws, 0, 0);
-			return belowOf(philox.w0, below);
+			return wordToIntBelow(philox.w0, below);
 		},
 	};
 }

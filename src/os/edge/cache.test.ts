@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { belowOf, Philox, ratioOf } from "../../core/random.ts";
+import { Philox, wordToIntBelow, wordToRatio } from "../../core/random.ts";
 import { Cache, type CachePolicy, cachePolicies } from "./cache.ts";
 
 const bytes = (length: number): Uint8Array => new Uint8Array(length);
@@ -134,7 +134,7 @@ function drawer(ratios: readonly number[], seed: number): () => number {
 	let draws = 0;
 	return () => {
 		philox.draw(7, ++draws, 0, 0);
-		const ticket = ratioOf(philox.w0);
+		const ticket = wordToRatio(philox.w0);
 		const found = cumulated.findIndex((edge) => ticket < edge);
 		return found < 0 ? ratios.length - 1 : found;
 	};
@@ -196,7 +196,7 @@ describe("the hit ratio for 1,000 entries with the popularity of films", () => {
 		let draws = 0;
 		const draw = (): number => {
 			philox.draw(7, ++draws, 0, 0);
-			return belowOf(philox.w0, 200);
+			return wordToIntBelow(philox.w0, 200);
 		};
 		for (const policy of cachePolicies) expect(Math.abs(hitRatio(policy, { room: 50, draw, requests: 40_000 }) - 0.25)).toBeLessThan(0.01);
 	});

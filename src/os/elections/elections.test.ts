@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { runService, type ServiceRun, type ServiceRunOptions } from "../../../test/support/service-run.ts";
 import { plainDisk } from "../../../test/support/tiny-plan.ts";
-import { belowOf, Philox, purposes } from "../../core/random.ts";
+import { Philox, purposes, wordToIntBelow } from "../../core/random.ts";
 import { BullyElection } from "./bully.ts";
 import { readElectionConfig } from "./config.ts";
 import type { ElectionCore, ElectionMessage, ElectionOptions, ElectionPort } from "./election.ts";
@@ -135,7 +135,7 @@ describe("Chang and Roberts", () => {
 			const identities = upTo(count);
 			for (let last = count - 1; last > 0; last--) {
 				philox.draw(purposes.program, 0, ++draws, 0);
-				const other = belowOf(philox.w0, last + 1);
+				const other = wordToIntBelow(philox.w0, last + 1);
 				[identities[last], identities[other]] = [identities[other] as number, identities[last] as number];
 			}
 			sum += candidacies(identities);

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { runService, type ServiceRun, type ServiceRunOptions } from "../../../test/support/service-run.ts";
-import { belowOf, Philox, purposes } from "../../core/random.ts";
+import { Philox, purposes, wordToIntBelow } from "../../core/random.ts";
 import { readGossipConfig } from "./config.ts";
 import { expectedSpread, lnOf, pushRounds } from "./formulas.ts";
 import { gossipDefinition } from "./gossip.ts";
@@ -24,7 +24,7 @@ function spread(members: number, mode: GossipMode, philox: Philox, interest = 0)
 			if (kind === null) continue;
 			if (kind === "rumour") told++;
 			philox.draw(purposes.program, me, ++draws, members);
-			const other = (me + 1 + belowOf(philox.w0, members - 1)) % members;
+			const other = (me + 1 + wordToIntBelow(philox.w0, members - 1)) % members;
 			const answer = all[other]?.receive(kind) ?? null;
 			if (answer !== null) all[me]?.receive(answer);
 		}

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { runService, type ServiceRun, type ServiceRunOptions } from "../../../test/support/service-run.ts";
 import { normalQuantile } from "../../core/distributions/normal-quantile.ts";
 import { sampleNormal } from "../../core/distributions/samplers.ts";
-import { belowOf, Philox, purposes } from "../../core/random.ts";
+import { Philox, purposes, wordToIntBelow } from "../../core/random.ts";
 import { readMembershipConfig } from "./config.ts";
 import { type Opinion, opinionChanged } from "./fact-names.ts";
 import { heartbeatMessagesAPeriod, logOf, meanDetectionPeriods, swimMessagesAPeriod } from "./formulas.ts";
@@ -19,7 +19,7 @@ function drawsOf(seed: number): { below(below: number): number; pick<T>(items: r
 	let draws = 0;
 	const below = (limit: number): number => {
 		philox.draw(purposes.program, 1, ++draws, 0);
-		return belowOf(philox.w0, limit);
+		return wordToIntBelow(philox.w0, limit);
 	};
 	return {
 		below,

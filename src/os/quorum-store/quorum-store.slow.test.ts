@@ -241,7 +241,7 @@ describe("how copies become equal", () => {
 		// All items are added before the node restarts; then c2 only reads.
 		const client = { lasts: "3s", carts: 1, adds: 30, think: "50ms" };
 		const look = { lookRatio: 1, lasts: "6s" };
-		const lab = (readRepair: string): QuorumLab => ({ story, store: { ...off, readRepair }, client, second: look, untilUs: 7_000_000 });
+		const lab = (readRepair: string): QuorumLab => ({ story, store: { ...off, readRepair }, client, secondClient: look, untilUs: 7_000_000 });
 		for (const seed of seeds) {
 			hold(runQuorum({ seed, ...lab("on") }));
 			expect(runQuorum({ seed, ...lab("off") }).violations.join()).toContain("quorum.converges");

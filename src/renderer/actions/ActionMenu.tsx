@@ -27,7 +27,7 @@ export interface GroupTarget {
 export type ActionTarget = Target | GroupTarget;
 
 /** The target of an open menu and the menu's screen position. */
-export interface MenuTarget {
+export interface MenuAnchor {
 	readonly target: ActionTarget;
 	readonly x: number;
 	readonly y: number;
@@ -38,7 +38,7 @@ export function regionTarget({ plan }: RunController, region: number): GroupTarg
 	return { kind: "group", name: strings.groups.region(plan.regions[region] ?? ""), nodes };
 }
 
-export function actionsOf(run: RunController, target: ActionTarget): readonly Action[] {
+export function availableActions(run: RunController, target: ActionTarget): readonly Action[] {
 	const { shown, picked } = run.state;
 	switch (target.kind) {
 		case "node":
@@ -52,7 +52,7 @@ export function actionsOf(run: RunController, target: ActionTarget): readonly Ac
 	}
 }
 
-export function nameOf(run: RunController, target: ActionTarget): string {
+export function targetName(run: RunController, target: ActionTarget): string {
 	const { plan } = run;
 	switch (target.kind) {
 		case "node":
@@ -74,7 +74,7 @@ export function nameOf(run: RunController, target: ActionTarget): string {
 
 /** Search query for the target's events. */
 function searchQueryFor(run: RunController, target: ActionTarget): string {
-	if (target.kind !== "message") return `node=${nameOf(run, target)} `;
+	if (target.kind !== "message") return `node=${targetName(run, target)} `;
 	const message = `${run.plan.nodes[target.flight.from]?.name}#${target.flight.sequence}`;
 	return `${message} text~/${message}\\b/`;
 }
@@ -111,7 +111,7 @@ export function performAction(app: AppController, run: RunController, target: Ac
 interface ActionMenuProps {
 	readonly app: AppController;
 	readonly run: RunController;
-	readonly menu: MenuTarget | null;
+	readonly menu: MenuAnchor | null;
 	readonly onClose: () => void;
 }
 
@@ -134,9 +134,16 @@ export function ActionMenu({ app, run, menu, onClose }: ActionMenuProps): ReactE
 			)}
 			{menu !== null && (
 				<Menu.Portal>
-					<Menu.Content className="menu" side="right" align="start" collisionPadding={8} aria-label={nameOf(run, menu.target)} onCloseAutoFocus={restoreFocus}>
-						<Menu.Label className="menu-label label">{nameOf(run, menu.target)}</Menu.Label>
-						<Items actions={actionsOf(run, menu.target)} onChoose={(action) => performAction(app, run, menu.target, action, menu)} />
+					<Menu.Content
+						className="menu"
+						side="right"
+						align="start"
+						collisionPadding={8}
+						aria-label={targetName(run, menu.target)}
+						onCloseAutoFocus={restoreFocus}
+					>
+						<Menu.Label className="menu-label label">{targetName(run, menu.target)}</Menu.Label>
+						<Items actions={availableActions(run, menu.target)} onChoose={(action) => performAction(app, run, menu.target, action, menu)} />
 					</Menu.Content>
 				</Menu.Portal>
 			)}

@@ -6,11 +6,11 @@ import type { AppController } from "../state/app-controller.ts";
 import { comparisonStages } from "../state/app-state.ts";
 import { openFileDialog } from "../state/import-files.ts";
 import type { RunController } from "../state/run-controller.ts";
-import { type Point, type SideTab, type StageView, shownUs, timeBases } from "../state/run-state.ts";
+import { type Point, type SidePanelTab, type StageView, shownUs, timeBases } from "../state/run-state.ts";
 import { sentence } from "../strings/words.ts";
 import { strings } from "../strings.ts";
-import { viewsOf } from "../views/registry.ts";
-import { actionsOf } from "./ActionMenu.tsx";
+import { viewsForPlan } from "../views/registry.ts";
+import { availableActions } from "./ActionMenu.tsx";
 import { flattenActions, partitionCommand } from "./actions.ts";
 
 type RunHandler = (run: RunController, app: AppController) => void;
@@ -32,21 +32,21 @@ const selectionShortcut =
 			app.notify("note", strings.keys.nothingSelected);
 			return;
 		}
-		const action = flattenActions(actionsOf(run, selection)).find((candidate) => candidate.key === key);
+		const action = flattenActions(availableActions(run, selection)).find((candidate) => candidate.key === key);
 		if (action?.disabledReason !== undefined) app.showRejection(sentence(action.disabledReason), focusedPosition());
 		else if (action?.line !== undefined) void run.command(action.line, focusedPosition());
-		else app.notify("note", selection.kind === "message" && selection.flight.fate === "lost" ? strings.keys.lostAlready : strings.keys.noAction);
+		else app.notify("note", selection.kind === "message" && selection.flight.fate === "lost" ? strings.keys.messageAlreadyLost : strings.keys.noAction);
 	};
 
 const showStage =
 	(stage: StageView): RunHandler =>
 	(run, app) => {
-		if (stage === "services" && viewsOf(run.plan).length === 0) app.notify("note", strings.services.none);
+		if (stage === "services" && viewsForPlan(run.plan).length === 0) app.notify("note", strings.services.none);
 		else if (app.state.beside === null || comparisonStages.includes(stage)) run.setStage(stage);
 	};
 
 const showSide =
-	(side: SideTab): RunHandler =>
+	(side: SidePanelTab): RunHandler =>
 	(run) => {
 		run.setSide(side);
 		requestAnimationFrame(() => focusPanel());

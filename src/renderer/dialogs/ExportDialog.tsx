@@ -2,10 +2,10 @@
 import { type ReactElement, useMemo, useState } from "react";
 import { shortDuration } from "../../shared/drawing/time-scale.ts";
 import type { ExportFormat } from "../../shared/export-formats.ts";
-import { exportRequest } from "../export/export-request.ts";
-import { timelinePicture, topologyPicture } from "../export/pictures.ts";
+import { buildExportRequest } from "../export/export-request.ts";
 import { svgToPng } from "../export/png.ts";
 import { fullScope, type Scope, visibleScope } from "../export/scope.ts";
+import { renderTimelineSvg, renderTopologySvg } from "../export/screen-svg.ts";
 import { useApp, useRun, useRunState } from "../parts/context.ts";
 import { Dialog } from "../parts/Dialog.tsx";
 import type { AppController } from "../state/app-controller.ts";
@@ -43,10 +43,10 @@ function isPngFormat(choice: FormatChoice): choice is PngFormat {
 
 /** Saves the current on-screen drawing as PNG. */
 async function savePng(app: AppController, run: RunController, choice: PngFormat): Promise<void> {
-	const svg = choice === "png-topology" ? topologyPicture(run) : timelinePicture(run);
+	const svg = choice === "png-topology" ? renderTopologySvg(run) : renderTimelineSvg(run);
 	const bytes = svg === null ? null : await svgToPng(svg).catch(ignoreRejection);
 	if (bytes === null || bytes === undefined) {
-		app.notify("warning", svg === null ? labels.notShown : labels.notDrawn);
+		app.notify("warning", svg === null ? labels.viewNotOpen : labels.renderFailed);
 		return;
 	}
 	const name = `${run.state.run.session}.${choice.slice("png-".length)}.png`;
@@ -55,9 +55,9 @@ async function savePng(app: AppController, run: RunController, choice: PngFormat
 }
 
 function scopeText(scope: Scope, run: RunController): string {
-	const time = scope.fromUs === null || scope.toUs === null ? labels.wholeTime : labels.range(shortDuration(scope.fromUs), shortDuration(scope.toUs));
+	const time = scope.fromUs === null || scope.toUs === null ? labels.fullTimeRange : labels.range(shortDuration(scope.fromUs), shortDuration(scope.toUs));
 	const nodes = scope.nodes === null ? labels.allNodes : labels.someNodes(scope.nodes.length, run.plan.nodes.length);
-	return [time, nodes, ...(scope.search === null ? [] : [labels.found(scope.search)])].join(", ");
+	return [time, nodes, ...(scope.search === null ? [] : [labels.searchFilter(scope.search)])].join(", ");
 }
 
 export function ExportDialog(): ReactElement {
@@ -80,7 +80,7 @@ export function ExportDialog(): ReactElement {
 					event.preventDefault();
 					app.openDialog(null);
 					if (isPngFormat(choice)) void savePng(app, run, choice);
-					else void app.jobs.export(exportRequest(run, choice, { scope: isVisibleOnly ? visiblePart : fullScope, author }));
+					else void app.jobs.export(buildExportRequest(run, choice, { scope: isVisibleOnly ? visiblePart : fullScope, author }));
 				}}
 			>
 				{groups.map((group) => (
@@ -115,7 +115,7 @@ export function ExportDialog(): ReactElement {
 					<label className="choice">
 						<input type="radio" name="scope" value="shown" checked={isVisibleOnly} onChange={() => setVisibleOnly(true)} />
 						<span>
-							{labels.shown} <small>{scopeText(visiblePart, run)}</small>
+							{labels.visiblePart} <small>{scopeText(visiblePart, run)}</small>
 						</span>
 					</label>
 				</fieldset>

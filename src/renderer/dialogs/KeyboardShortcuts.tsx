@@ -57,7 +57,7 @@ export function KeyboardShortcuts(): ReactElement {
 			</Scroll>
 			<div className="keys-foot">
 				<p className="soft" style={{ flex: 1 }}>
-					{strings.keys.statement}
+					{strings.keys.accessibilityNote}
 				</p>
 				<button type="button" className="button" onClick={() => app.openDialog({ kind: "glossary" })}>
 					{strings.keys.glossary}

@@ -7,7 +7,7 @@ import { useApp } from "../parts/context.ts";
 import { Dialog } from "../parts/Dialog.tsx";
 import { ContinueOffer, LearnerList } from "../parts/LearnerList.tsx";
 import { ProgressFileButton } from "../parts/ProgressFileButton.tsx";
-import { isSameName, type LearnerChoice, searchLearners, tidyNames } from "../state/learner-names.ts";
+import { isSameName, type LearnerChoice, normaliseNames, searchLearners } from "../state/learner-names.ts";
 import { saveLearnerFile } from "../state/learner-transfer.ts";
 import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
@@ -45,12 +45,12 @@ export function LearnerDialog({ lesson, isChange = false }: LearnerDialogProps):
 	const submit = async (): Promise<void> => {
 		await app.attempt(learners.load());
 		if (app.state.dialog?.kind !== "learner") return; // closed, or submitted twice
-		const matches = isChange ? [] : learners.store.get().all.filter(({ people }) => isSameName(people, tidyNames(names)));
+		const matches = isChange ? [] : learners.store.get().all.filter(({ people }) => isSameName(people, normaliseNames(names)));
 		if (matches.length > 0) setSameNameLearners(matches.map((learner) => ({ learner })));
 		else begin(names);
 	};
 	return (
-		<Dialog title={labels.who} onClose={() => app.openDialog(null)}>
+		<Dialog title={labels.dialogTitle} onClose={() => app.openDialog(null)}>
 			<form
 				className="learner-form"
 				onSubmit={(event) => {
@@ -113,7 +113,7 @@ function AllLearners({ onChoose }: { onChoose(choice: LearnerChoice): void }): R
 	return (
 		<section aria-labelledby="learner-others">
 			<div className="learner-search">
-				<h3 id="learner-others">{labels.others}</h3>
+				<h3 id="learner-others">{labels.otherLearners}</h3>
 				{all.length > visibleLearnersMax && (
 					<input
 						className="input"
@@ -162,7 +162,7 @@ export function ResetProgressDialog(): ReactElement {
 }
 
 /** For shared computers: saves the progress to a file, then deletes the learner's data. */
-export function FinishDialog(): ReactElement | null {
+export function SaveAndRemoveLearnerDialog(): ReactElement | null {
 	const app = useApp();
 	const learner = useStore(app.learners.store, (state) => state.current);
 	const [isDownloaded, setDownloaded] = useState(false);

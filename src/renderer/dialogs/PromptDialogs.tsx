@@ -55,7 +55,7 @@ function PromptDialog({ title, submitLabel, label, initial, hint, isValid, isUnc
 	);
 }
 
-export function UntilDialog(): ReactElement {
+export function RunUntilDialog(): ReactElement {
 	const app = useApp();
 	const run = useRun();
 	return (
@@ -74,7 +74,7 @@ export function UntilDialog(): ReactElement {
 	);
 }
 
-export function RenameDialog({ session }: { readonly session: string }): ReactElement {
+export function RenameSessionDialog({ session }: { readonly session: string }): ReactElement {
 	const app = useApp();
 	return (
 		<PromptDialog

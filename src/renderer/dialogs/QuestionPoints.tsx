@@ -2,7 +2,7 @@
 import { type ReactElement, useEffect, useState } from "react";
 import { assignmentLimits } from "../../shared/assignment/assignment.ts";
 import { defaultPoints } from "../../shared/assignment/points.ts";
-import { questionName } from "../../shared/assignment/questions.ts";
+import { qualifiedQuestionId } from "../../shared/assignment/questions.ts";
 import type { CallReply, CallRequest } from "../../shared/contract/calls.ts";
 import { useApp } from "../parts/context.ts";
 import { strings } from "../strings.ts";
@@ -41,7 +41,7 @@ export function QuestionPoints({ lessons, points, change }: QuestionPointsProps)
 			isCurrent = false;
 		};
 	}, [app, isOpen, lessonsJson]);
-	const questionNames = loadedLessons.flatMap(({ lesson, questions }) => questions.map(({ question }) => questionName(lesson, question)));
+	const questionNames = loadedLessons.flatMap(({ lesson, questions }) => questions.map(({ question }) => qualifiedQuestionId(lesson, question)));
 	const totalPoints = questionNames.reduce((total, name) => total + (points[name] ?? defaultPoints), 0);
 	return (
 		<details className="making-points" onToggle={(event) => setOpen(event.currentTarget.open)}>
@@ -52,10 +52,10 @@ export function QuestionPoints({ lessons, points, change }: QuestionPointsProps)
 						<fieldset key={lesson}>
 							<legend>{title}</legend>
 							{questions.map(({ question, text }, index) => {
-								const name = questionName(lesson, question);
+								const name = qualifiedQuestionId(lesson, question);
 								return (
 									<label key={name} title={toPlainLine(text)}>
-										<span>{labels.pointsOf(index + 1, toPlainLine(text))}</span>
+										<span>{labels.questionLabel(index + 1, toPlainLine(text))}</span>
 										<input
 											className="input number"
 											type="number"

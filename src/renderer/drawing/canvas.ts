@@ -9,7 +9,7 @@ export interface CanvasSize {
 }
 
 /** The canvas size in units that scale with the text size, for drawings with fixed dimensions. */
-export function scaledSizeOf({ clientWidth, clientHeight }: HTMLCanvasElement): Required<CanvasSize> {
+export function scaledCanvasSize({ clientWidth, clientHeight }: HTMLCanvasElement): Required<CanvasSize> {
 	const scale = textScale();
 	return { width: clientWidth / scale, height: clientHeight / scale, scale };
 }
@@ -35,7 +35,7 @@ const cacheSizeMax = 4_000;
 let measureContext: CanvasRenderingContext2D | null = null;
 
 /** Text width in pixels. Cached, because measuring is slow and labels repeat. */
-export function widthOf(text: string, font: string): number {
+export function measureTextWidth(text: string, font: string): number {
 	const key = `${font}|${text}`;
 	const cached = widthCache.get(key);
 	if (cached !== undefined) return cached;

@@ -21,11 +21,11 @@ class FakeDrawing implements Drawing {
 	urgency: "now" | "soon" | false = false;
 	updates = 0;
 	paints = 0;
-	move(): boolean {
+	update(): boolean {
 		this.updates++;
 		return this.hasNewState;
 	}
-	due() {
+	repaintUrgency() {
 		return this.urgency;
 	}
 	paint(): void {

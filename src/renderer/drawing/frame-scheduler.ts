@@ -6,9 +6,9 @@
 
 export interface Drawing {
 	/** Cheap per-frame update. @returns true if new run state arrived since the last frame */
-	move(nowMs: number): boolean;
+	update(nowMs: number): boolean;
 	/** Whether a repaint is needed. `now` bypasses the round-robin, for direct manipulation. */
-	due(): "now" | "soon" | false;
+	repaintUrgency(): "now" | "soon" | false;
 	paint(nowMs: number): void;
 }
 
@@ -45,8 +45,8 @@ export class FrameScheduler {
 	#onFrame = (nowMs: number): void => {
 		this.#requestId = this.#frames.request(this.#onFrame);
 		let hasNewState = false;
-		for (const drawing of this.#drawings) hasNewState = drawing.move(nowMs) || hasNewState;
-		for (const drawing of this.#drawings) if (drawing.due() === "now") drawing.paint(nowMs);
+		for (const drawing of this.#drawings) hasNewState = drawing.update(nowMs) || hasNewState;
+		for (const drawing of this.#drawings) if (drawing.repaintUrgency() === "now") drawing.paint(nowMs);
 		// Skip at most one frame, or new state in every frame would starve painting.
 		this.#hasSkipped = hasNewState && !this.#hasSkipped;
 		if (!this.#hasSkipped) this.#paintNext(nowMs);
@@ -57,7 +57,7 @@ export class FrameScheduler {
 		for (let i = 0; i < count; i++) {
 			const index = (this.#nextIndex + i) % count;
 			const drawing = this.#drawings[index] as Drawing;
-			if (drawing.due() === false) continue;
+			if (drawing.repaintUrgency() === false) continue;
 			drawing.paint(nowMs);
 			this.#nextIndex = index + 1;
 			return;

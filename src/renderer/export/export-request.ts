@@ -8,7 +8,7 @@ import { positionRegistry } from "../topology/position-registry.ts";
 import { fullScope, type Scope } from "./scope.ts";
 
 /** @param author name for the report; if empty, it is taken from the notes */
-export function exportRequest(
+export function buildExportRequest(
 	run: RunController,
 	format: ExportFormat,
 	{ scope, author }: { readonly scope: Scope; readonly author: string },

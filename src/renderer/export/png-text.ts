@@ -44,7 +44,7 @@ function encodeTextChunk({ keyword, text }: PngText): Uint8Array {
 }
 
 /** @param png a complete PNG file */
-export function withTexts(png: Uint8Array, texts: readonly PngText[]): Uint8Array<ArrayBuffer> {
+export function insertTextChunks(png: Uint8Array, texts: readonly PngText[]): Uint8Array<ArrayBuffer> {
 	const view = new DataView(png.buffer, png.byteOffset, png.byteLength);
 	const headerEnd = signatureBytes + chunkOverheadBytes + view.getUint32(signatureBytes);
 	const parts = [png.subarray(0, headerEnd), ...texts.map(encodeTextChunk), png.subarray(headerEnd)];

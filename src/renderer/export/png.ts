@@ -1,5 +1,5 @@
 /** Rasterises an SVG to PNG at up to twice its size, for sharp prints, and copies the SVG's metadata. */
-import { type PngText, withTexts } from "./png-text.ts";
+import { insertTextChunks, type PngText } from "./png-text.ts";
 
 const scaleMax = 2;
 /** Largest canvas side that browsers support. */
@@ -16,7 +16,7 @@ export async function svgToPng(svg: string): Promise<Uint8Array | null> {
 	for (let scale = scaleMax; scale >= 0.5; scale /= 2) {
 		const bytes = await rasterise(image, Math.min(scale, sidePxMax / Math.max(image.naturalWidth, image.naturalHeight)));
 		if (bytes === null) continue;
-		const png = withTexts(bytes, extractMetadata(svg));
+		const png = insertTextChunks(bytes, extractMetadata(svg));
 		if (png.length <= pngBytesMax) return png;
 	}
 	return null;

@@ -3,7 +3,7 @@
 import { Hourglass } from "lucide-react";
 import type { ReactElement } from "react";
 import { ActionGlyph } from "../actions/ActionGlyph.tsx";
-import { actionsOf, nameOf } from "../actions/ActionMenu.tsx";
+import { availableActions, targetName } from "../actions/ActionMenu.tsx";
 import type { Action } from "../actions/actions.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { useStore } from "../state/store.ts";
@@ -18,10 +18,14 @@ export function ActionBar({ run }: { readonly run: RunController }): ReactElemen
 	const selection = useStore(run.store, (state) => state.selection);
 	useStore(run.store, (state) => state.listed);
 	const target = selection?.kind === "node" || selection?.kind === "link" ? selection : null;
-	const actions: readonly Action[] = target === null ? [] : actionsOf(run, target).filter(({ id }) => offeredActionIds.includes(id));
+	const actions: readonly Action[] = target === null ? [] : availableActions(run, target).filter(({ id }) => offeredActionIds.includes(id));
 	return (
 		<p className="lesson-acts" role="status">
-			{target === null ? <span className="soft">{strings.lesson.selectToAct}</span> : <strong>{strings.lesson.drawing.selected(nameOf(run, target))}</strong>}
+			{target === null ? (
+				<span className="soft">{strings.lesson.selectToAct}</span>
+			) : (
+				<strong>{strings.lesson.drawing.selected(targetName(run, target))}</strong>
+			)}
 			{actions.map(({ id, label, icon, line, disabledReason }) => (
 				<button
 					key={id}

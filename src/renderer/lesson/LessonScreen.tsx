@@ -35,7 +35,7 @@ function confirmUnload(event: BeforeUnloadEvent): void {
 export function LessonScreen({ lesson }: { readonly lesson: LessonController }): ReactElement {
 	const terms = useMemo(() => new Terms(lesson.state.lesson.terms, glossary), [lesson]);
 	const [openTerm, setOpenTerm] = useState<Term | null>(null);
-	const termExplainer = useMemo(() => ({ terms, shown: openTerm, explain: setOpenTerm }), [terms, openTerm]);
+	const termExplainer = useMemo(() => ({ terms, openTerm, setOpenTerm }), [terms, openTerm]);
 	// Never removed, because pending actions outlive the lesson page.
 	useEffect(() => window.addEventListener("beforeunload", confirmUnload), []);
 	useEffect(() => {

@@ -1,9 +1,9 @@
 /** Renders lesson Markdown with run values, clickable glossary terms, and links to times in the run. */
 import { createContext, type ReactElement, type ReactNode, useContext } from "react";
-import { timeOfLink } from "../../shared/lesson/lesson-text.ts";
+import { parseTimeLink } from "../../shared/lesson/lesson-text.ts";
 import type { StepProgress } from "../../shared/lesson/progress.ts";
 import { Markdown } from "../parts/Markdown.tsx";
-import { withValues } from "../state/lesson/step-view.ts";
+import { interpolateValues } from "../state/lesson/step-view.ts";
 import { strings } from "../strings.ts";
 import { useLesson, useLessonState } from "./context.ts";
 import type { Term, Terms } from "./terms.ts";
@@ -11,8 +11,8 @@ import type { Term, Terms } from "./terms.ts";
 /** Shares the lesson's terms, and the one whose definition is displayed, between the texts and the definition box. */
 export interface TermExplainer {
 	readonly terms: Terms;
-	readonly shown: Term | null;
-	explain(term: Term | null): void;
+	readonly openTerm: Term | null;
+	setOpenTerm(term: Term | null): void;
 }
 
 export const TermExplainerContext = createContext<TermExplainer | null>(null);
@@ -20,18 +20,18 @@ export const TermExplainerContext = createContext<TermExplainer | null>(null);
 interface LessonTextProps {
 	readonly text: string;
 	/** Index of the block in its step. Values are read from the run just before that block. */
-	readonly block: number;
+	readonly blockIndex: number;
 	/** Renders inline, without a paragraph, e.g. in a heading or an answer option. */
-	readonly isLine?: boolean;
+	readonly isInline?: boolean;
 }
 
-export function LessonText({ text, block, isLine = false }: LessonTextProps): ReactElement {
-	const interpolated = useLessonState((state) => withValues(text, state.values.byPosition[Math.max(0, block)], state.lesson));
+export function LessonText({ text, blockIndex, isInline = false }: LessonTextProps): ReactElement {
+	const interpolated = useLessonState((state) => interpolateValues(text, state.values.byBlockIndex[Math.max(0, blockIndex)], state.lesson));
 	const explainer = useContext(TermExplainerContext);
 	const lesson = useLesson();
-	const precedingText = useLessonState((state) => textBefore(state.step, block));
+	const precedingText = useLessonState((state) => textBefore(state.step, blockIndex));
 	const renderLink = (label: string, href: string): ReactNode => {
-		const atUs = timeOfLink(href);
+		const atUs = parseTimeLink(href);
 		if (atUs === undefined) return label;
 		return (
 			<button type="button" className="lesson-time-link number" aria-label={strings.lesson.goTo(label)} onClick={() => lesson.player.seek(atUs)}>
@@ -41,11 +41,11 @@ export function LessonText({ text, block, isLine = false }: LessonTextProps): Re
 	};
 	// Inline text has no term buttons: in an answer option, a click must select the option.
 	const renderPlain = (part: string): ReactNode =>
-		isLine || explainer === null ? part : <WithTerms text={part} whole={interpolated} before={precedingText} explaining={explainer} />;
+		isInline || explainer === null ? part : <WithTerms text={part} fullText={interpolated} precedingText={precedingText} explainer={explainer} />;
 	const markdown = (
 		<Markdown text={interpolated} headingLevel={3} code={(code) => <strong className="lesson-name">{code}</strong>} plain={renderPlain} link={renderLink} />
 	);
-	return isLine ? <span className="lesson-line">{markdown}</span> : <div className="lesson-text">{markdown}</div>;
+	return isInline ? <span className="lesson-line">{markdown}</span> : <div className="lesson-text">{markdown}</div>;
 }
 
 const textBefore = ({ blocks }: StepProgress, blockIndex: number): string =>
@@ -56,13 +56,13 @@ const textBefore = ({ blocks }: StepProgress, blockIndex: number): string =>
 
 interface WithTermsProps {
 	readonly text: string;
-	readonly whole: string;
-	readonly before: string;
-	readonly explaining: TermExplainer;
+	readonly fullText: string;
+	readonly precedingText: string;
+	readonly explainer: TermExplainer;
 }
 
-function WithTerms({ text, whole, before, explaining: { terms, shown, explain } }: WithTermsProps): ReactNode {
-	return terms.split(text, whole, before).map((part) =>
+function WithTerms({ text, fullText, precedingText, explainer: { terms, openTerm, setOpenTerm } }: WithTermsProps): ReactNode {
+	return terms.split(text, fullText, precedingText).map((part) =>
 		typeof part === "string" ? (
 			part
 		) : (
@@ -70,9 +70,9 @@ function WithTerms({ text, whole, before, explaining: { terms, shown, explain } 
 				key={part.term}
 				type="button"
 				className="lesson-term"
-				aria-expanded={shown?.text === part.text}
+				aria-expanded={openTerm?.text === part.text}
 				title={strings.lesson.explainTerm(part.term)}
-				onClick={() => explain(shown?.text === part.text ? null : part)}
+				onClick={() => setOpenTerm(openTerm?.text === part.text ? null : part)}
 			>
 				{part.term}
 			</button>

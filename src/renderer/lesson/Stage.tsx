@@ -2,12 +2,12 @@
 import { CirclePause, CirclePlay } from "lucide-react";
 import { lazy, type ReactElement, Suspense, useMemo } from "react";
 import type { BlockOf } from "../../shared/lesson/lesson.ts";
-import { openBlockOf } from "../../shared/lesson/progress.ts";
+import { findOpenBlock } from "../../shared/lesson/progress.ts";
 import { RunContext } from "../parts/context.ts";
 import { Scroll } from "../parts/Scroll.tsx";
 import { timeText } from "../parts/time-text.ts";
 import { canIssueCommands } from "../state/lesson/lesson-state.ts";
-import { openPosition, pointBefore, shownPoint } from "../state/lesson/step-view.ts";
+import { openBlockIndex, pointBefore, shownPoint } from "../state/lesson/step-view.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { isPlaying, type RunState, shownUs } from "../state/run-state.ts";
 import { useStore } from "../state/store.ts";
@@ -15,11 +15,11 @@ import { strings } from "../strings.ts";
 import { Timeline } from "../timeline/Timeline.tsx";
 import { CaptionedDrawing } from "../views/drawing/CaptionedDrawing.tsx";
 import { ClusterDrawing, MessageIcon } from "../views/drawing/ClusterDrawing.tsx";
-import { viewsByName, viewsOf } from "../views/registry.ts";
+import { viewsByName, viewsForPlan } from "../views/registry.ts";
 import { ActionBar } from "./ActionBar.tsx";
 import { BarChart } from "./charts/BarChart.tsx";
 import { ChartScale } from "./charts/ChartScale.tsx";
-import { needsRows, RowChart } from "./charts/RowChart.tsx";
+import { needsRowChart, RowChart } from "./charts/RowChart.tsx";
 import { useLesson, useLessonState } from "./context.ts";
 import { LessonText } from "./LessonText.tsx";
 import { type ShownBlock, shownBlocks } from "./shown-blocks.ts";
@@ -55,14 +55,14 @@ export function Stage(): ReactElement {
 
 function Drawings({ run }: { readonly run: RunController }): ReactElement {
 	const isRunning = useLessonState((state) => state.activity === "running");
-	const needsSelection = useLessonState((state) => canIssueCommands(state) || openBlockOf(state.step)?.block.kind === "select");
+	const needsSelection = useLessonState((state) => canIssueCommands(state) || findOpenBlock(state.step)?.block.kind === "select");
 	const acceptsCommands = useLessonState(canIssueCommands);
 	const step = useLessonState((state) => state.step.index);
 	const steps = useLessonState((state) => state.lesson.steps);
-	const openIndex = useLessonState((state) => openPosition(state.step));
+	const openIndex = useLessonState((state) => openBlockIndex(state.step));
 	const views = useMemo(() => {
 		const showBlocks = shownBlocks(steps, step, openIndex);
-		const hasSelectableNodes = showBlocks.some(({ block }) => hasOwnDrawing(block.view) || drawsCluster(block.view) || needsRows(block));
+		const hasSelectableNodes = showBlocks.some(({ block }) => hasOwnDrawing(block.view) || drawsCluster(block.view) || needsRowChart(block));
 		// A student who must act needs nodes to select.
 		return showBlocks.length === 0 ? [defaultShown] : needsSelection && !hasSelectableNodes ? [defaultShown, ...showBlocks.slice(-1)] : showBlocks;
 	}, [steps, step, openIndex, needsSelection]);
@@ -75,7 +75,7 @@ function Drawings({ run }: { readonly run: RunController }): ReactElement {
 					shown={shown}
 					isFirst={position === 0}
 					isRunning={isRunning}
-					isActive={needsSelection}
+					isSelectable={needsSelection}
 				/>
 			))}
 			{acceptsCommands && <ActionBar run={run} />}
@@ -103,7 +103,7 @@ function Comparison({ run, compared }: { readonly run: RunController; readonly c
 					{ id: "other", controller: compared, shown: comparedBlock },
 				].map(({ id, controller, shown }) => (
 					<div key={id} className="lesson-half">
-						<Figure run={controller} shown={{ ...shown, index: -1, isStale: false }} isFirst={false} isRunning={false} isActive={false} />
+						<Figure run={controller} shown={{ ...shown, index: -1, isStale: false }} isFirst={false} isRunning={false} isSelectable={false} />
 					</div>
 				))}
 			</ChartScale>
@@ -119,10 +119,10 @@ interface FigureProps {
 	/** The run has not yet reached the time that the heading describes. */
 	readonly isRunning: boolean;
 	/** Whether the student can select elements. */
-	readonly isActive: boolean;
+	readonly isSelectable: boolean;
 }
 
-function Figure({ run, shown: { block, index, isStale }, isFirst, isRunning, isActive }: FigureProps): ReactElement {
+function Figure({ run, shown: { block, index, isStale }, isFirst, isRunning, isSelectable }: FigureProps): ReactElement {
 	const headingUs = useLessonState(({ step }) => pointBefore(step, index)?.atUs ?? null);
 	const atUs = useStore(run.store, roundedShownUs);
 	const isRunChanged = useLessonState((state) => pointBefore(state.step, index) !== shownPoint(state, state.step));
@@ -139,14 +139,14 @@ function Figure({ run, shown: { block, index, isStale }, isFirst, isRunning, isA
 					) : isStale || (isAwayFromHeading && isFirst) ? (
 						labels.at(timeText(atUs))
 					) : (
-						<LessonText text={block.heading} block={index} isLine />
+						<LessonText text={block.heading} blockIndex={index} isInline />
 					)}
 				</h3>
 				{isFirst && !isAtStart && <StateChip run={run} />}
-				{block.view === "chart" && block.series.length > 1 && !needsRows(block) && <SeriesLegend series={block.series} />}
+				{block.view === "chart" && block.series.length > 1 && !needsRowChart(block) && <SeriesLegend series={block.series} />}
 			</header>
 			<figure className={`stage-view is-${block.view}`}>
-				<View run={run} block={block} isActive={isActive} />
+				<View run={run} block={block} isSelectable={isSelectable} />
 			</figure>
 			{drawsCluster(block.view) && <DrawingLegend run={run} />}
 		</>
@@ -156,23 +156,30 @@ function Figure({ run, shown: { block, index, isStale }, isFirst, isRunning, isA
 function View({
 	run,
 	block: { view, series, heading, highlight, hide },
-	isActive,
+	isSelectable,
 }: {
 	readonly run: RunController;
 	readonly block: BlockOf<"show">;
-	readonly isActive: boolean;
+	readonly isSelectable: boolean;
 }): ReactElement {
 	const lesson = useLesson();
 	const acceptsCommands = useLessonState(canIssueCommands);
-	const drawingProps = { run, highlight, hide, isActive, acceptsCommands, command: (...lines: readonly string[]) => void lesson.command(...lines) };
+	const drawingProps = {
+		run,
+		highlight,
+		hide,
+		isInteractive: isSelectable,
+		acceptsCommands,
+		command: (...lines: readonly string[]) => void lesson.command(...lines),
+	};
 	if (view === "topology") return <ClusterDrawing {...drawingProps} />;
-	if (needsRows({ view, series })) return <RowChart run={run} series={series} isActive={isActive} />;
+	if (needsRowChart({ view, series })) return <RowChart run={run} series={series} isSelectable={isSelectable} />;
 	if (view === "chart") return <BarChart run={run} series={series} heading={heading} />;
 	const { LessonDrawing, lessonCaptions } = viewsByName.get(view) ?? {};
 	if (LessonDrawing !== undefined) return <LessonDrawing {...drawingProps} />;
 	if (lessonCaptions !== undefined) return <CaptionedDrawing {...drawingProps} source={lessonCaptions} />;
 	// Any other name is a service; show its view from the full workspace.
-	const service = viewsOf(run.plan).find(({ services }) => services.includes(view));
+	const service = viewsForPlan(run.plan).find(({ services }) => services.includes(view));
 	return (
 		<RunContext value={run}>
 			<Suspense fallback={null}>{service === undefined ? <Timeline /> : <ServiceViewHost view={service} />}</Suspense>
@@ -215,7 +222,7 @@ function DrawingLegend({ run }: { readonly run: RunController }): ReactElement {
 			{(["request", "answer"] as const).map((form) => (
 				<li key={form}>
 					<svg viewBox="-14 -10 28 20" className="lesson-drawing" aria-hidden="true">
-						<MessageIcon form={form} />
+						<MessageIcon kind={form} />
 					</svg>
 					{legendLabels[form]}
 				</li>

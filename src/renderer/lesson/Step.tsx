@@ -3,7 +3,7 @@ import { ArrowLeft, X } from "lucide-react";
 import { type ReactElement, useContext, useEffect, useRef } from "react";
 import type { BlockProgress } from "../../shared/lesson/progress.ts";
 import { Scroll } from "../parts/Scroll.tsx";
-import { openPosition } from "../state/lesson/step-view.ts";
+import { openBlockIndex } from "../state/lesson/step-view.ts";
 import { strings } from "../strings.ts";
 import { Goal } from "./blocks/Goal.tsx";
 import { NumberQuestion } from "./blocks/NumberQuestion.tsx";
@@ -14,7 +14,7 @@ import { TryTask } from "./blocks/TryTask.tsx";
 import { WriteQuestion } from "./blocks/WriteQuestion.tsx";
 import { useLesson, useLessonState } from "./context.ts";
 import { LessonText, TermExplainerContext } from "./LessonText.tsx";
-import { StepFoot } from "./StepFoot.tsx";
+import { StepFooter } from "./StepFooter.tsx";
 
 const labels = strings.lesson;
 
@@ -34,14 +34,14 @@ export function Step(): ReactElement {
 			<StepIndicator />
 			<Scroll label={labels.text} className="lesson-words scroll">
 				<h2 ref={headingRef} tabIndex={-1}>
-					<LessonText text={stepIndex < 0 ? labels.earlier(step.heading) : step.heading} block={0} isLine />
+					<LessonText text={stepIndex < 0 ? labels.earlier(step.heading) : step.heading} blockIndex={0} isInline />
 				</h2>
-				{step.blocks.slice(0, openPosition(step) + 1).map((progress, index) => (
+				{step.blocks.slice(0, openBlockIndex(step) + 1).map((progress, index) => (
 					<Block key={progress.key} progress={progress} index={index} />
 				))}
 			</Scroll>
 			<TermDefinition />
-			<StepFoot />
+			<StepFooter />
 		</section>
 	);
 }
@@ -85,7 +85,7 @@ function Block({ progress, index }: { readonly progress: BlockProgress; readonly
 	const { block } = progress;
 	switch (block.kind) {
 		case "text":
-			return <LessonText text={block.text} block={index} />;
+			return <LessonText text={block.text} blockIndex={index} />;
 		case "predict":
 		case "choice":
 			return <Options block={block} progress={progress} index={index} />;
@@ -107,7 +107,7 @@ function Block({ progress, index }: { readonly progress: BlockProgress; readonly
 			return (
 				<aside className="lesson-note" aria-label={block.title}>
 					<strong>{block.title}</strong>
-					<LessonText text={block.text} block={index} />
+					<LessonText text={block.text} blockIndex={index} />
 				</aside>
 			);
 		case "run":
@@ -121,7 +121,7 @@ function Block({ progress, index }: { readonly progress: BlockProgress; readonly
 /** The definition of the clicked term. Laid out in the flow, so that it covers no text. */
 function TermDefinition(): ReactElement {
 	const explainer = useContext(TermExplainerContext);
-	const openTerm = explainer?.shown ?? null;
+	const openTerm = explainer?.openTerm ?? null;
 	return (
 		<div role="status">
 			{openTerm !== null && (
@@ -129,7 +129,7 @@ function TermDefinition(): ReactElement {
 					<p>
 						<strong>{openTerm.term}</strong>: {openTerm.text}
 					</p>
-					<button type="button" className="button quiet icon" aria-label={labels.closeTerm} onClick={() => explainer?.explain(null)}>
+					<button type="button" className="button quiet icon" aria-label={labels.closeTerm} onClick={() => explainer?.setOpenTerm(null)}>
 						<X aria-hidden="true" />
 					</button>
 				</div>

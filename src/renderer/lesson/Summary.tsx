@@ -41,7 +41,7 @@ export function Summary(): ReactElement {
 							<ul>
 								{learned.map((line) => (
 									<li key={line} className="lesson-goal-line">
-										<Check className="lesson-goal-sign" aria-hidden="true" /> <LessonText text={line} block={0} isLine />
+										<Check className="lesson-goal-sign" aria-hidden="true" /> <LessonText text={line} blockIndex={0} isInline />
 									</li>
 								))}
 							</ul>
@@ -50,13 +50,13 @@ export function Summary(): ReactElement {
 					{recap !== undefined && (
 						<section>
 							<h3>{labels.realSystem}</h3>
-							<LessonText text={recap.realSystem} block={0} isLine />
+							<LessonText text={recap.realSystem} blockIndex={0} isInline />
 						</section>
 					)}
 				</div>
 				{textbookTerms.length > 0 && (
 					<section>
-						<h3>{labels.called}</h3>
+						<h3>{labels.termsHeading}</h3>
 						<dl>
 							{textbookTerms.map((term) => (
 								<div key={term}>

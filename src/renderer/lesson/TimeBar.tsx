@@ -1,15 +1,15 @@
 /** A lesson's time bar: play button, slider with labelled faults, and speed selector. */
 import { Gauge, Pause, Play, RotateCcw } from "lucide-react";
 import { type CSSProperties, Fragment, type ReactElement, type RefObject, useEffect, useMemo, useRef, useState } from "react";
-import { sansFont, widthOf } from "../drawing/canvas.ts";
+import { measureTextWidth, sansFont } from "../drawing/canvas.ts";
 import { clockText, timeText } from "../parts/time-text.ts";
-import { isLocked, paces } from "../state/lesson/lesson-state.ts";
+import { isPlaybackLocked, paces } from "../state/lesson/lesson-state.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { isPlaying, shownUs } from "../state/run-state.ts";
 import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
 import { useLesson, useLessonState } from "./context.ts";
-import { labelMarks, ticksTo } from "./fault-marks.ts";
+import { labelMarks, tickTimes } from "./fault-marks.ts";
 import { useDrawnRun } from "./use-drawn-run.ts";
 
 const labels = strings.lesson.time;
@@ -27,7 +27,7 @@ function Bar({ run }: { readonly run: RunController }): ReactElement {
 	const lesson = useLesson();
 	const horizonUs = useLessonState((state) => state.run?.point.atUs ?? 0);
 	const isNotStarted = useStore(run.store, (state) => state.run.virtualUs === 0);
-	const locked = useLessonState((state) => isLocked(state) && state.activity !== "running") || isNotStarted;
+	const locked = useLessonState((state) => isPlaybackLocked(state) && state.activity !== "running") || isNotStarted;
 	const pace = useLessonState((state) => state.pace);
 	const atUs = useStore(run.store, shownUs);
 	const reachedUs = useStore(run.store, (state) => state.run.virtualUs);
@@ -38,18 +38,18 @@ function Bar({ run }: { readonly run: RunController }): ReactElement {
 	const labelled = useMemo(
 		() =>
 			labelMarks(marks, run.plan, (text, { fromUs, toUs }) => {
-				const widthUs = Math.min(lengthUs, ((widthOf(text, metrics.font) + gapPx) / metrics.widthPx) * lengthUs);
+				const widthUs = Math.min(lengthUs, ((measureTextWidth(text, metrics.font) + gapPx) / metrics.widthPx) * lengthUs);
 				// Centre the label over its marks, clamped to the bar.
 				const startUs = Math.max(0, Math.min(lengthUs - widthUs, (fromUs + toUs - widthUs) / 2));
 				return { fromUs: startUs, toUs: startUs + widthUs };
 			}),
 		[marks, run, lengthUs, metrics],
 	);
-	const ticks = useMemo(() => ticksTo(lengthUs), [lengthUs]);
+	const ticks = useMemo(() => tickTimes(lengthUs), [lengthUs]);
 	const nextPace = paces[(paces.indexOf(pace) + 1) % paces.length] ?? "normal";
 	return (
 		<section className="lesson-time" aria-label={labels.label}>
-			<PlayButton run={run} isLocked={locked} lockedReason={isNotStarted ? labels.notStarted : labels.locked} />
+			<PlayButton run={run} locked={locked} lockedReason={isNotStarted ? labels.notStarted : labels.locked} />
 			<div
 				ref={sliderRef}
 				className={locked ? "lesson-slider is-locked" : "lesson-slider"}
@@ -67,15 +67,15 @@ function Bar({ run }: { readonly run: RunController }): ReactElement {
 					onChange={({ currentTarget }) => lesson.player.seek(Number(currentTarget.value))}
 				/>
 				<span className="lesson-thumb" />
-				{labelled.map(({ text, fromUs, toUs, signs }) => (
+				{labelled.map(({ text, fromUs, toUs, markers }) => (
 					<Fragment key={fromUs}>
 						<span
-							className={signs[0]?.isHealed ? "lesson-mark-words is-healed" : "lesson-mark-words"}
+							className={markers[0]?.isHealed ? "lesson-mark-words is-healed" : "lesson-mark-words"}
 							style={percentStyle("--at", (fromUs + toUs) / 2 / lengthUs)}
 						>
 							{text}
 						</span>
-						{signs.map(({ atUs: markUs, isHealed }, index) => (
+						{markers.map(({ atUs: markUs, isHealed }, index) => (
 							// biome-ignore lint/suspicious/noArrayIndexKey: marks are never reordered
 							<i key={index} className={isHealed ? "lesson-mark is-healed" : "lesson-mark"} style={percentStyle("--at", markUs / lengthUs)} />
 						))}
@@ -121,15 +121,7 @@ function useBarMetrics(elementRef: RefObject<Element | null>): BarMetrics {
 	return metrics;
 }
 
-function PlayButton({
-	run,
-	isLocked: locked,
-	lockedReason,
-}: {
-	readonly run: RunController;
-	readonly isLocked: boolean;
-	readonly lockedReason: string;
-}): ReactElement {
+function PlayButton({ run, locked, lockedReason }: { readonly run: RunController; readonly locked: boolean; readonly lockedReason: string }): ReactElement {
 	const lesson = useLesson();
 	const playing = useStore(run.store, isPlaying);
 	const isPast = useStore(run.store, ({ cursorUs }) => cursorUs !== null);

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Plan } from "../../shared/plan.ts";
-import { type LabelLayout, labelMarks, ticksTo } from "./fault-marks.ts";
+import { type LabelLayout, labelMarks, tickTimes } from "./fault-marks.ts";
 
 const plan = { nodes: [{ name: "web-1" }, { name: "web-2" }] } as unknown as Plan;
 const mark = (atUs: number, kind: string, node = 0) => ({ index: atUs, atUs, kind, node, text: "" });
@@ -15,9 +15,9 @@ const labelTexts = (marks: readonly ReturnType<typeof mark>[], widthUs: number):
 test("faults get labels; initial boots and commands do not", () => {
 	const marks = [mark(0, "nodeBooted"), mark(6, "commandApplied"), mark(6, "nodeCrashed", 1), mark(12, "nodeBooted", 1), mark(15, "linkCut")];
 	expect(labelMarks(marks, plan, fixedWidth(1))).toEqual([
-		{ fromUs: 6, toUs: 7, text: "web-2 crashes", signs: [{ atUs: 6, isHealed: false }] },
-		{ fromUs: 12, toUs: 13, text: "web-2 is up", signs: [{ atUs: 12, isHealed: true }] },
-		{ fromUs: 15, toUs: 16, text: "link cut", signs: [{ atUs: 15, isHealed: false }] },
+		{ fromUs: 6, toUs: 7, text: "web-2 crashes", markers: [{ atUs: 6, isHealed: false }] },
+		{ fromUs: 12, toUs: 13, text: "web-2 is up", markers: [{ atUs: 12, isHealed: true }] },
+		{ fromUs: 15, toUs: 16, text: "link cut", markers: [{ atUs: 15, isHealed: false }] },
 	]);
 });
 
@@ -28,7 +28,7 @@ test("marks whose labels would overlap share one label", () => {
 	const restarts = [mark(7, "diskWiped"), mark(8, "diskWiped", 1), mark(9, "nodeBooted"), mark(9, "nodeBooted", 1)];
 	expect(labelTexts([...crashes, ...restarts], 5)).toEqual(["2 nodes crash"]);
 	expect(labelTexts([mark(6, "linkCut"), mark(6, "linkCut"), mark(6, "linkCut")], 5)).toEqual(["3 links cut"]);
-	expect(labelMarks(crashes, plan, fixedWidth(5))[0]?.signs).toHaveLength(2);
+	expect(labelMarks(crashes, plan, fixedWidth(5))[0]?.markers).toHaveLength(2);
 });
 
 test("labels never overlap, even if a merged label is longer", () => {
@@ -39,10 +39,10 @@ test("labels never overlap, even if a merged label is longer", () => {
 	};
 	const labelled = labelMarks(marks, plan, centred);
 	for (const [index, { toUs }] of labelled.entries()) expect(labelled[index + 1]?.fromUs ?? Infinity).toBeGreaterThanOrEqual(toUs);
-	expect(labelled.flatMap(({ signs }) => signs)).toHaveLength(4);
+	expect(labelled.flatMap(({ markers }) => markers)).toHaveLength(4);
 });
 
 test("the time bar has a few ticks at round times", () => {
-	expect(ticksTo(20_000_000)).toEqual([0, 4, 8, 12, 16, 20].map((seconds) => seconds * 1_000_000));
-	expect(ticksTo(8_000_000).length).toBeLessThanOrEqual(6);
+	expect(tickTimes(20_000_000)).toEqual([0, 4, 8, 12, 16, 20].map((seconds) => seconds * 1_000_000));
+	expect(tickTimes(8_000_000).length).toBeLessThanOrEqual(6);
 });

@@ -11,7 +11,7 @@ interface TimeRange {
 /** A group of marks with one label. The time range is the extent of the label. */
 export interface LabelledMarks extends TimeRange {
 	readonly text: string;
-	readonly signs: readonly {
+	readonly markers: readonly {
 		readonly atUs: number;
 		/** The mark ends a fault. */
 		readonly isHealed: boolean;
@@ -64,7 +64,7 @@ export function labelMarks(marks: readonly FaultMark[], plan: Pick<Plan, "nodes"
 	return groups.map((group) => ({
 		text: groupLabel(group, plan),
 		...labelExtent(group),
-		signs: group.map(({ atUs, kind }) => ({ atUs, isHealed: healingKinds.includes(kind) })),
+		markers: group.map(({ atUs, kind }) => ({ atUs, isHealed: healingKinds.includes(kind) })),
 	}));
 }
 
@@ -82,7 +82,7 @@ function groupLabel(group: readonly FaultMark[], plan: Pick<Plan, "nodes">): str
 }
 
 /** Tick times for the time bar: round values, at most five intervals. */
-export function ticksTo(horizonUs: number): readonly number[] {
+export function tickTimes(horizonUs: number): readonly number[] {
 	const stepsUs = [1, 2, 3, 4, 5, 6, 10, 15, 20, 30, 60, 300, 600, 3_600, 86_400, 864_000, 8_640_000].map((seconds) => seconds * 1_000_000);
 	const stepUs = stepsUs.find((candidate) => horizonUs / candidate <= 5) ?? horizonUs;
 	return horizonUs <= 0 ? [0] : Array.from({ length: Math.floor(horizonUs / stepUs) + 1 }, (_, index) => index * stepUs);

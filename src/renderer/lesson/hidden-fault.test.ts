@@ -39,7 +39,7 @@ test("withoutHiddenFault removes the marks and shows nodes and links as healthy"
 	const masked = withoutHiddenFault(controller);
 	expect(masked).toBe(withoutHiddenFault(controller));
 	expect(masked.state).toBe(masked.store.get());
-	expect(masked.state).toMatchObject({ marks: [], marksOmitted: 0, lines: [], nodeRoles: { leaders: new Set([1]), suspectedBy: new Map() } });
+	expect(masked.state).toMatchObject({ marks: [], marksOmitted: 0, lines: [], nodeRoles: { leaders: new Set([1]), suspicionCounts: new Map() } });
 	expect(masked.state.shown?.view).toMatchObject({ virtualUs: 9, partition: null, faults: [] });
 	expect(masked.state.shown?.view.nodes[0]).toMatchObject({ status: "up", factorMilli: 1_000, crashes: 0, lastError: "", utilisationRatio: 0.3 });
 	expect(masked.state.shown?.view.links[0]).toMatchObject({ forward: "up", backward: "up", changes: [], dropped: 3 });

@@ -53,7 +53,7 @@ export function withoutHiddenFault(controller: RunController): RunController {
 			present: maskPresent(state.present),
 			shown: maskShown(state.shown),
 			listed: maskListed(state.listed),
-			nodeRoles: { ...state.nodeRoles, suspectedBy: new Map() },
+			nodeRoles: { ...state.nodeRoles, suspicionCounts: new Map() },
 			marks: [],
 			marksOmitted: 0,
 			lines: [],

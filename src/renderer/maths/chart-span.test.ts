@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { chartEndUs, completePoints } from "./chart-span.ts";
+import { chartEndUs, countCompletePoints } from "./chart-span.ts";
 
 const second = 1_000_000;
 /** Divides a time range as the lab service does. */
@@ -9,7 +9,7 @@ const createGrid = (toUs: number, points = 120) => ({ fromUs: 0, stepUs: (toUs +
 describe("completePoints", () => {
 	test("counts all points once the log reaches the end, for any length", () => {
 		fc.assert(
-			fc.property(fc.integer({ min: 120, max: 1e13 }), (toUs) => completePoints(createGrid(toUs), toUs) === 120),
+			fc.property(fc.integer({ min: 120, max: 1e13 }), (toUs) => countCompletePoints(createGrid(toUs), toUs) === 120),
 			{ seed: 1 },
 		);
 	});
@@ -17,11 +17,11 @@ describe("completePoints", () => {
 	test("counts a point once its last microsecond is recorded", () => {
 		// 100 µs per point: 0 to 99, 100 to 199, ...
 		const grid = createGrid(11_999);
-		expect(completePoints(grid, 98)).toBe(0);
-		expect(completePoints(grid, 99)).toBe(1);
-		expect(completePoints(grid, 198)).toBe(1);
-		expect(completePoints(grid, 11_998)).toBe(119);
-		expect(completePoints(grid, 50_000)).toBe(120);
+		expect(countCompletePoints(grid, 98)).toBe(0);
+		expect(countCompletePoints(grid, 99)).toBe(1);
+		expect(countCompletePoints(grid, 198)).toBe(1);
+		expect(countCompletePoints(grid, 11_998)).toBe(119);
+		expect(countCompletePoints(grid, 50_000)).toBe(120);
 	});
 });
 

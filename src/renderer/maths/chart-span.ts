@@ -18,7 +18,7 @@ export function chartEndUs(virtualUs: number, hasEnded: boolean): number {
 }
 
 /** Number of chart points whose interval is complete. @param recordedUs last recorded time, inclusive */
-export function completePoints({ fromUs, stepUs, points }: Grid, recordedUs: number): number {
+export function countCompletePoints({ fromUs, stepUs, points }: Grid, recordedUs: number): number {
 	// Interval ends are usually fractional, so allow for rounding errors.
 	const epsilon = 1e-6;
 	return Math.max(0, Math.min(points, Math.floor((recordedUs + 1 - fromUs) / stepUs + epsilon)));

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { bucketCount, collapseRuns, detailLevel, eventsDrawnMax } from "./detail-level.ts";
+import { bucketCount, detailLevel, eventsDrawnMax, groupLocalEvents } from "./detail-level.ts";
 
 test("draws few events individually and many as density", () => {
 	expect(detailLevel(200, undefined)).toBe("events");
@@ -17,10 +17,10 @@ test("clamps the number of density buckets", () => {
 });
 
 test("collapses events closer than the gap into one counted marker", () => {
-	expect(collapseRuns([0, 2, 4, 30, 60, 61], 10)).toEqual([
+	expect(groupLocalEvents([0, 2, 4, 30, 60, 61], 10)).toEqual([
 		{ from: 0, to: 2, xPx: 2, count: 3 },
 		{ from: 3, to: 3, xPx: 30, count: 1 },
 		{ from: 4, to: 5, xPx: 60.5, count: 2 },
 	]);
-	expect(collapseRuns([], 10)).toEqual([]);
+	expect(groupLocalEvents([], 10)).toEqual([]);
 });

@@ -11,12 +11,12 @@ export const positionMax = 100;
 const numericPositionMax = 96;
 const decades = Math.log10(speedMax / speedMin);
 
-export function speedAt(position: number): Speed {
+export function positionToSpeed(position: number): Speed {
 	if (position > numericPositionMax) return "max";
 	return roundSpeed(speedMin * 10 ** ((Math.max(0, position) / numericPositionMax) * decades));
 }
 
-export function positionOf(speed: Speed): number {
+export function speedToPosition(speed: Speed): number {
 	if (speed === "max") return positionMax;
 	const clamped = Math.min(Math.max(speed, speedMin), speedMax);
 	return Math.round((Math.log10(clamped / speedMin) / decades) * numericPositionMax);
@@ -41,7 +41,7 @@ export function initialSpeed(durationUs: number): Speed {
 }
 
 /** Replays can use any speed; a live run above `speedMax` is unthrottled. */
-export const speedOfRun = (speed: Speed): Speed => (speed !== "max" && speed > speedMax ? "max" : speed);
+export const toLiveSpeed = (speed: Speed): Speed => (speed !== "max" && speed > speedMax ? "max" : speed);
 
 /** The next preset in a direction, for keyboard shortcuts. */
 export function nextSpeed(speed: Speed, direction: 1 | -1): Speed {

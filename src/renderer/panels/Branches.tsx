@@ -104,13 +104,19 @@ function BranchTree({ branches, currentBranch, onShow, onCompare }: BranchTreePr
 								{branch > 0 && <p className="soft number">{labels.forkedFrom(view.parent, shortDuration(view.forkUs))}</p>}
 							</div>
 							{branch === currentBranch ? (
-								<span className="chip warning">{labels.here}</span>
+								<span className="chip warning">{labels.currentBranch}</span>
 							) : (
 								<>
-									<button type="button" className="button" aria-label={labels.openOf(name)} title={labels.openOf(name)} onClick={() => onShow(branch)}>
+									<button type="button" className="button" aria-label={labels.openBranch(name)} title={labels.openBranch(name)} onClick={() => onShow(branch)}>
 										<Eye size={16} aria-hidden="true" /> <span className="branch-word">{labels.open}</span>
 									</button>
-									<button type="button" className="button" aria-label={labels.compareOf(name)} title={labels.compareOf(name)} onClick={() => onCompare(branch)}>
+									<button
+										type="button"
+										className="button"
+										aria-label={labels.compareBranch(name)}
+										title={labels.compareBranch(name)}
+										onClick={() => onCompare(branch)}
+									>
 										<GitCompare size={16} aria-hidden="true" /> <span className="branch-word">{labels.compare}</span>
 									</button>
 								</>

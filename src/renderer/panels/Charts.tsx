@@ -3,7 +3,7 @@ import { type ReactElement, useEffect, useRef, useState } from "react";
 import { clockText, shortDuration } from "../../shared/drawing/time-scale.ts";
 import { formatTime } from "../../shared/projection/event-text.ts";
 import { usPerSecond } from "../../shared/units.ts";
-import { chartEndUs, completePoints } from "../maths/chart-span.ts";
+import { chartEndUs, countCompletePoints } from "../maths/chart-span.ts";
 import { useApp, useRun, useRunState } from "../parts/context.ts";
 import { drawLineChart, type LineChart } from "../parts/line-chart.ts";
 import { Scroll } from "../parts/Scroll.tsx";
@@ -78,7 +78,7 @@ export function Charts(): ReactElement {
 	if (loaded === null) return <p className="empty">{labels.empty}</p>;
 	const { series, toUs, isCommitted, hasEnded } = loaded;
 	const { fromUs, stepUs } = series;
-	const points = completePoints(series, isCommitted ? Math.max(toUs, series.reachUs) : series.reachUs);
+	const points = countCompletePoints(series, isCommitted ? Math.max(toUs, series.reachUs) : series.reachUs);
 	if (points === 0) return <p className="empty">{labels.empty}</p>;
 	const seconds = Array.from({ length: points }, (_, i) => (fromUs + (i + 0.5) * stepUs) / usPerSecond);
 	const alignToPoints = (values: readonly (number | null)[]): readonly (number | null)[] => seconds.map((_, i) => values[i] ?? null);
@@ -119,7 +119,7 @@ export function Charts(): ReactElement {
 			/>
 			<Chart
 				{...commonProps}
-				title={labels.flow}
+				title={labels.messageRate}
 				text={(value) => Math.round(value).toLocaleString("en")}
 				curves={[
 					{ name: labels.delivered, values: perSecond(series.delivered), colour: "message", isFilled: true },

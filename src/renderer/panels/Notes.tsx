@@ -30,7 +30,7 @@ export function Notes(): ReactElement {
 				>
 					<textarea className="input" aria-label={labels.add} placeholder={labels.placeholder} value={text} onChange={(event) => setText(event.target.value)} />
 					<button type="submit" className="button" disabled={text.trim() === ""}>
-						<StickyNote size={16} aria-hidden="true" /> {labels.add} · {eventIndex < 0 ? labels.general : labels.pinnedTo(eventIndex)}
+						<StickyNote size={16} aria-hidden="true" /> {labels.add} · {eventIndex < 0 ? labels.pinnedToSession : labels.pinnedTo(eventIndex)}
 					</button>
 				</form>
 				{notes.length === 0 && <p className="soft">{labels.none}</p>}
@@ -75,7 +75,7 @@ function Note({ note }: { readonly note: NoteView }): ReactElement {
 			)}
 			<div className="note-buttons">
 				{eventIndex < 0 ? (
-					<small>{labels.general}</small>
+					<small>{labels.pinnedToSession}</small>
 				) : (
 					<button type="button" className="neighbour" onClick={() => run.inspect({ kind: "event", index: eventIndex })}>
 						<small>

@@ -95,7 +95,7 @@ export function Requests(): ReactElement {
 
 function formatRequestCount({ order, traces, count }: TraceList): string {
 	if (count === 0) return order === "failed" ? labels.noneFailed : labels.none;
-	return (order === "failed" ? labels.failed : labels.began)(count, traces.length, windowText);
+	return (order === "failed" ? labels.failed : labels.startedCount)(count, traces.length, windowText);
 }
 
 function Waterfall({ spans, messages }: TraceDetail): ReactElement {
@@ -191,7 +191,7 @@ function WaterfallBar({ nodeLabel, name, durationText, variant, depth = 0, isDim
 					type="button"
 					className={`span-bar ${variant}`}
 					style={{ left: `${leftRatio * 100}%`, width: `${widthRatio * 100}%` }}
-					aria-label={`${nodeLabel} ${name}, ${labels.forms[variant]}, ${durationText}`}
+					aria-label={`${nodeLabel} ${name}, ${labels.statusNames[variant]}, ${durationText}`}
 					onClick={onPress}
 				/>
 				<span className="span-time" style={isLabelOnLeft ? { right: `${(1 - leftRatio) * 100}%` } : { left: `${(leftRatio + widthRatio) * 100}%` }}>

@@ -17,7 +17,7 @@ import { Topology } from "../topology/Topology.tsx";
 import { ConeLine } from "../views/parts/ConeLine.tsx";
 import { EmptyView } from "../views/parts/EmptyView.tsx";
 import { type EventSelection, SelectionContext } from "../views/parts/FactLink.tsx";
-import { viewsOf } from "../views/registry.ts";
+import { viewsForPlan } from "../views/registry.ts";
 import type { ServiceView, ViewProps } from "../views/view.ts";
 
 const labels = strings.services;
@@ -26,7 +26,7 @@ const renderIntervalMs = 100;
 
 export function ServicesStage(): ReactElement {
 	const run = useRun();
-	const views = useMemo(() => viewsOf(run.plan), [run]);
+	const views = useMemo(() => viewsForPlan(run.plan), [run]);
 	// Next to a second run, only the topology or the view fits.
 	const isComparing = useStore(useApp().store, (state) => state.beside !== null);
 	const [isWide, setWide] = useState(isComparing);
@@ -58,8 +58,8 @@ export function ServicesStage(): ReactElement {
 							type="button"
 							className="button quiet icon"
 							aria-pressed={isWide}
-							aria-label={labels.wide}
-							title={labels.wide}
+							aria-label={labels.hideTopology}
+							title={labels.hideTopology}
 							onClick={() => setWide(!isWide)}
 						>
 							{isWide ? <Columns2 size={16} aria-hidden="true" /> : <Maximize2 size={16} aria-hidden="true" />}

@@ -1,7 +1,7 @@
 /** Maps a check's status to its icon, label and tone. */
 import { CircleCheck, CircleDashed, CircleQuestionMark, CircleX, type LucideIcon } from "lucide-react";
 import { type CheckStatus, checkStatusLabels, checkStatusOf } from "../../shared/check/result.ts";
-import type { VerdictView } from "../state/contract-types.ts";
+import type { CheckResultView } from "../state/contract-types.ts";
 
 export interface CheckBadge {
 	readonly status: CheckStatus;
@@ -19,7 +19,7 @@ const badgeStyles: { readonly [status in CheckStatus]: Pick<CheckBadge, "tone" |
 };
 
 /** @param isAtEnd the run has finished and its final state is displayed */
-export function checkBadge(check: VerdictView, isAtEnd: boolean): CheckBadge {
+export function checkBadge(check: CheckResultView, isAtEnd: boolean): CheckBadge {
 	const status = checkStatusOf(check, isAtEnd);
 	return { status, ...badgeStyles[status], text: checkStatusLabels[status] };
 }

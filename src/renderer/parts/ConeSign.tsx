@@ -4,11 +4,11 @@ import type { ConeSide } from "../../shared/projection/causal-cone.ts";
 import { strings } from "../strings.ts";
 
 /** `self` marks the selected event itself. */
-export type SignedSide = ConeSide | "self";
+export type MarkerSide = ConeSide | "self";
 
-export const coneSigns: { readonly [side in SignedSide]: string } = { past: "◀", future: "▶", both: "◀▶", self: "●" };
+export const coneSigns: { readonly [side in MarkerSide]: string } = { past: "◀", future: "▶", both: "◀▶", self: "●" };
 
-export function ConeSign({ side }: { readonly side: SignedSide }): ReactElement {
+export function ConeSign({ side }: { readonly side: MarkerSide }): ReactElement {
 	const label = strings.workspace.causal[side];
 	return (
 		<>

@@ -54,7 +54,7 @@ export function DropZone(): ReactElement | null {
 		<div className="drop-zone" aria-hidden="true">
 			<p className="drop-sign">
 				<FileDown size={40} aria-hidden="true" />
-				{strings.start.dropNow}
+				{strings.start.releaseToOpen}
 			</p>
 		</div>
 	);

@@ -15,13 +15,13 @@ export function LearnerButton(): ReactElement {
 	if (current === null)
 		return (
 			<button type="button" className="button quiet" onClick={() => app.openDialog({ kind: "learner" })}>
-				<Users aria-hidden="true" /> {labels.who}
+				<Users aria-hidden="true" /> {labels.dialogTitle}
 			</button>
 		);
 	const people = current.people.length === 0 ? labels.nameless : labels.names(current.people);
 	const actions = [
 		{ label: labels.change, perform: () => app.openDialog({ kind: "learner", isChange: true }) },
-		{ label: labels.other, perform: () => app.openDialog({ kind: "learner" }) },
+		{ label: labels.switchLearner, perform: () => app.openDialog({ kind: "learner" }) },
 		{ label: labels.saveFile, perform: () => void saveLearnerFile(app, current) },
 		{ label: labels.reset, perform: () => app.openDialog({ kind: "resetProgress" }) },
 		{ label: labels.finish, perform: () => app.openDialog({ kind: "finish" }) },

@@ -44,8 +44,8 @@ export function ContinueOffer({ choices, onChoose, onSeparate }: LearnerListProp
 	const section = useRef<HTMLElement>(null);
 	useEffect(() => section.current?.querySelector("button")?.focus(), []);
 	return (
-		<section ref={section} className="learner-offer" aria-label={labels.known}>
-			<p>{labels.known}</p>
+		<section ref={section} className="learner-offer" aria-label={labels.sameNamePrompt}>
+			<p>{labels.sameNamePrompt}</p>
 			<LearnerList choices={choices} onChoose={onChoose} label={labels.continueAs} />
 			<button type="button" className="button" onClick={onSeparate}>
 				{labels.beginSeparately}

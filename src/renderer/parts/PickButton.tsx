@@ -8,10 +8,10 @@ interface PickButtonProps {
 	readonly isFolder?: boolean;
 	readonly isSingle?: boolean;
 	readonly icon?: LucideIcon;
-	pick(files: readonly File[]): void;
+	onPick(files: readonly File[]): void;
 }
 
-export function PickButton({ label, accept, isFolder = false, isSingle = false, icon: Icon = FolderOpen, pick }: PickButtonProps): ReactElement {
+export function PickButton({ label, accept, isFolder = false, isSingle = false, icon: Icon = FolderOpen, onPick }: PickButtonProps): ReactElement {
 	const picker = useRef<HTMLInputElement>(null);
 	return (
 		<>
@@ -27,7 +27,7 @@ export function PickButton({ label, accept, isFolder = false, isSingle = false, 
 				multiple={!isSingle}
 				{...(isFolder ? { webkitdirectory: "" } : {})}
 				onChange={(event) => {
-					pick([...(event.target.files ?? [])]);
+					onPick([...(event.target.files ?? [])]);
 					event.target.value = "";
 				}}
 			/>

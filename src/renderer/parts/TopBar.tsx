@@ -2,7 +2,7 @@
 import { ArrowLeft } from "lucide-react";
 import type { ReactElement, ReactNode } from "react";
 import { strings } from "../strings.ts";
-import { HeadButtons } from "./HeadButtons.tsx";
+import { HeaderButtons } from "./HeaderButtons.tsx";
 import { Logo } from "./Logo.tsx";
 import { NoteLine } from "./Notices.tsx";
 
@@ -32,7 +32,7 @@ export function TopBar({ back, title, children }: TopBarProps): ReactElement {
 			)}
 			<NoteLine />
 			{children}
-			<HeadButtons />
+			<HeaderButtons />
 		</header>
 	);
 }

@@ -31,7 +31,7 @@ function ErrorScreen({ app, error }: { readonly app: AppController; readonly err
 		<main className="splash" role="alert">
 			<Logo />
 			<h1>{strings.errors.unknown}</h1>
-			<p>{strings.errors.runsKept}</p>
+			<p>{strings.errors.reloadAdvice}</p>
 			<p>{advice}</p>
 			<button type="button" className="button" onClick={() => window.location.reload()}>
 				{strings.app.reload}

@@ -2,21 +2,21 @@
 
 /** A unit is used for values below its `limit`. */
 const units = [
-	{ us: 1_000_000, end: 180, name: "s" },
-	{ us: 60_000_000, end: 180, name: "min" },
-	{ us: 3_600_000_000, end: 24, name: "h" },
-	{ us: 86_400_000_000, end: Number.POSITIVE_INFINITY, name: "days" },
+	{ us: 1_000_000, limit: 180, name: "s" },
+	{ us: 60_000_000, limit: 180, name: "min" },
+	{ us: 3_600_000_000, limit: 24, name: "h" },
+	{ us: 86_400_000_000, limit: Number.POSITIVE_INFINITY, name: "days" },
 ] as const;
 
 /** @param digits maximum number of decimals */
 export function timeText(us: number, digits: 0 | 1 | 2 = 1): string {
-	const unit = units.find((candidate) => us / candidate.us < candidate.end) ?? units[3];
+	const unit = units.find((candidate) => us / candidate.us < candidate.limit) ?? units[3];
 	const value = Number((us / unit.us).toFixed(digits));
 	return `${value} ${unit.name === "days" && value === 1 ? "day" : unit.name}`;
 }
 
 /** Always one decimal (`5.0 s`), so that a running clock does not change width. */
 export function clockText(us: number): string {
-	const unit = units.find((candidate) => us / candidate.us < candidate.end) ?? units[3];
+	const unit = units.find((candidate) => us / candidate.us < candidate.limit) ?? units[3];
 	return `${(us / unit.us).toFixed(1)} ${unit.name}`;
 }

@@ -2,7 +2,7 @@
 import { CircleCheck, CircleDashed, Download, LoaderCircle } from "lucide-react";
 import { type ReactElement, useEffect, useState } from "react";
 import type { Assignment } from "../../shared/assignment/assignment.ts";
-import { casesOf } from "../../shared/assignment/student.ts";
+import { assignCases } from "../../shared/assignment/student.ts";
 import { useApp } from "../parts/context.ts";
 import { LearnerButton } from "../parts/LearnerButton.tsx";
 import { NoticeRows } from "../parts/Notices.tsx";
@@ -68,7 +68,7 @@ function AssignmentWork({ assignment, work }: AssignmentWorkProps): ReactElement
 			<section aria-labelledby="assignment-lessons">
 				<h2 id="assignment-lessons">{labels.lessons}</h2>
 				<ol className="rows">
-					{casesOf(assignment, work.student).map((assigned) => {
+					{assignCases(assignment, work.student).map((assigned) => {
 						const { id, title, minutes } = assigned.lesson;
 						const isDone = content?.doneLessons.has(id) === true;
 						const Icon = isDone ? CircleCheck : CircleDashed;
@@ -117,10 +117,10 @@ function HandInPreview({ assignment, work, content }: AssignmentWorkProps & { re
 		<section className="hand-in" aria-labelledby="hand-in-title">
 			<h2 id="hand-in-title">{labels.content}</h2>
 			<p>
-				<strong>{labels.by(name, number)}</strong>
+				<strong>{labels.studentLine(name, number)}</strong>
 			</p>
 			<button type="button" className="button" onClick={() => app.learners.dropAssignedWork(assignment.id)}>
-				{labels.otherName}
+				{labels.correctName}
 			</button>
 			<p>{labels.counts(answeredCount, lines.length)}</p>
 			{!isComplete && <strong role="alert">{labels.unsaved}</strong>}
@@ -140,7 +140,7 @@ function HandInPreview({ assignment, work, content }: AssignmentWorkProps & { re
 				))}
 			</dl>
 			<button type="button" className="button primary" aria-busy={isSaving} onClick={() => void save()}>
-				{isSaving ? <LoaderCircle className="turning" aria-hidden="true" /> : <Download aria-hidden="true" />} {isSaving ? labels.making : labels.handIn}
+				{isSaving ? <LoaderCircle className="turning" aria-hidden="true" /> : <Download aria-hidden="true" />} {isSaving ? labels.creatingFile : labels.handIn}
 			</button>
 			<p className="soft">{labels.handInHint}</p>
 		</section>

@@ -6,15 +6,15 @@ import { Checks } from "../panels/Checks.tsx";
 import { Events } from "../panels/Events.tsx";
 import { Inspector } from "../panels/inspect/Inspector.tsx";
 import { Notes } from "../panels/Notes.tsx";
-import { Workspace } from "../panels/workspace/Workspace.tsx";
+import { NodesPanel } from "../panels/workspace/NodesPanel.tsx";
 import { RunContext, useApp, useRun, useRunState } from "../parts/context.ts";
 import { focusPanel, isFocusLost, refocusStageAfterClick } from "../parts/focus.ts";
-import { HeadButtons } from "../parts/HeadButtons.tsx";
+import { HeaderButtons } from "../parts/HeaderButtons.tsx";
 import { NoteLine, NoticeRows } from "../parts/Notices.tsx";
-import type { VerdictView } from "../state/contract-types.ts";
+import type { CheckResultView } from "../state/contract-types.ts";
 import { canBeResumed } from "../state/run-commands.ts";
 import type { RunController } from "../state/run-controller.ts";
-import { isAtEnd, isPlaying, type RunState, type SideTab, type StageView, sideTabs } from "../state/run-state.ts";
+import { isAtEnd, isPlaying, type RunState, type SidePanelTab, type StageView, sideTabs } from "../state/run-state.ts";
 import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
 import { Timeline } from "../timeline/Timeline.tsx";
@@ -57,7 +57,7 @@ function Frame({ children }: { readonly children: ReactNode }): ReactElement {
 		<Tabs.Root
 			className={isComparing ? "lab has-beside" : "lab"}
 			value={side}
-			onValueChange={(tab) => run.setSide(tab as SideTab)}
+			onValueChange={(tab) => run.setSide(tab as SidePanelTab)}
 			orientation="vertical"
 			activationMode="manual"
 			onClick={refocusStageAfterClick}
@@ -133,7 +133,7 @@ function Header(): ReactElement {
 			>
 				<Download size={18} aria-hidden="true" />
 			</button>
-			<HeadButtons />
+			<HeaderButtons />
 		</header>
 	);
 }
@@ -175,7 +175,7 @@ function BusyChip({ operation }: { readonly operation: "forking" | "reading" }):
 
 function CheckPill(): ReactElement | null {
 	const run = useRun();
-	const selectCount = (predicate: (check: VerdictView) => boolean) => (state: RunState) => state.listed?.checks.filter(predicate).length ?? 0;
+	const selectCount = (predicate: (check: CheckResultView) => boolean) => (state: RunState) => state.listed?.checks.filter(predicate).length ?? 0;
 	const total = useRunState(selectCount(() => true));
 	const okCount = useRunState(selectCount((check) => check.ok));
 	const failedCount = useRunState(selectCount(({ result }) => result === "failed"));
@@ -240,8 +240,8 @@ function View({ view }: { readonly view: Exclude<StageView, "split"> }): ReactEl
 	);
 }
 
-const panelComponents: { readonly [tab in SideTab]: ComponentType } = {
-	nodes: Workspace,
+const panelComponents: { readonly [tab in SidePanelTab]: ComponentType } = {
+	nodes: NodesPanel,
 	events: Events,
 	inspect: Inspector,
 	checks: Checks,

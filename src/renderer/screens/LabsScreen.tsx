@@ -5,7 +5,7 @@ import { NoticeRows } from "../parts/Notices.tsx";
 import { TopBar } from "../parts/TopBar.tsx";
 import { strings } from "../strings.ts";
 import { Labs } from "./start/Labs.tsx";
-import { Running } from "./start/Running.tsx";
+import { LiveRunList } from "./start/LiveRunList.tsx";
 import { Sessions } from "./start/Sessions.tsx";
 
 export function LabsScreen(): ReactElement {
@@ -18,7 +18,7 @@ export function LabsScreen(): ReactElement {
 				<div className="labs-body">
 					<Labs />
 					<div className="sessions-column">
-						<Running />
+						<LiveRunList />
 						<Sessions />
 					</div>
 				</div>

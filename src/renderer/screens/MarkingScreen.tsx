@@ -51,8 +51,8 @@ export function MarkingScreen(): ReactElement {
 			<TopBar back={{ label: strings.teacher.title, onClick: leave }} title={labels.title}>
 				{state !== null && (
 					<>
-						<PickButton label={labels.openFiles} pick={addFiles} />
-						<PickButton label={labels.openFolder} isFolder pick={addFiles} />
+						<PickButton label={labels.openFiles} onPick={addFiles} />
+						<PickButton label={labels.openFolder} isFolder onPick={addFiles} />
 					</>
 				)}
 			</TopBar>
@@ -69,17 +69,17 @@ export function MarkingScreen(): ReactElement {
 				</div>
 				{state === null ? (
 					<div className="marking-begin">
-						<p>{labels.first}</p>
-						<PickButton label={labels.openKey} accept=".json" isSingle icon={KeyRound} pick={(files) => void openKey(files)} />
+						<p>{labels.openKeyHint}</p>
+						<PickButton label={labels.openKey} accept=".json" isSingle icon={KeyRound} onPick={(files) => void openKey(files)} />
 						<StartedAssignments />
 					</div>
 				) : state.records.files.length === 0 ? (
 					state.progress === null && (
 						<div className="marking-begin">
 							<h2>{state.title}</h2>
-							<p>{labels.second}</p>
-							<PickButton label={labels.openFolder} isFolder pick={addFiles} />
-							<PickButton label={labels.openFiles} pick={addFiles} />
+							<p>{labels.openHandInsHint}</p>
+							<PickButton label={labels.openFolder} isFolder onPick={addFiles} />
+							<PickButton label={labels.openFiles} onPick={addFiles} />
 						</div>
 					)
 				) : (
@@ -121,7 +121,7 @@ function StartedAssignments(): ReactElement | null {
 	if (assignments.length === 0) return null;
 	return (
 		<>
-			<p>{labels.begun}</p>
+			<p>{labels.resumeHint}</p>
 			<ul className="rows">
 				{assignments.map(({ assignment, title }) => (
 					<li key={assignment}>

@@ -4,7 +4,7 @@ import { ChevronFirst, ChevronLast, Flag, GitFork, MailCheck, Pause, Play, SkipF
 import { type ReactElement, useMemo } from "react";
 import { serviceStanding } from "../../os/standing.ts";
 import { clockText } from "../../shared/drawing/time-scale.ts";
-import { positionMax, positionOf, speedAt, speedText } from "../maths/speed-scale.ts";
+import { positionMax, positionToSpeed, speedText, speedToPosition } from "../maths/speed-scale.ts";
 import { useApp, useRun, useRunState } from "../parts/context.ts";
 import type { WaitFor } from "../state/contract-types.ts";
 import { canBeResumed } from "../state/run-commands.ts";
@@ -87,9 +87,9 @@ function SpeedSlider(): ReactElement {
 				type="range"
 				min={0}
 				max={positionMax}
-				value={positionOf(speed)}
+				value={speedToPosition(speed)}
 				aria-valuetext={labels.speedValue(speedText(speed))}
-				onChange={(event) => void run.setSpeed(speedAt(Number(event.target.value)))}
+				onChange={(event) => void run.setSpeed(positionToSpeed(Number(event.target.value)))}
 			/>
 			<output>{speedText(speed)}</output>
 			{(isBehind || (speed === "max" && actualSpeed > 0)) && <span className="soft number">{labels.pace(speedText(actualSpeed))}</span>}
@@ -107,7 +107,7 @@ const eventConditions: readonly (readonly [label: string, waitFor: WaitFor])[] =
 function RunUntilMenu(): ReactElement {
 	const app = useApp();
 	const run = useRun();
-	const hasLeaders = useMemo(() => serviceStanding.hasLeaders(run.plan), [run]);
+	const hasLeaders = useMemo(() => serviceStanding.publishesLeadership(run.plan), [run]);
 	return (
 		<Menu.Root modal={false}>
 			<Menu.Trigger className="button">

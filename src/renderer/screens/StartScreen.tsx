@@ -9,7 +9,7 @@ import { TopBar } from "../parts/TopBar.tsx";
 import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
 import { Lessons } from "./start/Lessons.tsx";
-import { Session } from "./start/Session.tsx";
+import { SessionRow } from "./start/SessionRow.tsx";
 
 const labels = strings.startPage;
 const recentMax = 3;
@@ -45,7 +45,7 @@ function RecentSessions(): ReactElement {
 			) : (
 				<ul className="rows">
 					{sessions.slice(0, recentMax).map((session) => (
-						<Session key={session.session} view={session} isShort />
+						<SessionRow key={session.session} view={session} isShort />
 					))}
 					{sessions.length > recentMax && (
 						<li>

@@ -22,10 +22,10 @@ import { type ReactElement, useMemo } from "react";
 import { type WindowActionEntry, windowActions } from "../../shared/window-actions.ts";
 import { useApp, useRun, useRunState } from "../parts/context.ts";
 import { comparisonStages } from "../state/app-state.ts";
-import { type RunState, type SideTab, type StageView, sideTabs, stageViews } from "../state/run-state.ts";
+import { type RunState, type SidePanelTab, type StageView, sideTabs, stageViews } from "../state/run-state.ts";
 import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
-import { viewsOf } from "../views/registry.ts";
+import { viewsForPlan } from "../views/registry.ts";
 
 const labels = strings.explore;
 const viewIcons: { readonly [view in StageView]: LucideIcon } = {
@@ -37,7 +37,7 @@ const viewIcons: { readonly [view in StageView]: LucideIcon } = {
 	charts: ChartLine,
 	requests: Route,
 };
-const panelIcons: { readonly [tab in SideTab]: LucideIcon } = {
+const panelIcons: { readonly [tab in SidePanelTab]: LucideIcon } = {
 	nodes: Table2,
 	events: List,
 	inspect: Search,
@@ -55,11 +55,11 @@ const panelKeys = findShortcuts("side");
 export function ToolList(): ReactElement {
 	const run = useRun();
 	const beside = useStore(useApp().store, (state) => state.beside);
-	const hasServices = useMemo(() => viewsOf(run.plan).length > 0, [run]);
+	const hasServices = useMemo(() => viewsForPlan(run.plan).length > 0, [run]);
 	const views = stageViews.filter((view) => (beside === null || comparisonStages.includes(view)) && (view !== "services" || hasServices));
 	return (
 		<nav className="rail" aria-label={labels.tools}>
-			<h2 id="rail-views">{labels.inMiddle}</h2>
+			<h2 id="rail-views">{labels.mainViewsHeading}</h2>
 			<ul aria-labelledby="rail-views">
 				{views.map((view) => (
 					<ViewButton key={view} view={view} isComparing={beside !== null} />
@@ -67,7 +67,7 @@ export function ToolList(): ReactElement {
 			</ul>
 			{beside === null && (
 				<>
-					<h2>{labels.atSide}</h2>
+					<h2>{labels.sidePanelsHeading}</h2>
 					<Tabs.List className="side-tabs" aria-label={strings.side.label}>
 						{sideTabs.map((tab) => (
 							<PanelTab key={tab} tab={tab} />
@@ -111,7 +111,7 @@ function ViewButton({ view, isComparing }: { readonly view: StageView; readonly 
 	);
 }
 
-function PanelTab({ tab }: { readonly tab: SideTab }): ReactElement {
+function PanelTab({ tab }: { readonly tab: SidePanelTab }): ReactElement {
 	const key = panelKeys[sideTabs.indexOf(tab)] ?? "";
 	const Icon = panelIcons[tab];
 	return (

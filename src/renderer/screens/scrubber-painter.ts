@@ -3,9 +3,9 @@
  * something has moved by half a pixel.
  */
 
-import { ticksOf, xOf } from "../../shared/drawing/time-scale.ts";
+import { computeTicks, xOf } from "../../shared/drawing/time-scale.ts";
 import { type RunMark, runMarkOf } from "../../shared/drawing/timeline/run-marks.ts";
-import { monoFont, prepareCanvas, scaledSizeOf } from "../drawing/canvas.ts";
+import { monoFont, prepareCanvas, scaledCanvasSize } from "../drawing/canvas.ts";
 import type { Drawing } from "../drawing/frame-scheduler.ts";
 import { type RunState, shownUs } from "../state/run-state.ts";
 import type { Store } from "../state/store.ts";
@@ -29,14 +29,14 @@ export class ScrubberPainter implements Drawing {
 	}
 
 	resize(): void {
-		this.#size = scaledSizeOf(this.#canvas);
+		this.#size = scaledCanvasSize(this.#canvas);
 	}
 
-	move(): boolean {
+	update(): boolean {
 		return false;
 	}
 
-	due(): "now" | false {
+	repaintUrgency(): "now" | false {
 		const state = this.#store.get();
 		const halfPx = ([shownUs(state), state.run.virtualUs] as const).map((us) => Math.round(this.#xAt(us) * 2));
 		const inputs = [...halfPx, state.run.untilUs, state.run.forkUs, state.marks, state.divergence, this.#size, readPalette()];
@@ -75,7 +75,7 @@ export class ScrubberPainter implements Drawing {
 		context.font = tickFont;
 		context.fillStyle = palette.soft;
 		context.textAlign = "center";
-		for (const tick of ticksOf(this.#scale, 110)) context.fillText(tick.label, Math.min(width - 16, Math.max(12, marginPx + tick.xPx)), height - 1);
+		for (const tick of computeTicks(this.#scale, 110)) context.fillText(tick.label, Math.min(width - 16, Math.max(12, marginPx + tick.xPx)), height - 1);
 		if (forkUs > 0) paintFork(context, this.#xAt(forkUs), palette.accent);
 		if (state.divergence !== null) paintDivergence(context, this.#xAt(state.divergence.atUs), palette.bad);
 		for (const { atUs, kind } of state.marks) {

@@ -29,7 +29,7 @@ import { applyTheme, nextTheme, savedTheme } from "./theme.ts";
 export interface AppDependencies {
 	readonly client?: LabClient;
 	/** Initial view for a run of this plan; undefined for the default. */
-	firstStage(plan: Plan): StageView | undefined;
+	initialStage(plan: Plan): StageView | undefined;
 }
 
 export class AppController implements AppHost {
@@ -45,12 +45,12 @@ export class AppController implements AppHost {
 	readonly learners: Learners;
 	readonly marking: Marking;
 	readonly storedRuns: StoredRuns;
-	readonly #initialStage: AppDependencies["firstStage"];
+	readonly #initialStage: AppDependencies["initialStage"];
 	readonly #menuListeners = new Set<(action: Push<"menu">["action"]) => void>();
 
-	constructor({ client = new LabClient(connectToLab()), firstStage }: AppDependencies) {
+	constructor({ client = new LabClient(connectToLab()), initialStage }: AppDependencies) {
 		this.client = client;
-		this.#initialStage = firstStage;
+		this.#initialStage = initialStage;
 		this.learners = new Learners({ client, fail: (error) => this.fail(error) });
 		this.marking = new Marking({ client, fail: (error) => this.fail(error) });
 		const theme = savedTheme();

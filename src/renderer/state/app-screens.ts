@@ -1,5 +1,5 @@
 /** Translates between the window's state and routes. */
-import { casesOf } from "../../shared/assignment/student.ts";
+import { assignCases } from "../../shared/assignment/student.ts";
 import { strings } from "../strings.ts";
 import type { AppHost } from "./app-host.ts";
 import type { Lessons } from "./lessons.ts";
@@ -87,7 +87,7 @@ export class AppScreens implements Screens {
 		if (learners.current === null) return;
 		if (state.page !== "assignment" || state.assignment === null) return lessons.open(id);
 		const work = learners.assignedWork(state.assignment.id);
-		const assigned = work === null ? undefined : casesOf(state.assignment, work.student).find(({ lesson }) => lesson.id === id);
+		const assigned = work === null ? undefined : assignCases(state.assignment, work.student).find(({ lesson }) => lesson.id === id);
 		if (assigned !== undefined) return lessons.openAssigned(assigned);
 	}
 }

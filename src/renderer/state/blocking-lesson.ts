@@ -5,7 +5,7 @@
 import type { LearnerView, LogKey } from "../../shared/contract/progress-calls.ts";
 import type { ActionLog } from "../../shared/lesson/action-log.ts";
 import type { Lesson } from "../../shared/lesson/lesson.ts";
-import { foldLog, untouched } from "../../shared/lesson/lesson-work.ts";
+import { emptyBlockWork, foldLog } from "../../shared/lesson/lesson-work.ts";
 import { asksForHiddenFault } from "../../shared/lesson/selection.ts";
 import type { RunView } from "./contract-types.ts";
 
@@ -46,7 +46,7 @@ export async function findBlockingLesson(
 function hasOpenFaultQuestion({ steps }: Lesson, log: ActionLog): boolean {
 	const work = foldLog(log);
 	const isOpen = (id: string): boolean => {
-		const { attempts, closedBy } = work.blocks.get(id) ?? untouched;
+		const { attempts, closedBy } = work.blocks.get(id) ?? emptyBlockWork;
 		return attempts.length === 0 && closedBy === null;
 	};
 	return steps.some(({ blocks }) => blocks.some((block) => "id" in block && asksForHiddenFault(block) && isOpen(block.id)));

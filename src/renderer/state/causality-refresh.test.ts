@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { CausalityRefresh, type LoadedEvent } from "./causality-refresh.ts";
-import { causalityMax } from "./event-detail.ts";
+import { causalEventsMax } from "./event-detail.ts";
 import type { RunState } from "./run-state.ts";
 import { Store } from "./store.ts";
 
@@ -80,7 +80,7 @@ test("ignores a response for a deselected event and stops refreshing a full futu
 	store.set({
 		causality: createCausality(
 			7,
-			Array.from({ length: causalityMax }, (_, i) => i),
+			Array.from({ length: causalEventsMax }, (_, i) => i),
 		),
 	});
 	await run("paused", 99);

@@ -1,8 +1,8 @@
 /**
  * Keeps the causal highlight current while a run advances: the selected event's future grows, its past does not. Reloads after new
- * events are committed, one request at a time and throttled during play. Stops once the future reaches `causalityMax`.
+ * events are committed, one request at a time and throttled during play. Stops once the future reaches `causalEventsMax`.
  */
-import { causalityMax } from "./event-detail.ts";
+import { causalEventsMax } from "./event-detail.ts";
 import { LatestRequest } from "./latest-request.ts";
 import type { RunState } from "./run-state.ts";
 import type { Store } from "./store.ts";
@@ -49,7 +49,7 @@ export class CausalityRefresh {
 		const { store, load } = this.#dependencies;
 		const { selection, causality, run } = store.get();
 		if (selection?.kind !== "event" || causality?.index !== selection.index) return;
-		if (run.committedEvents <= this.#seenEventCount || causality.future.size >= causalityMax) return;
+		if (run.committedEvents <= this.#seenEventCount || causality.future.size >= causalEventsMax) return;
 		this.#seenEventCount = run.committedEvents;
 		const loaded = await load(selection.index, signal);
 		const latest = store.get();

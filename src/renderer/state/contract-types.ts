@@ -8,7 +8,7 @@ import type { EventKind } from "../../shared/event-schema.ts";
 
 export type RunView = Infer<typeof runView>;
 export type FlightView = Infer<typeof flightView>;
-export type VerdictView = Infer<typeof checkResultView>;
+export type CheckResultView = Infer<typeof checkResultView>;
 export type ArrowView = Infer<typeof arrowView>;
 export type SpanView = Infer<typeof spanView>;
 export type TraceSummary = Infer<typeof traceSummary>;
@@ -17,7 +17,7 @@ export type SessionView = Infer<typeof sessionView>;
 export type NoteView = Infer<typeof noteView>;
 export type JobView = Infer<typeof jobView>;
 export type LineView = Infer<typeof lineView>;
-export type InstantView = Infer<typeof stateView>;
+export type StateSnapshot = Infer<typeof stateView>;
 export type StatusPush = Push<"status">;
 export type PausedPush = Push<"paused">;
 export type WaitFor = { readonly kind: "checkFails" | "leader" } | { readonly kind: "event"; readonly event: EventKind; readonly node: string | null };

@@ -1,8 +1,8 @@
 /** Builds a student's submission (hand-in) for an assignment from the stored action logs. */
-import { deriveAnswers, type LoggedLesson, readableAnswer, type StudentAnswer } from "../../shared/assignment/answers.ts";
+import { deriveAnswers, type LoggedLesson, renderQuestionAndAnswer, type StudentAnswer } from "../../shared/assignment/answers.ts";
 import type { Assignment } from "../../shared/assignment/assignment.ts";
-import { questionName } from "../../shared/assignment/questions.ts";
-import { casesOf } from "../../shared/assignment/student.ts";
+import { qualifiedQuestionId } from "../../shared/assignment/questions.ts";
+import { assignCases } from "../../shared/assignment/student.ts";
 import type { CallRequest } from "../../shared/contract/calls.ts";
 import type { LabClient } from "../../shared/contract/client.ts";
 import { foldLog } from "../../shared/lesson/lesson-work.ts";
@@ -42,7 +42,7 @@ export async function loadHandIn(
 	{ student, work }: Pick<AssignedWork, "student" | "work">,
 ): Promise<HandInContent> {
 	// Bound before the first await: the current learner may change while this runs.
-	const cases = casesOf(assignment, student).map((assigned) => ({
+	const cases = assignCases(assignment, student).map((assigned) => ({
 		...assigned,
 		store: learners.logStore({ lesson: assigned.lesson.id, assignment: assignment.id }),
 	}));
@@ -56,8 +56,8 @@ export async function loadHandIn(
 		for (const answer of await simulation.run(deriveAnswers(logged))) {
 			const { id, kind } = answer.question;
 			lines.push({
-				name: questionName(lesson.id, id),
-				...(await simulation.run(readableAnswer(answer))),
+				name: qualifiedQuestionId(lesson.id, id),
+				...(await simulation.run(renderQuestionAndAnswer(answer))),
 				isMarkdown: kind === "choice" || kind === "order",
 				warning: answerWarning(answer),
 			});

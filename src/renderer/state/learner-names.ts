@@ -4,7 +4,7 @@ import { type LearnerView, progressLimits } from "../../shared/contract/progress
 import { lessonLimits } from "../../shared/lesson/lesson.ts";
 
 /** Trims names, and drops empty and repeated ones. */
-export function tidyNames(names: readonly string[]): readonly string[] {
+export function normaliseNames(names: readonly string[]): readonly string[] {
 	const trimmed = names.map((name) => name.trim().replaceAll(/\s+/g, " ").slice(0, progressLimits.nameChars)).filter((name) => name !== "");
 	return [...new Set(trimmed)].slice(0, lessonLimits.people);
 }
@@ -45,7 +45,7 @@ export function hasWork(learner: LearnerView | null, assignment: string, student
 }
 
 /** Work on this assignment under the student's name or number. If there is none, the learners with that name. */
-export function knownStudents(learners: readonly LearnerView[], assignment: string, student: Student): readonly LearnerChoice[] {
+export function findKnownStudents(learners: readonly LearnerView[], assignment: string, student: Student): readonly LearnerChoice[] {
 	const started = learners.flatMap((learner) =>
 		learner.works
 			.filter((work) => work.assignment === assignment && (work.isActive || work.lessons.length > 0))

@@ -4,7 +4,7 @@ import type { LabClient } from "../../shared/contract/client.ts";
 import type { LearnerView, LessonProgress, LogKey, UnreadableFile } from "../../shared/contract/progress-calls.ts";
 import { assert } from "../../shared/errors.ts";
 import type { ActionLog, LessonLogStore } from "../../shared/lesson/action-log.ts";
-import { tidyNames } from "./learner-names.ts";
+import { normaliseNames } from "./learner-names.ts";
 import { Store } from "./store.ts";
 import { uploadParts } from "./upload.ts";
 
@@ -93,7 +93,7 @@ export class Learners {
 
 	async rename(people: readonly string[]): Promise<void> {
 		const { id } = this.current ?? this.#add(people);
-		await this.#write(id, () => this.#client.call("progress.rename", { learner: id, people: tidyNames(people) })).catch(this.#fail);
+		await this.#write(id, () => this.#client.call("progress.rename", { learner: id, people: normaliseNames(people) })).catch(this.#fail);
 	}
 
 	/** @returns null if the current learner has not begun this practice lesson */
@@ -169,7 +169,7 @@ export class Learners {
 	}
 
 	#add(people: readonly string[]): Learner {
-		const learner: Learner = { id: randomHex(16), people: tidyNames(people), lesson: null, savedMs: Date.now(), lessons: [], works: [] };
+		const learner: Learner = { id: randomHex(16), people: normaliseNames(people), lesson: null, savedMs: Date.now(), lessons: [], works: [] };
 		this.#unsaved.set(learner.id, learner);
 		this.#cache(learner);
 		this.choose(learner.id);

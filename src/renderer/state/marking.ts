@@ -4,8 +4,8 @@
  */
 import { type CallReply, uploadPartBytesMax } from "../../shared/contract/calls.ts";
 import type { LabClient } from "../../shared/contract/client.ts";
-import { type Attempt, type Mark, targetOf } from "../../shared/marking/attempts.ts";
-import { type ClassResults, deriveClass } from "../../shared/marking/class-results.ts";
+import { type Attempt, type Mark, toMarkTarget } from "../../shared/marking/attempts.ts";
+import { type ClassResults, deriveClassResults } from "../../shared/marking/class-results.ts";
 import type { KeyCorrection } from "../../shared/marking/key-correction.ts";
 import { type Decision, emptyMark, type MarkEdit, type MarkValue } from "../../shared/marking/records.ts";
 import { strings } from "../strings.ts";
@@ -76,7 +76,7 @@ export class Marking {
 	#derive(view: MarkingView, open: OpenAnswer | null): Omit<MarkingState, "progress"> {
 		const changes = this.#unsaved.flatMap(({ assignment, change }) => (assignment === view.assignment ? change : []));
 		const marks = [...view.records.marks, ...changes.filter((entry) => "target" in entry).map(({ target, after }) => ({ target, value: after, revision: "" }))];
-		const results = deriveClass({ ...view.records, marks, decisions: [...view.records.decisions, ...changes.filter((entry) => "kind" in entry)] });
+		const results = deriveClassResults({ ...view.records, marks, decisions: [...view.records.decisions, ...changes.filter((entry) => "kind" in entry)] });
 		return { ...view, results, isSaved: changes.length === 0, open: preserveSelection(results, open) };
 	}
 
@@ -195,7 +195,7 @@ export class Marking {
 
 	/** Edits a mark. The change is shown at once, and saved when the teacher stops typing. */
 	edit(attempt: Attempt, mark: Mark, fields: Partial<MarkValue>): void {
-		const [target, currentValue] = [targetOf(attempt, mark), mark.given?.value ?? emptyMark];
+		const [target, currentValue] = [toMarkTarget(attempt, mark), mark.given?.value ?? emptyMark];
 		const last = this.#unsaved.at(-1);
 		const queued = last?.isSent === false && "target" in last.change ? last.change : null;
 		const isSameTarget = queued?.target.attempt === target.attempt && queued.target.question === target.question;
@@ -247,7 +247,7 @@ export class Marking {
 	}
 
 	/** Copies a hand-in into the library, with the run that an answer is about. */
-	async runOf({ result }: Attempt, mark: Mark | undefined): Promise<CallReply<"marking.look"> & { readonly branch: number; readonly atUs: number | null }> {
+	async importRun({ result }: Attempt, mark: Mark | undefined): Promise<CallReply<"marking.look"> & { readonly branch: number; readonly atUs: number | null }> {
 		const [run, branch, atUs] = mark === undefined || mark.run === null ? [0, 0, null] : [mark.run, mark.branch, mark.atUs];
 		await this.save();
 		return { ...(await this.#client.call("marking.look", { assignment: this.#assignment, hash: result?.hash ?? "", run })), branch, atUs };

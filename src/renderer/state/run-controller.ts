@@ -9,13 +9,13 @@ import { readEventPage } from "../../shared/contract/event-page.ts";
 import { isUnloggedBug } from "../../shared/errors.ts";
 import type { EventKind } from "../../shared/event-schema.ts";
 import type { Plan } from "../../shared/plan.ts";
-import { type Speed, speedOfRun } from "../maths/speed-scale.ts";
+import { type Speed, toLiveSpeed } from "../maths/speed-scale.ts";
 import { strings } from "../strings.ts";
-import { Arrangement } from "./arrangement.ts";
 import { CausalityRefresh } from "./causality-refresh.ts";
 import type { LineView, PausedPush, RunView, StatusPush, WaitFor } from "./contract-types.ts";
 import { loadEventDetail } from "./event-detail.ts";
 import { ignoreRejection } from "./ignore-rejection.ts";
+import { LayoutController } from "./layout-controller.ts";
 import { createMarksFeed } from "./marks-feed.ts";
 import { Playback } from "./playback.ts";
 import { canAdvance, RunCommands } from "./run-commands.ts";
@@ -28,7 +28,7 @@ import {
 	type Point,
 	type RunState,
 	type Selection,
-	type SideTab,
+	type SidePanelTab,
 	type StageView,
 	shownUs,
 	type TimeBase,
@@ -50,7 +50,7 @@ export class RunController {
 	readonly plan: Plan;
 	/** Field names of the services' message bodies. */
 	readonly bodies: MessageShapes;
-	readonly arrangement: Arrangement;
+	readonly arrangement: LayoutController;
 	readonly commands: RunCommands;
 	readonly notes: RunNotes;
 	readonly #host: RunHost;
@@ -76,7 +76,7 @@ export class RunController {
 			store: this.store,
 			load: (index, signal) => loadEventDetail(host.client, { run: run.run, plan }, index, signal),
 		});
-		this.arrangement = new Arrangement(host.client, plan, this.store);
+		this.arrangement = new LayoutController(host.client, plan, this.store);
 		this.#snapshots = new SnapshotFeed({ client: host.client, store: this.store, fail: (error) => host.fail(error) });
 		this.#marksThrottle = createMarksFeed(host.client, this.store, this.#lifetime.signal);
 		this.#playback = new Playback(this.store, {
@@ -195,7 +195,7 @@ export class RunController {
 
 	async setSpeed(speed: Speed): Promise<void> {
 		this.store.set({ speed });
-		if (this.canAdvance) await this.#attempt(this.client.call("runs.setSpeed", { run: this.id, speed: speedOfRun(speed) }));
+		if (this.canAdvance) await this.#attempt(this.client.call("runs.setSpeed", { run: this.id, speed: toLiveSpeed(speed) }));
 	}
 
 	/** Moves the cursor to `atUs` and pauses a live run, so that the user misses nothing. */
@@ -351,7 +351,7 @@ export class RunController {
 		this.store.set({ serviceView: title });
 	}
 
-	setSide(side: SideTab): void {
+	setSide(side: SidePanelTab): void {
 		this.store.set({ side });
 		if (side === "notes") void this.notes.refresh();
 	}

@@ -6,7 +6,7 @@ import type { CausalCone, ConeMessageSide, ConeSide } from "../../shared/project
 import type { ConeRings } from "../../shared/projection/cone-rings.ts";
 import { type NodeRoles, noNodeRoles } from "../../shared/projection/node-roles.ts";
 import type { Speed } from "../maths/speed-scale.ts";
-import type { BranchView, EventNeighbour, FlightView, InstantView, LineView, NoteView, RunView } from "./contract-types.ts";
+import type { BranchView, EventNeighbour, FlightView, LineView, NoteView, RunView, StateSnapshot } from "./contract-types.ts";
 
 /** An item that commands can target. */
 export type Target =
@@ -21,7 +21,7 @@ export const stageViews = ["split", "topology", "timeline", "services", "branche
 export type StageView = (typeof stageViews)[number];
 
 export const sideTabs = ["nodes", "events", "inspect", "checks", "notes", "guide"] as const;
-export type SideTab = (typeof sideTabs)[number];
+export type SidePanelTab = (typeof sideTabs)[number];
 
 export const timeBases = ["true", "local", "causal", "vector"] as const;
 /** The clock on the timeline's horizontal axis. */
@@ -56,11 +56,11 @@ export interface RunState {
 	readonly run: RunView;
 	readonly plan: Plan;
 	/** The latest snapshot pushed by a live run. */
-	readonly present: InstantView | null;
+	readonly present: StateSnapshot | null;
 	/** The snapshot to draw: the present, or the state at `cursorUs`. */
-	readonly shown: InstantView | null;
+	readonly shown: StateSnapshot | null;
 	/** `shown`, throttled for lists and panels (`snapshot-feed.ts`). */
-	readonly listed: InstantView | null;
+	readonly listed: StateSnapshot | null;
 	/** The past time being viewed; null for the present of a live run. */
 	readonly cursorUs: number | null;
 	readonly isReplaying: boolean;
@@ -85,7 +85,7 @@ export interface RunState {
 	/** Title of the selected service view; empty for the first. */
 	readonly serviceView: string;
 	/** The active tab of the side panel. */
-	readonly side: SideTab;
+	readonly side: SidePanelTab;
 	readonly timeBase: TimeBase;
 	readonly search: string;
 	/** Author name for reports. Never persisted, because students share laptops. */

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import type { LabClient } from "../../shared/contract/client.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import type { InstantView } from "./contract-types.ts";
+import type { StateSnapshot } from "./contract-types.ts";
 import type { RunState } from "./run-state.ts";
 import { SnapshotFeed } from "./snapshot-feed.ts";
 import { Store } from "./store.ts";
@@ -25,7 +25,7 @@ describe("fetching past states", () => {
 		const client = {
 			call: (_: string, { atUs }: { readonly atUs: number }, { signal }: { readonly signal: AbortSignal }) =>
 				new Promise((resolve, reject) => {
-					requests.push({ atUs, signal, respond: () => resolve({ view: { virtualUs: atUs, nodes: [] } } as unknown as InstantView) });
+					requests.push({ atUs, signal, respond: () => resolve({ view: { virtualUs: atUs, nodes: [] } } as unknown as StateSnapshot) });
 					signal.addEventListener("abort", () => reject(new QuorateError("cancelled", "cancelled")));
 				}),
 		} as unknown as LabClient;
@@ -68,7 +68,7 @@ describe("fetching past states", () => {
 	});
 
 	it("throttles the list snapshot during play, ends on the last one, and updates it at once when paused", () => {
-		const show = (virtualUs: number): void => feed.show({ view: { virtualUs, nodes: [] } } as unknown as InstantView);
+		const show = (virtualUs: number): void => feed.show({ view: { virtualUs, nodes: [] } } as unknown as StateSnapshot);
 		const listedUs = (): number | undefined => store.get().listed?.view.virtualUs;
 		store.set({ isReplaying: true });
 		for (const atUs of [1, 2, 3]) show(atUs);

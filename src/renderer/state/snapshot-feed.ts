@@ -4,7 +4,7 @@
  */
 import { serviceStanding } from "../../os/standing.ts";
 import type { LabClient } from "../../shared/contract/client.ts";
-import type { InstantView } from "./contract-types.ts";
+import type { StateSnapshot } from "./contract-types.ts";
 import { LatestFactsFeed } from "./latest-facts-feed.ts";
 import { LatestRequest } from "./latest-request.ts";
 import { isPlaying, type RunState } from "./run-state.ts";
@@ -38,7 +38,7 @@ export class SnapshotFeed {
 		this.#roleFacts = new LatestFactsFeed({
 			client,
 			run: run.run,
-			names: serviceStanding.namesIn(plan),
+			names: serviceStanding.factNameIndexes(plan),
 			onFacts: (entries) => store.set({ nodeRoles: serviceStanding.resolve(plan, entries, store.get().shown?.view.nodes ?? []) }),
 		});
 	}
@@ -50,7 +50,7 @@ export class SnapshotFeed {
 	}
 
 	/** @param changes other fields to set in the same update, because each update runs every selector of the page */
-	show(shown: InstantView, changes: Partial<RunState> = {}): void {
+	show(shown: StateSnapshot, changes: Partial<RunState> = {}): void {
 		const { store } = this.#dependencies;
 		store.set({ ...changes, shown, shownMs: performance.now() });
 		this.#listThrottle.trigger(!isPlaying(store.get()));

@@ -48,7 +48,7 @@ export class StoredRuns {
 				),
 			readLog: async (key) => (await host.attempt(learners.readLog(key))) ?? [],
 		});
-		if (blockingLesson !== null) host.notify("warning", strings.lesson.faultAsked(blockingLesson.title), { run: run.run });
+		if (blockingLesson !== null) host.notify("warning", strings.lesson.runLockedByTask(blockingLesson.title), { run: run.run });
 		return blockingLesson !== null;
 	}
 }

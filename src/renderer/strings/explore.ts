@@ -2,8 +2,8 @@
 export const exploreStrings = {
 	explore: {
 		tools: "Tools",
-		inMiddle: "Show in the middle",
-		atSide: "Show at the side",
+		mainViewsHeading: "Show in the middle",
+		sidePanelsHeading: "Show at the side",
 		addBelow: (view: string) => `Add ${view.toLowerCase()} below`,
 		closeBelow: (view: string) => `Close ${view.toLowerCase()} below`,
 		more: "More…",

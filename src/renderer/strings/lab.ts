@@ -75,7 +75,7 @@ export const labStrings = {
 		label: "Views of services",
 		none: "The services of this lab have no views",
 		noneHint: "Use the topology or the timeline.",
-		wide: "Hide drawing",
+		hideTopology: "Hide drawing",
 	},
 	side: { label: "Panels", nodes: "Nodes", events: "Events", inspect: "Inspect", checks: "Checks", notes: "Notes", guide: "Guide" },
 	guide: {
@@ -134,13 +134,13 @@ export const labStrings = {
 			sessions: "Sessions",
 		},
 		nothingSelected: "Select a node, link or message first.",
-		lostAlready: "This message is already lost. You can only inspect it.",
+		messageAlreadyLost: "This message is already lost. You can only inspect it.",
 		noAction: "This key has no action for the selected item. Press Shift+F10 to list its actions.",
 		lines: {
 			stage: "Split view, topology, timeline, services, branches, charts, requests",
 			side: "Panels: nodes, events, inspect, checks, notes, guide",
 			message: "Select a message in transit",
 		},
-		statement: "You can use this window without a mouse. Each drawing has a table with the same content for screen readers.",
+		accessibilityNote: "You can use this window without a mouse. Each drawing has a table with the same content for screen readers.",
 	},
 } as const;

@@ -8,7 +8,7 @@ export const lessonStrings = {
 		explore: "Explore with all tools",
 		exploreLater: "First answer the question: the tools would show the result.",
 		/** @param title null if the lesson exists only in an assignment */
-		faultAsked: (title: string | null) =>
+		runLockedByTask: (title: string | null) =>
 			`${title === null ? "Your assignment" : `The lesson “${title}”`} asks you to find the fault in this run. After that, you can open the run.`,
 		classView: "Class view",
 		classViewEnd: "End class view",
@@ -42,7 +42,7 @@ export const lessonStrings = {
 			title: "Lesson complete",
 			learned: "What you learned",
 			goals: "You can now",
-			called: "What it is called",
+			termsHeading: "What it is called",
 			realSystem: "In a real system",
 			skipped: (count: number) => `You skipped ${formatCount(count, "task")}. To try one again, go back and restart its step.`,
 			back: "Go back",
@@ -85,7 +85,7 @@ export const lessonStrings = {
 		notReached: "Not done yet. The run waits until you act or let time pass.",
 		exhausted: "This attempt has reached its limit. Restart this step, or skip it.",
 		wrongSelection: (node: string | null) => `${node === null ? "Not that one" : `It is not ${node}`}. Try again.`,
-		tried: "What you tried",
+		trialsHeading: "What you tried",
 		trial: { failed: "does not work", notLimit: "works", solved: "works" },
 		findLimit: "That works, but you have not found the limit yet.",
 		explainTerm: (term: string) => `Explain “${term}”`,
@@ -150,7 +150,7 @@ export const lessonStrings = {
 		pair: {
 			label: "Two servers and their database",
 			role: (role: string) => ({ active: "active: writes orders", standby: "standby: waits", "taking-over": "takes over" })[role] ?? "not started",
-			belongs: (record: number) => `Record ${record} belongs to`,
+			recordOwner: (record: number) => `Record ${record} belongs to`,
 			wroteNothing: "writes nothing now",
 			otherWrote: (record: number) => `did not write record ${record}`,
 			votes: (votes: number, voters: number) => `reaches ${votes} of ${voters} voters`,
@@ -178,7 +178,7 @@ export const lessonStrings = {
 			votes: "Answers of the class",
 			first: "First vote",
 			second: "After the discussion",
-			hands: (option: string, vote: string) => `Hands for “${option}”, ${vote}`,
+			voteCount: (option: string, vote: string) => `Hands for “${option}”, ${vote}`,
 			more: (option: string) => `One more hand for “${option}”`,
 			less: (option: string) => `One hand less for “${option}”`,
 			total: (count: number) => formatCount(count, "answer"),

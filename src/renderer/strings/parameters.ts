@@ -6,7 +6,7 @@ export const parameterStrings = {
 		byVariant: (defaultText: string) => `Set by the variant. In the lab: ${defaultText}`,
 		unused: "Not used in this variant",
 		range: (min: string | number, max: string | number) => `${min} to ${max}`,
-		remarks: "Before you start",
+		warningsHeading: "Before you start",
 		startAnyway: "Start anyway",
 		randomSeed: "random",
 	},

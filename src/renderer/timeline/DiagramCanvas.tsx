@@ -16,7 +16,7 @@ const autoScrollEdgePx = 16;
 interface Drag {
 	readonly x: number;
 	readonly y: number;
-	readonly moved: boolean;
+	readonly hasMoved: boolean;
 	/** The lane being dragged by its name. */
 	readonly lane: number | undefined;
 }
@@ -47,15 +47,15 @@ export function DiagramCanvas({ canvas, diagram }: { readonly canvas: { current:
 			setHint(hover.hint);
 			return;
 		}
-		const moved = dragStart.moved || Math.abs(pointer.x - dragStart.x) + Math.abs(pointer.y - dragStart.y) > 3;
-		drag.current = { ...dragStart, moved };
-		if (!moved) return;
+		const hasMoved = dragStart.hasMoved || Math.abs(pointer.x - dragStart.x) + Math.abs(pointer.y - dragStart.y) > 3;
+		drag.current = { ...dragStart, hasMoved };
+		if (!hasMoved) return;
 		if (dragStart.lane !== undefined) dragLane(dragStart.lane, pointer, diagram, run, (canvas.current?.clientHeight ?? 0) / textScale());
 		else if (dragStart.y < axisPx) seekAt(pointer.x, diagram, run);
 		else {
 			diagram.lanes.scrollBy(dragStart.y - pointer.y);
 			diagram.pan(dragStart.x - pointer.x);
-			drag.current = { ...pointer, moved, lane: undefined };
+			drag.current = { ...pointer, hasMoved, lane: undefined };
 		}
 	};
 	const onPointerUp = (): void => {
@@ -65,14 +65,14 @@ export function DiagramCanvas({ canvas, diagram }: { readonly canvas: { current:
 		diagram.invalidate();
 	};
 	const onClick = (event: MouseEvent): void => {
-		const moved = drag.current?.moved ?? false;
+		const moved = drag.current?.hasMoved ?? false;
 		drag.current = null;
 		if (diagram !== null && !moved) clickAt(pointerPosition(event), diagram, run);
 	};
 	const onDoubleClick = (event: MouseEvent): void => {
 		const pointer = pointerPosition(event);
 		const node = diagram?.lanes.nodeAtY(pointer.y);
-		const mark = diagram?.spotAt(pointer.x, pointer.y);
+		const mark = diagram?.eventMarkAt(pointer.x, pointer.y);
 		if (pointer.x < nameColumnPx && node !== undefined) run.arrangement.toggleLane(node);
 		else if (mark !== undefined) run.inspect({ kind: "event", index: mark.index });
 	};
@@ -89,7 +89,7 @@ export function DiagramCanvas({ canvas, diagram }: { readonly canvas: { current:
 				aria-label={`${labels.label}. ${labels.keys}`}
 				onPointerDown={(event) => {
 					const pointer = pointerPosition(event);
-					drag.current = { ...pointer, moved: false, lane: pointer.x < nameColumnPx ? diagram?.lanes.nodeAtY(pointer.y) : undefined };
+					drag.current = { ...pointer, hasMoved: false, lane: pointer.x < nameColumnPx ? diagram?.lanes.nodeAtY(pointer.y) : undefined };
 					event.currentTarget.setPointerCapture(event.pointerId);
 				}}
 				onPointerMove={onPointerMove}
@@ -153,7 +153,7 @@ function hoverInfoAt({ x, y }: Point, diagram: Diagram, run: RunController): { r
 	if (lane !== undefined) return { cursor: "grab", hint: run.plan.nodes[lane]?.name ?? "" };
 	const band = diagram.bandAt(x, y);
 	if (band !== undefined) return { cursor: "pointer", hint: bandSentence(band, run.plan, run.state.run.virtualUs) };
-	return { cursor: diagram.spotAt(x, y) === undefined ? "grab" : "pointer", hint: "" };
+	return { cursor: diagram.eventMarkAt(x, y) === undefined ? "grab" : "pointer", hint: "" };
 }
 
 function dragLane(lane: number, { y }: Point, diagram: Diagram, run: RunController, heightPx: number): void {
@@ -176,7 +176,7 @@ function clickAt({ x, y }: Point, diagram: Diagram, run: RunController): void {
 		return;
 	}
 	const band = diagram.bandAt(x, y);
-	const mark = diagram.spotAt(x, y);
+	const mark = diagram.eventMarkAt(x, y);
 	const node = x < nameColumnPx ? diagram.lanes.nodeAtY(y) : undefined;
 	if (band !== undefined) void run.select(band.link >= 0 ? { kind: "link", link: band.link } : { kind: "event", index: band.index });
 	else if (x < nameColumnPx) void run.select(node === undefined ? null : { kind: "node", node });
@@ -208,7 +208,7 @@ function onDiagramKey(event: KeyboardEvent, diagram: Diagram, run: RunController
 				announce(describeLaneMove(run, lane));
 				break;
 			}
-			const centreMark = diagram.spots.find(({ x }) => x > diagram.scale.widthPx / 2);
+			const centreMark = diagram.eventMarks.find(({ x }) => x > diagram.scale.widthPx / 2);
 			const related = detail?.neighbours.find(({ relation }) =>
 				event.key === "ArrowUp" ? relation === "sending" : relation === "delivery" || relation === "loss",
 			);

@@ -17,7 +17,7 @@ import { DiagramCanvas } from "./DiagramCanvas.tsx";
 import { Diagram } from "./diagram.ts";
 import { LaneList } from "./LaneList.tsx";
 import { TimelineLegend } from "./TimelineLegend.tsx";
-import type { OrderPart, VisibleData } from "./timeline-model.ts";
+import type { EventSubset, VisibleData } from "./timeline-model.ts";
 
 const labels = strings.timeline;
 const listedBandsMax = 60;
@@ -109,7 +109,7 @@ export function Timeline(): ReactElement {
 }
 
 /** Status text: how many events are in range and how they are drawn. */
-function formatEventCount({ level, eventCount }: VisibleData, part: OrderPart | null, playing: boolean): string {
+function formatEventCount({ level, eventCount }: VisibleData, part: EventSubset | null, playing: boolean): string {
 	if (part !== null) return labels.part({ side: part.side, count: part.eventCount, total: Math.max(part.eventCount, eventCount), isPlaying: playing });
 	return level === "density" ? labels.density(eventCount) : labels.exact(eventCount);
 }

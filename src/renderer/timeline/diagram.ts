@@ -8,7 +8,7 @@ import { cutSentence } from "../../shared/drawing/timeline/timeline-cut.ts";
 import { drawTimeline } from "../../shared/drawing/timeline/timeline-drawing.ts";
 import { TimelineLayout } from "../../shared/drawing/timeline/timeline-layout.ts";
 import { axisPx, type EventMark, isLogicalTimeBase, nameColumnPx, type TimelineScene } from "../../shared/drawing/timeline/timeline-scene.ts";
-import { prepareCanvas, scaledSizeOf, widthOf } from "../drawing/canvas.ts";
+import { measureTextWidth, prepareCanvas, scaledCanvasSize } from "../drawing/canvas.ts";
 import { CanvasSurface } from "../drawing/canvas-surface.ts";
 import type { Drawing } from "../drawing/frame-scheduler.ts";
 import { frameScheduler } from "../drawing/page-frames.ts";
@@ -18,7 +18,7 @@ import { isPlaying, shownUs, type TimeBase } from "../state/run-state.ts";
 import { readPalette } from "../state/theme.ts";
 import { LaneScroll, type LaneViewport } from "./lane-scroll.ts";
 import { SearchMatches } from "./search-matches.ts";
-import { type OrderPart, TimelineModel } from "./timeline-model.ts";
+import { type EventSubset, TimelineModel } from "./timeline-model.ts";
 import { timelineRegistry } from "./timeline-registry.ts";
 
 const initialSpanUs = 600_000;
@@ -43,7 +43,7 @@ const noEvents: readonly PagedEvent[] = [];
 
 export class Diagram implements Drawing {
 	scale: TimeScale;
-	spots: readonly EventMark[] = [];
+	eventMarks: readonly EventMark[] = [];
 	readonly lanes: LaneScroll;
 	/** The lane being dragged. */
 	draggedLane: number | null = null;
@@ -64,7 +64,7 @@ export class Diagram implements Drawing {
 	#hasLocalClocks = false;
 	/** On a logical time axis with too many events: the time that the user panned to. Null to follow the cursor. */
 	#pannedToUs: number | null = null;
-	#partScale: { readonly part: OrderPart; readonly scale: TimeScale } | null = null;
+	#partScale: { readonly part: EventSubset; readonly scale: TimeScale } | null = null;
 	readonly #searchMatches: SearchMatches;
 	#strip: BandStrip = emptyStrip;
 	#stripInputs: { readonly bands: readonly Band[] | undefined; readonly ordered: boolean } | undefined;
@@ -76,7 +76,7 @@ export class Diagram implements Drawing {
 	constructor(run: RunController, canvas: HTMLCanvasElement) {
 		this.#run = run;
 		this.#canvas = canvas;
-		this.#size = scaledSizeOf(canvas);
+		this.#size = scaledCanvasSize(canvas);
 		const widthPx = Math.max(50, this.#size.width - nameColumnPx);
 		const atUs = shownUs(run.state);
 		this.scale = clampScale(
@@ -157,7 +157,7 @@ export class Diagram implements Drawing {
 	}
 
 	/** Zooms into the drawn subset of events, rather than into the whole visible range. */
-	#zoomIntoPart(part: OrderPart, factor: number, atUs: number): void {
+	#zoomIntoPart(part: EventSubset, factor: number, atUs: number): void {
 		this.isAutoZoom = false;
 		this.moveTo({ ...this.scale, ...zoomedRange(part, { atUs, factor }) });
 	}
@@ -178,7 +178,7 @@ export class Diagram implements Drawing {
 	}
 
 	/** The drawn subset on a logical time axis with too many events; otherwise null. */
-	get part(): OrderPart | null {
+	get part(): EventSubset | null {
 		return isLogicalTimeBase(this.#run.state.timeBase) ? (this.model.visible?.part ?? null) : null;
 	}
 
@@ -218,7 +218,7 @@ export class Diagram implements Drawing {
 	/** Simulation time at `x`. On a logical time axis, the time of the latest event drawn there. */
 	timeAt(x: number): number | undefined {
 		if (isLogicalTimeBase(this.#run.state.timeBase)) {
-			const latestIndex = this.spots.reduce((maxIndex, mark) => (Math.abs(mark.x - x) <= hitRadiusPx ? Math.max(maxIndex, mark.index) : maxIndex), -1);
+			const latestIndex = this.eventMarks.reduce((maxIndex, mark) => (Math.abs(mark.x - x) <= hitRadiusPx ? Math.max(maxIndex, mark.index) : maxIndex), -1);
 			return this.model.visible?.events.find(({ index }) => index === latestIndex)?.atUs;
 		}
 		const us = usAt(this.scale, x - nameColumnPx);
@@ -230,7 +230,7 @@ export class Diagram implements Drawing {
 	};
 
 	resize(): void {
-		this.#size = scaledSizeOf(this.#canvas);
+		this.#size = scaledCanvasSize(this.#canvas);
 		this.moveTo({ ...this.scale, widthPx: Math.max(50, this.#size.width - nameColumnPx) });
 	}
 
@@ -249,13 +249,13 @@ export class Diagram implements Drawing {
 	}
 
 	/** During play, the cursor keeps its position and the diagram scrolls under it. */
-	move(): boolean {
+	update(): boolean {
 		const previousCursor = this.#lastCursor;
 		this.#followCursor();
 		return this.#lastCursor !== previousCursor && this.#lastCursor.isPlaying;
 	}
 
-	due(): "now" | "soon" | false {
+	repaintUrgency(): "now" | "soon" | false {
 		return this.#isDirty ? (this.#isUserDriven ? "now" : "soon") : false;
 	}
 
@@ -317,7 +317,7 @@ export class Diagram implements Drawing {
 		[this.#isDirty, this.#isUserDriven] = [false, false];
 		const scene = this.#buildScene();
 		const layout = this.#computeLayout(scene);
-		this.spots = drawTimeline(new CanvasSurface(context, widthOf), scene, layout);
+		this.eventMarks = drawTimeline(new CanvasSurface(context, measureTextWidth), scene, layout);
 		const cut = isPlaying(this.#run.state) ? "" : cutSentence(scene, layout);
 		if (cut === this.cutDescription) return;
 		this.cutDescription = cut;
@@ -378,10 +378,10 @@ export class Diagram implements Drawing {
 		return this.#layoutCache.layout;
 	}
 
-	spotAt(x: number, y: number): EventMark | undefined {
+	eventMarkAt(x: number, y: number): EventMark | undefined {
 		let best: EventMark | undefined;
 		let bestPx = hitRadiusPx;
-		for (const mark of this.spots) {
+		for (const mark of this.eventMarks) {
 			const px = Math.hypot(mark.x - x, mark.y - y);
 			if (px < bestPx) [best, bestPx] = [mark, px];
 		}

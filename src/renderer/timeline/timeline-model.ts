@@ -27,7 +27,7 @@ export interface Density {
 }
 
 /** The subset drawn on a logical time axis when the range has too many events to order. */
-export interface OrderPart {
+export interface EventSubset {
 	readonly side: WindowPosition;
 	readonly eventCount: number;
 	/** Times of its first and last event. */
@@ -44,7 +44,7 @@ export interface VisibleData {
 	readonly level: DetailLevel;
 	readonly eventCount: number;
 	/** Null if all events in the range are drawn. */
-	readonly part: OrderPart | null;
+	readonly part: EventSubset | null;
 	readonly density: Density | null;
 	readonly events: readonly PagedEvent[];
 	readonly arrows: readonly ArrowView[];
@@ -165,7 +165,7 @@ export class TimelineModel {
 		const events = [...before.events.slice(available.before - taken.before), ...after.events.slice(0, taken.after)];
 		const side = windowPosition(taken, { before: available.before + before.omitted, after: available.after + after.omitted });
 		const [firstUs, lastUs] = [events[0]?.atUs ?? range.fromUs, events.at(-1)?.atUs ?? range.fromUs];
-		const part: OrderPart = {
+		const part: EventSubset = {
 			side,
 			eventCount: events.filter(({ node }) => node >= 0).length,
 			firstUs,

@@ -2,7 +2,7 @@
 import { type ReactElement, useMemo } from "react";
 import { isCopy } from "../../shared/drawing/flights.ts";
 import { estimateQueueLength, loadLimitRatio } from "../../shared/drawing/node-state.ts";
-import { commonDelay } from "../../shared/drawing/topology/link-labels.ts";
+import { commonLinkLabel } from "../../shared/drawing/topology/link-labels.ts";
 import { skewText } from "../../shared/drawing/topology/node-labels.ts";
 import { useRun, useRunState } from "../parts/context.ts";
 import type { RunState } from "../state/run-state.ts";
@@ -21,7 +21,7 @@ function largestSkewUs({ listed }: RunState, side: 1 | -1): number {
 
 export function Legend(): ReactElement {
 	const { plan } = useRun();
-	const commonLatency = useMemo(() => commonDelay(plan), [plan]);
+	const commonLatency = useMemo(() => commonLinkLabel(plan), [plan]);
 	const hasHighlight = useRunState((state) => state.causality !== null);
 	const isNarrowed = useRunState((state) => state.causality?.rings.isNarrowed ?? false);
 	const isPartitioned = useRunState((state) => (state.listed?.view.partition ?? null) !== null);

@@ -7,13 +7,13 @@ import { Lasso, Maximize, Network, Unplug, X, ZoomIn, ZoomOut } from "lucide-rea
 import { type KeyboardEvent, type ReactElement, type MouseEvent as ReactMouseEvent, useEffect, useRef, useState } from "react";
 import type { Box } from "../../shared/drawing/boxes.ts";
 import type { Point } from "../../shared/drawing/message-path.ts";
-import { ActionMenu, type MenuTarget, regionTarget } from "../actions/ActionMenu.tsx";
+import { ActionMenu, type MenuAnchor, regionTarget } from "../actions/ActionMenu.tsx";
 import { partitionCommand } from "../actions/actions.ts";
 import { frameScheduler } from "../drawing/page-frames.ts";
 import { useApp, useRun, useRunState } from "../parts/context.ts";
 import { isSameFlight, type Selection, type Target } from "../state/run-state.ts";
 import { strings } from "../strings.ts";
-import { arrange, createGraph, linkId, nodeId, positionsOf, ViewportFitter, vertexOf } from "./graph.ts";
+import { arrange, createGraph, linkId, nodeId, parseElementIndex, readPositions, ViewportFitter } from "./graph.ts";
 import { nearestInDirection } from "./hit-testing.ts";
 import { LassoLayer } from "./Lasso.tsx";
 import { Legend } from "./Legend.tsx";
@@ -45,7 +45,7 @@ export function Topology(): ReactElement {
 	const messageCanvas = useRef<HTMLCanvasElement>(null);
 	const graph = useRef<Core | null>(null);
 	const scene = useRef<Scene | null>(null);
-	const [menu, setMenu] = useState<MenuTarget | null>(null);
+	const [menu, setMenu] = useState<MenuAnchor | null>(null);
 	const [lasso, setLasso] = useState<{ readonly from: Point | null } | null>(null);
 
 	const fitterRef = useRef<ViewportFitter | null>(null);
@@ -53,7 +53,7 @@ export function Topology(): ReactElement {
 	useEffect(() => {
 		if (containerRef.current === null || staticCanvas.current === null || messageCanvas.current === null) return;
 		const core = createGraph(containerRef.current, run.plan, run.state.positions);
-		const unregister = positionRegistry.register(run.id, () => positionsOf(core));
+		const unregister = positionRegistry.register(run.id, () => readPositions(core));
 		const painter = new Scene(run, core, { staticLayer: staticCanvas.current, messageLayer: messageCanvas.current });
 		graph.current = core;
 		scene.current = painter;
@@ -65,14 +65,22 @@ export function Topology(): ReactElement {
 			const message = painter.nearestMessage(point, messageHitRadiusPx);
 			return message === undefined ? undefined : { kind: "message", flight: message.flight };
 		};
-		core.on("tap", "node.node", ({ target }) => void run.select({ kind: "node", node: vertexOf(target.id()) }));
-		core.on("dbltap", "node.node", ({ target }) => run.inspect({ kind: "node", node: vertexOf(target.id()) }));
-		core.on("cxttap", "node.node", ({ target, originalEvent }) => openMenu({ kind: "node", node: vertexOf(target.id()) }, originalEvent as MouseEvent));
+		core.on("tap", "node.node", ({ target }) => void run.select({ kind: "node", node: parseElementIndex(target.id()) }));
+		core.on("dbltap", "node.node", ({ target }) => run.inspect({ kind: "node", node: parseElementIndex(target.id()) }));
+		core.on("cxttap", "node.node", ({ target, originalEvent }) =>
+			openMenu({ kind: "node", node: parseElementIndex(target.id()) }, originalEvent as MouseEvent),
+		);
 		// A message near the pointer takes precedence over its link.
-		core.on("tap", "edge", ({ target, renderedPosition }) => void run.select(messageAt(renderedPosition) ?? { kind: "link", link: vertexOf(target.id()) }));
-		core.on("dbltap", "edge", ({ target, renderedPosition }) => run.inspect(messageAt(renderedPosition) ?? { kind: "link", link: vertexOf(target.id()) }));
+		core.on(
+			"tap",
+			"edge",
+			({ target, renderedPosition }) => void run.select(messageAt(renderedPosition) ?? { kind: "link", link: parseElementIndex(target.id()) }),
+		);
+		core.on("dbltap", "edge", ({ target, renderedPosition }) =>
+			run.inspect(messageAt(renderedPosition) ?? { kind: "link", link: parseElementIndex(target.id()) }),
+		);
 		core.on("cxttap", "edge", ({ target, renderedPosition, originalEvent }) =>
-			openMenu(messageAt(renderedPosition) ?? { kind: "link", link: vertexOf(target.id()) }, originalEvent as MouseEvent),
+			openMenu(messageAt(renderedPosition) ?? { kind: "link", link: parseElementIndex(target.id()) }, originalEvent as MouseEvent),
 		);
 		core.on("tap", ({ target, renderedPosition }) => {
 			if (target === core || target.isParent?.()) void run.select(messageAt(renderedPosition) ?? null);
@@ -82,18 +90,18 @@ export function Topology(): ReactElement {
 			const message = target === core || isRegion ? messageAt(renderedPosition) : undefined;
 			if (message === undefined) {
 				const { clientX: x, clientY: y } = originalEvent as MouseEvent;
-				if (isRegion && type === "cxttap") setMenu({ target: regionTarget(run, vertexOf(target.id())), x, y });
+				if (isRegion && type === "cxttap") setMenu({ target: regionTarget(run, parseElementIndex(target.id())), x, y });
 				return;
 			}
 			if (type === "cxttap") openMenu(message, originalEvent as MouseEvent);
 			else run.inspect(message);
 		});
 		core.on("mouseover mouseout", "node.node", ({ target, type }) => {
-			painter.hovered = type === "mouseover" ? vertexOf(target.id()) : -1;
+			painter.hovered = type === "mouseover" ? parseElementIndex(target.id()) : -1;
 		});
 		core.on("dragfree", "node", ({ target }) => {
-			if (target.isParent()) run.arrangement.setPositions(positionsOf(core));
-			else run.arrangement.moveNode(vertexOf(target.id()), { ...target.position() });
+			if (target.isParent()) run.arrangement.setPositions(readPositions(core));
+			else run.arrangement.moveNode(parseElementIndex(target.id()), { ...target.position() });
 		});
 		const unregisterDrawing = frameScheduler.register(painter);
 		const stage = containerRef.current;
@@ -128,7 +136,7 @@ export function Topology(): ReactElement {
 		const direction = directions[event.key];
 		const { selection } = run.state;
 		if (direction !== undefined && graph.current !== null) {
-			const node = nearestInDirection(positionsOf(graph.current), selection?.kind === "node" ? selection.node : undefined, direction, run.plan.nodes.length);
+			const node = nearestInDirection(readPositions(graph.current), selection?.kind === "node" ? selection.node : undefined, direction, run.plan.nodes.length);
 			if (node !== undefined) void run.select({ kind: "node", node });
 		} else if (event.key === "Enter" && selection !== null) run.inspect(selection);
 		else if ((event.key === "ContextMenu" || (event.key === "F10" && event.shiftKey)) && selection !== null && isTarget(selection)) {

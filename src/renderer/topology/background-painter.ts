@@ -12,7 +12,7 @@ import type { RegionBox } from "../../shared/drawing/topology/region-boxes.ts";
 import { linkIconPosition } from "../../shared/drawing/topology/topology-layout.ts";
 import type { ConeSide } from "../../shared/projection/causal-cone.ts";
 import type { LinkView } from "../../shared/projection/snapshot.ts";
-import { sansFont, widthOf } from "../drawing/canvas.ts";
+import { measureTextWidth, sansFont } from "../drawing/canvas.ts";
 import { type Palette, withOpacity } from "../state/theme.ts";
 
 export function paintRegion(context: CanvasRenderingContext2D, { left, top, right, bottom, name }: RegionBox, sizePx: number, palette: Palette): void {
@@ -78,13 +78,13 @@ export function paintLink(context: CanvasRenderingContext2D, { line, state, isSe
 }
 
 /** Position of the link's state symbol, if it has one. */
-export function signPosition({ line, view, state }: LinkViewModel): Point | undefined {
+export function linkIconCentre({ line, view, state }: LinkViewModel): Point | undefined {
 	return linkIconPosition(line, state, view?.forward === "cut");
 }
 
 /** Paints the symbol on a cut or holding link. */
-export function paintLinkSign(context: CanvasRenderingContext2D, link: LinkViewModel, palette: Palette): void {
-	const at = signPosition(link);
+export function paintLinkIcon(context: CanvasRenderingContext2D, link: LinkViewModel, palette: Palette): void {
+	const at = linkIconCentre(link);
 	if (at === undefined) return;
 	const {
 		line: { from, to },
@@ -123,7 +123,7 @@ export function paintLinkLabel(
 	palette: Palette,
 ): void {
 	context.font = `600 ${sizePx}px ${sansFont}`;
-	const width = widthOf(text, context.font) + 8;
+	const width = measureTextWidth(text, context.font) + 8;
 	context.fillStyle = withOpacity(palette.paper, 0.92);
 	context.beginPath();
 	context.roundRect(x - width / 2, y - sizePx * 0.75, width, sizePx * 1.5, 4);

@@ -21,7 +21,7 @@ const marginsPx = { top: 48, bottom: 34, left: 48, right: 112 };
 /** Alternative margins that keep the buttons beside the drawing, which suits a short, wide stage. */
 const sideMarginsPx = { ...marginsPx, top: 14, left: 120, right: 180 };
 /** Label lines to reserve below the lowest node; a short stage has no room for the clock line. */
-const labelLines = { high: 3, low: 2 };
+const labelLines = { tallStage: 3, shortStage: 2 };
 const shortStagePx = 260;
 /** Gap between the lowest label and the legend, including the label's offset from its node. */
 const legendGapPx = 14;
@@ -34,7 +34,7 @@ export const nodeId = (vertex: number): string => `n${vertex}`;
 const regionId = (region: number): string => `r${region}`;
 export const linkId = (link: number): string => `l${link}`;
 /** The vertex, link or region index in an element ID. */
-export const vertexOf = (id: string): number => Number(id.slice(1));
+export const parseElementIndex = (id: string): number => Number(id.slice(1));
 
 /** The content security policy forbids style elements. Cytoscape does not add its own if this ID exists. */
 function suppressCytoscapeStylesheet(): void {
@@ -189,7 +189,8 @@ export class ViewportFitter {
 		// The label size depends on the zoom, so estimate it from the zoom without labels.
 		const height =
 			freeHeightPx -
-			labelTypography(nodeRadius * zoomFor(freeHeightPx), topologyTextScale()).lineHeight * (freeHeightPx < shortStagePx ? labelLines.low : labelLines.high);
+			labelTypography(nodeRadius * zoomFor(freeHeightPx), topologyTextScale()).lineHeight *
+				(freeHeightPx < shortStagePx ? labelLines.shortStage : labelLines.tallStage);
 		if (box.w <= 0 || width <= 0 || height <= 0) return { zoom: 0, pan: { x: 0, y: 0 } };
 		const zoom = zoomFor(height);
 		return { zoom, pan: { x: margins.left + (width - box.w * zoom) / 2 - box.x1 * zoom, y: margins.top + (height - box.h * zoom) / 2 - box.y1 * zoom } };
@@ -222,10 +223,10 @@ export class ViewportFitter {
 }
 
 /** The current position of every vertex. */
-export function positionsOf(graph: Core): Map<number, Point> {
+export function readPositions(graph: Core): Map<number, Point> {
 	const positions = new Map<number, Point>();
 	graph.nodes(".node, .switch").forEach((node) => {
-		positions.set(vertexOf(node.id()), { ...node.position() });
+		positions.set(parseElementIndex(node.id()), { ...node.position() });
 	});
 	return positions;
 }

@@ -6,20 +6,20 @@ import type { Box } from "../../shared/drawing/boxes.ts";
 import { nodeIcons } from "../../shared/drawing/node-icons.ts";
 import { loadLimitRatio, loadTone, type NodeShape, type NodeState, nodeTones } from "../../shared/drawing/node-state.ts";
 import type { PlacedLabel } from "../../shared/drawing/topology/label-placement.ts";
-import { barRadiusPx, loadBar } from "../../shared/drawing/topology/load-bar.ts";
+import { loadBar, loadBarNodeRadiusPxMin } from "../../shared/drawing/topology/load-bar.ts";
 import {
 	type LabelLevel,
 	type LabelLine,
 	type LabelTypography,
 	type NodeLabelData,
-	nodeLines,
+	nodeLabelLines,
 	runGapRatio,
 	skewText,
 } from "../../shared/drawing/topology/node-labels.ts";
 import { type SkewTag, skewTagCorners, skewTipPx } from "../../shared/drawing/topology/skew-tags.ts";
 import type { InsideNumber } from "../../shared/drawing/topology/topology-layout.ts";
 import type { ConeSide } from "../../shared/projection/causal-cone.ts";
-import { monoFont, sansFont, widthOf } from "../drawing/canvas.ts";
+import { measureTextWidth, monoFont, sansFont } from "../drawing/canvas.ts";
 import { type Palette, withOpacity } from "../state/theme.ts";
 
 export interface NodeViewModel extends NodeLabelData {
@@ -92,11 +92,11 @@ const dimOpacity = 0.42;
 
 /** Cache key over the node's appearance: equal keys need no repaint. */
 export function appearanceKey(node: NodeViewModel, level: LabelLevel): string {
-	const { state, queue, suspectedBy, clockText, skewUs, utilisationRatio, isSelected, isFocused, isPicked, highlight } = node;
-	const bar = node.radiusPx < barRadiusPx ? loadTone(utilisationRatio) : Math.round(Math.min(1, utilisationRatio) * loadBarSteps);
+	const { state, queueLength, suspicionCount, clockText, skewUs, utilisationRatio, isSelected, isFocused, isPicked, highlight } = node;
+	const bar = node.radiusPx < loadBarNodeRadiusPxMin ? loadTone(utilisationRatio) : Math.round(Math.min(1, utilisationRatio) * loadBarSteps);
 	const clock = level >= 3 || isFocused ? clockText : "";
 	const skew = skewText(skewUs);
-	return [state, queue, suspectedBy, clock, skew, bar, level, isSelected, isFocused, isPicked, highlight].join("|");
+	return [state, queueLength, suspicionCount, clock, skew, bar, level, isSelected, isFocused, isPicked, highlight].join("|");
 }
 
 /** @param inside a number that replaces the icon of a running node */
@@ -117,7 +117,7 @@ export function paintNode(context: CanvasRenderingContext2D, node: NodeViewModel
 	context.setLineDash(isOffline ? [r * 0.28, r * 0.2] : []);
 	context.stroke();
 	context.setLineDash([]);
-	const hasBar = r >= barRadiusPx && !isOffline;
+	const hasBar = r >= loadBarNodeRadiusPxMin && !isOffline;
 	const middle = hasBar ? y - r * 0.2 : y;
 	if (inside !== undefined && state === "up") {
 		context.font = `700 ${inside.sizePx}px ${sansFont}`;
@@ -127,7 +127,7 @@ export function paintNode(context: CanvasRenderingContext2D, node: NodeViewModel
 	} else paintIcon(context, { state, colour, x, y: middle, sizePx: r * (hasBar ? 0.92 : 1.15) });
 	if (hasBar) paintLoadBar(context, node, palette);
 	else if (!isOffline && node.utilisationRatio > loadLimitRatio) paintOverload(context, node, palette);
-	if (node.queue > 0 && r >= 8) paintQueue(context, node, palette);
+	if (node.queueLength > 0 && r >= 8) paintQueue(context, node, palette);
 	context.globalAlpha = 1;
 }
 
@@ -178,17 +178,17 @@ function paintIcon(
 }
 
 function paintLoadBar(context: CanvasRenderingContext2D, node: NodeViewModel, palette: Palette): void {
-	const { frame, filled, over, line } = loadBar(node, node.radiusPx, node.utilisationRatio);
+	const { frame, filled, overload, limitLine } = loadBar(node, node.radiusPx, node.utilisationRatio);
 	const fill = ({ left, top, right, bottom }: Box, colour: string): void => {
 		context.fillStyle = colour;
 		context.fillRect(left, top, right - left, bottom - top);
 	};
 	fill(frame, palette.surface);
 	fill(filled, palette[loadTone(node.utilisationRatio)]);
-	context.strokeStyle = over === undefined ? palette.soft : palette.bad;
-	context.lineWidth = over === undefined ? 1 : 1.8;
+	context.strokeStyle = overload === undefined ? palette.soft : palette.bad;
+	context.lineWidth = overload === undefined ? 1 : 1.8;
 	context.strokeRect(frame.left, frame.top, frame.right - frame.left, frame.bottom - frame.top);
-	if (over !== undefined) fill(over, palette.bad);
+	if (overload !== undefined) fill(overload, palette.bad);
 	// Outline the limit line, so that it is visible on any fill.
 	for (const [colour, width] of [
 		[palette.raised, 4.6],
@@ -197,8 +197,8 @@ function paintLoadBar(context: CanvasRenderingContext2D, node: NodeViewModel, pa
 		context.strokeStyle = colour;
 		context.lineWidth = width;
 		context.beginPath();
-		context.moveTo(line.x, line.top);
-		context.lineTo(line.x, line.bottom);
+		context.moveTo(limitLine.x, limitLine.top);
+		context.lineTo(limitLine.x, limitLine.bottom);
 		context.stroke();
 	}
 }
@@ -237,11 +237,11 @@ export function paintSkewTag(context: CanvasRenderingContext2D, tag: SkewTag, pa
 }
 
 /** Paints the queue length as a corner badge, legible even when labels are not. */
-function paintQueue(context: CanvasRenderingContext2D, { x, y, radiusPx: r, queue }: NodeViewModel, palette: Palette): void {
+function paintQueue(context: CanvasRenderingContext2D, { x, y, radiusPx: r, queueLength }: NodeViewModel, palette: Palette): void {
 	const sizePx = Math.max(10, Math.min(13, r * 0.44));
 	const font = `700 ${sizePx}px ${sansFont}`;
-	const text = queue > 999 ? "999+" : String(queue);
-	const width = Math.max(sizePx * 1.35, widthOf(text, font) + sizePx * 0.7);
+	const text = queueLength > 999 ? "999+" : String(queueLength);
+	const width = Math.max(sizePx * 1.35, measureTextWidth(text, font) + sizePx * 0.7);
 	const [right, middle] = [x + r + sizePx * 0.6, y - r];
 	context.fillStyle = palette.warning;
 	context.strokeStyle = palette.paper;
@@ -276,10 +276,10 @@ export function paintNodeLabel(
 	{ type, level, hasSpare }: { readonly type: LabelTypography; readonly level: LabelLevel; readonly hasSpare: boolean },
 	palette: Palette,
 ): void {
-	const lines = nodeLines(node, node.isFocused ? 3 : level, node.isFocused || hasSpare).map((line) => {
+	const lines = nodeLabelLines(node, node.isFocused ? 3 : level, node.isFocused || hasSpare).map((line) => {
 		const font = labelFont(line, type);
 		const gap = type[line.face] * runGapRatio;
-		const widths = line.runs.map(({ text }) => widthOf(text, font));
+		const widths = line.runs.map(({ text }) => measureTextWidth(text, font));
 		return { ...line, font, gap, widths, width: widths.reduce((sum, width) => sum + width, 0) + gap * (line.runs.length - 1) };
 	});
 	const width = Math.max(...lines.map((line) => line.width));

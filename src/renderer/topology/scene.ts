@@ -11,18 +11,27 @@ import { clockText } from "../../shared/drawing/time-scale.ts";
 import { notableNodes, prioritiseLabels } from "../../shared/drawing/topology/label-priority.ts";
 import { linkTexts } from "../../shared/drawing/topology/link-labels.ts";
 import { groupOutlines } from "../../shared/drawing/topology/partition-shapes.ts";
-import { skewTags, skewTagText } from "../../shared/drawing/topology/skew-tags.ts";
+import { placeSkewTags, skewTagText } from "../../shared/drawing/topology/skew-tags.ts";
 import { layOutTopology, placeLinkLabels, type TopologyLayout, type Viewport } from "../../shared/drawing/topology/topology-layout.ts";
 import { planIndexOf } from "../../shared/plan-index.ts";
 import { coneSideOfMessage } from "../../shared/projection/causal-cone.ts";
 import type { LinkView } from "../../shared/projection/snapshot.ts";
-import { monoFont, prepareCanvas, sansFont, widthOf } from "../drawing/canvas.ts";
+import { measureTextWidth, monoFont, prepareCanvas, sansFont } from "../drawing/canvas.ts";
 import type { Drawing } from "../drawing/frame-scheduler.ts";
 import type { FlightView } from "../state/contract-types.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { isPlaying, isSameFlight, type RunState, shownUs } from "../state/run-state.ts";
 import { type Palette, prefersReducedMotion, readPalette } from "../state/theme.ts";
-import { type LinkViewModel, paintBoundary, paintHeading, paintLink, paintLinkLabel, paintLinkSign, paintRegion, signPosition } from "./background-painter.ts";
+import {
+	type LinkViewModel,
+	linkIconCentre,
+	paintBoundary,
+	paintHeading,
+	paintLink,
+	paintLinkIcon,
+	paintLinkLabel,
+	paintRegion,
+} from "./background-painter.ts";
 import { nodeId, nodeRadius, topologyTextScale } from "./graph.ts";
 import { MessageSprites, paintMessageHalo } from "./message-painter.ts";
 import { appearanceKey, type NodeViewModel, paintNode, paintNodeLabel, paintSkewTag } from "./node-painter.ts";
@@ -59,7 +68,7 @@ interface Geometry extends TopologyLayout {
 const linkStateOrUp = (view: LinkView | undefined): LinkState => (view === undefined ? "up" : linkStateOf(view));
 const isShallowEqual = (a: readonly unknown[], b: readonly unknown[]): boolean => a.length === b.length && a.every((value, i) => value === b[i]);
 const measureText = (text: string, sizePx: number, isMono: boolean): number =>
-	widthOf(text, `${isMono ? 500 : 650} ${sizePx}px ${isMono ? monoFont : sansFont}`);
+	measureTextWidth(text, `${isMono ? 500 : 650} ${sizePx}px ${isMono ? monoFont : sansFont}`);
 
 export class Scene implements Drawing {
 	readonly #run: RunController;
@@ -111,7 +120,7 @@ export class Scene implements Drawing {
 		return us + Math.min(extrapolationMsMax, Math.max(0, nowMs - state.shownMs)) * 1_000 * state.paceRatio;
 	}
 
-	move(nowMs: number): boolean {
+	update(nowMs: number): boolean {
 		const { state } = this.#run;
 		const hasNewSnapshot = state.shown !== this.#lastSnapshot && isPlaying(state);
 		this.#lastSnapshot = state.shown;
@@ -126,7 +135,7 @@ export class Scene implements Drawing {
 		return hasNewSnapshot;
 	}
 
-	due(): "now" | "soon" | false {
+	repaintUrgency(): "now" | "soon" | false {
 		if (this.#version !== this.#paintedVersion) return "now";
 		const { shown, selection, picked, causality, nodeRoles } = this.#run.state;
 		const inputs = [shown, selection, picked, causality, nodeRoles, this.hovered, readPalette()];
@@ -232,11 +241,11 @@ export class Scene implements Drawing {
 					radiusPx,
 					name: view.name,
 					shape: shapeForRole(view.role),
-					state: nodeStateOf(view, { isLeader: nodeRoles.leaders.has(node), isSuspected: nodeRoles.suspectedBy.has(node) }),
-					isSuspected: nodeRoles.suspectedBy.has(node),
-					suspectedBy: nodeRoles.suspectedBy.get(node) ?? 0,
+					state: nodeStateOf(view, { isLeader: nodeRoles.leaders.has(node), isSuspected: nodeRoles.suspicionCounts.has(node) }),
+					isSuspected: nodeRoles.suspicionCounts.has(node),
+					suspicionCount: nodeRoles.suspicionCounts.get(node) ?? 0,
 					utilisationRatio: view.utilisationRatio,
-					queue: estimateQueueLength(view),
+					queueLength: estimateQueueLength(view),
 					// Drop the digits that change too fast to read.
 					clockText: isMoving ? text.slice(0, -2) : text,
 					skewUs: clock?.skewUs ?? 0,
@@ -265,8 +274,8 @@ export class Scene implements Drawing {
 		});
 		for (const link of links) paintLink(context, link, palette);
 		const texts = linkTexts(plan, shown?.view.links);
-		const iconPositions = links.flatMap((link) => signPosition(link) ?? []);
-		for (const link of links) paintLinkSign(context, link, palette);
+		const iconPositions = links.flatMap((link) => linkIconCentre(link) ?? []);
+		for (const link of links) paintLinkIcon(context, link, palette);
 		const labelPositions = placeLinkLabels(geometry, texts, iconPositions, linkLabelPx, measureText);
 		const linkLabels = labelPositions.flatMap((at, link) =>
 			at === undefined ? [] : [{ ...at, text: texts[link] ?? "", state: linkStateOrUp(shown?.view.links[link]) }],
@@ -310,8 +319,8 @@ export class Scene implements Drawing {
 		const skews = nodes.map((model, node) =>
 			skewTagText({ ...model, name: texts[node] ?? model.name }, model.isFocused ? 3 : (levels[node] ?? 0), hasRoomForExtraLine(model, node)),
 		);
-		const nodesWithQueue = new Set(nodes.flatMap(({ queue }, node) => (queue > 0 ? [node] : [])));
-		for (const tag of skewTags(geometry, skews, nodesWithQueue, measureText, this.#overlayBoxes))
+		const nodesWithQueue = new Set(nodes.flatMap(({ queueLength }, node) => (queueLength > 0 ? [node] : [])));
+		for (const tag of placeSkewTags(geometry, skews, nodesWithQueue, measureText, this.#overlayBoxes))
 			paintSkewTag(context, tag, palette, nodes[tag.node]?.highlight === "dim");
 		// Paint selected and hovered labels last, on top of whatever they overlap.
 		for (const isTopPass of [false, true])

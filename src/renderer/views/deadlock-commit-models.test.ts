@@ -3,8 +3,8 @@ import { describe, expect, test } from "vitest";
 import { factTableBuilder } from "../../../test/support/fact-table.ts";
 import { transactionBegun, transactionDecided, transactionDone, transactionPrecommitted, transactionVoted } from "../../os/commit/fact-names.ts";
 import { deadlockFound, resourceHeld, resourceWanted } from "../../os/deadlock/fact-names.ts";
-import { commitFacts, commitSummary, readCommit } from "./commit/model.ts";
-import { deadlockFacts, detectedCycles, findCycles, waitersOf } from "./deadlock/model.ts";
+import { commitFacts, readCommit, summariseCommit } from "./commit/model.ts";
+import { deadlockFacts, findCycles, readDeadlockMembers, readDetectedCycles } from "./deadlock/model.ts";
 
 describe("deadlock", () => {
 	const propsFor = factTableBuilder({ a: ["deadlock"], b: ["deadlock"], c: ["deadlock"], d: ["deadlock"] });
@@ -20,7 +20,7 @@ describe("deadlock", () => {
 			["c", resourceWanted, { member: 2, resource: 0 }],
 			["d", resourceWanted, { member: 3, resource: 3 }],
 		]);
-		expect(waitersOf(props).map(({ waitsFor, holds, isInCycle }) => [waitsFor, holds, isInCycle])).toEqual([
+		expect(readDeadlockMembers(props).map(({ waitsFor, heldResources, isInCycle }) => [waitsFor, heldResources, isInCycle])).toEqual([
 			[1, [1], true],
 			[0, [0], true],
 			[1, [2], false],
@@ -29,13 +29,13 @@ describe("deadlock", () => {
 	});
 
 	test("a lock granted to a member that has not yet received the grant is not an edge", () => {
-		const [a] = waitersOf(
+		const [a] = readDeadlockMembers(
 			propsFor([
 				["b", resourceHeld, held(1, 0)],
 				["a", resourceWanted, { member: 0, resource: 1 }],
 			]),
 		);
-		expect(a).toMatchObject({ wants: 1, waitsFor: null, isInCycle: false });
+		expect(a).toMatchObject({ requestedResource: 1, waitsFor: null, isInCycle: false });
 	});
 
 	test("finds each cycle once, regardless of the starting node", () => {
@@ -50,13 +50,13 @@ describe("deadlock", () => {
 	});
 
 	test("lists the latest detection first and counts all detections", () => {
-		const { cycles, count } = detectedCycles(
+		const { cycles, count } = readDetectedCycles(
 			propsFor([
 				["d", deadlockFound, { member: 3, length: 3, hops: 3, expected: 3, count: 4 }, 10],
 				["b", deadlockFound, { member: 1, length: 2, hops: 2, expected: 2, count: 1 }, 20],
 			]),
 		);
-		expect([cycles.map(({ by, length }) => [by, length]), count]).toEqual([
+		expect([cycles.map(({ detectedBy, length }) => [detectedBy, length]), count]).toEqual([
 			[
 				["b", 2],
 				["d", 3],
@@ -88,7 +88,7 @@ describe("commit", () => {
 			[2, ["asking", "abort", "commit"]],
 			[1, ["asking", "votedYes", "precommitted"]],
 		]);
-		expect(transactions[0]).toMatchObject({ isTorn: true, messages: 8 });
+		expect(transactions[0]).toMatchObject({ violatesAtomicity: true, messageCount: 8 });
 	});
 
 	test("in-doubt members are blocked only while the coordinator is down", () => {
@@ -99,7 +99,7 @@ describe("commit", () => {
 			[850, false],
 		]);
 		const down = readCommit({ ...propsFor(facts, { down: ["boss"] }), atUs: 1_000 });
-		expect(commitSummary(down)).toEqual({ blocked: 2, blockedUs: 900, torn: [2], committed: 1, aborted: 1 });
+		expect(summariseCommit(down)).toEqual({ blockedCount: 2, blockedUs: 900, nonAtomic: [2], committed: 1, aborted: 1 });
 	});
 });
 
@@ -107,7 +107,7 @@ test("malformed fact values are ignored without throwing", () => {
 	const propsFor = factTableBuilder({ a: ["deadlock", "commit"] });
 	for (const value of [null, "x", [1], { holder: 7, resource: 9, transaction: "?", outcome: 3 }]) {
 		const props = propsFor([...deadlockFacts, ...commitFacts].map((name) => ["a", name, value] as const));
-		expect(waitersOf(props)[0]).toMatchObject({ wants: null, isInCycle: false });
+		expect(readDeadlockMembers(props)[0]).toMatchObject({ requestedResource: null, isInCycle: false });
 		expect(readCommit(props).transactions).toEqual([]);
 	}
 });

@@ -2,8 +2,8 @@
 import { describe, expect, test } from "vitest";
 import { factTableBuilder } from "../../../test/support/fact-table.ts";
 import { electionSettled, electionWon, leaderFollowed } from "../../os/elections/fact-names.ts";
-import { electionFacts, electorsOf, leadersOf, roundsOf } from "./elections/model.ts";
-import { contendersOf, costOf, mutexFacts, queueOf, shortName } from "./mutual-exclusion/model.ts";
+import { countFollowers, electionFacts, readElectionMembers, readRounds } from "./elections/model.ts";
+import { computeMessageCost, mutexFacts, readContenders, shortName, waitingQueue } from "./mutual-exclusion/model.ts";
 
 describe("elections", () => {
 	const propsFor = factTableBuilder({ a: ["elections"], b: ["elections"], c: ["elections"] });
@@ -19,18 +19,18 @@ describe("elections", () => {
 	] as const;
 
 	test("each member shows its latest leader, and a crashed member shows none", () => {
-		expect(electorsOf(propsFor(facts)).map(({ leader, isElecting, isLeader }) => [leader, isElecting, isLeader])).toEqual([
+		expect(readElectionMembers(propsFor(facts)).map(({ leader, isElecting, isLeader }) => [leader, isElecting, isLeader])).toEqual([
 			["c", false, false],
 			["", true, false],
 			["c", false, true],
 		]);
-		const electors = electorsOf(propsFor(facts, { down: ["c"] }));
-		expect(electors[2]).toMatchObject({ leader: "", isLeader: false, index: -1 });
-		expect(leadersOf(electors)).toEqual([{ name: "c", followers: 1 }]);
+		const electors = readElectionMembers(propsFor(facts, { down: ["c"] }));
+		expect(electors[2]).toMatchObject({ leader: "", isLeader: false, eventIndex: -1 });
+		expect(countFollowers(electors)).toEqual([{ name: "c", followers: 1 }]);
 	});
 
 	test("a round sums the messages of all members and can have two winners", () => {
-		expect(roundsOf(propsFor(facts)).map(({ round, messages, winners }) => [round, messages, winners])).toEqual([
+		expect(readRounds(propsFor(facts)).map(({ round, messageCount, winners }) => [round, messageCount, winners])).toEqual([
 			[2, 5, ["a", "b"]],
 			[1, 5, ["c"]],
 		]);
@@ -45,7 +45,7 @@ test("two members that claim victory both count, even if the others report only 
 		["b", electionWon, 1],
 		["b", electionSettled, settled],
 	] as const;
-	expect(roundsOf(propsFor(won))[0]?.winners).toEqual(["a", "b"]);
+	expect(readRounds(propsFor(won))[0]?.winners).toEqual(["a", "b"]);
 });
 
 describe("mutual exclusion", () => {
@@ -65,7 +65,7 @@ describe("mutual exclusion", () => {
 	] as const;
 
 	test("a member's state follows its latest fact", () => {
-		expect(contendersOf(propsFor(facts)).map(({ state, sinceUs, asks }) => [state, sinceUs, asks.length])).toEqual([
+		expect(readContenders(propsFor(facts)).map(({ state, sinceUs, voters }) => [state, sinceUs, voters.length])).toEqual([
 			["waiting", 200, 2],
 			["inside", 430, 2],
 			["waiting", 410, 2],
@@ -73,8 +73,8 @@ describe("mutual exclusion", () => {
 	});
 
 	test("the queue is ordered by waiting time and excludes crashed members", () => {
-		expect(queueOf(contendersOf(propsFor(facts))).map(({ name }) => name)).toEqual(["a", "c"]);
-		expect(queueOf(contendersOf(propsFor(facts, { down: ["a"] }))).map(({ name }) => name)).toEqual(["c"]);
+		expect(waitingQueue(readContenders(propsFor(facts))).map(({ name }) => name)).toEqual(["a", "c"]);
+		expect(waitingQueue(readContenders(propsFor(facts, { down: ["a"] }))).map(({ name }) => name)).toEqual(["c"]);
 	});
 
 	test("shows consents for the current request only", () => {
@@ -90,11 +90,11 @@ describe("mutual exclusion", () => {
 			["a", "mutex.consent", reply("d", "given", 2), 230],
 			["b", "mutex.consent", reply("e", "given", 2), 240],
 		]);
-		expect(contendersOf(props)[0]?.asks).toEqual([
-			{ name: "b", consent: "asked-back", index: 4 },
-			{ name: "c", consent: "none", index: 5 },
-			{ name: "d", consent: "given", index: 6 },
-			{ name: "e", consent: "none", index: -1 },
+		expect(readContenders(props)[0]?.voters).toEqual([
+			{ name: "b", consent: "asked-back", eventIndex: 4 },
+			{ name: "c", consent: "none", eventIndex: 5 },
+			{ name: "d", consent: "given", eventIndex: 6 },
+			{ name: "e", consent: "none", eventIndex: -1 },
 		]);
 	});
 
@@ -106,8 +106,13 @@ describe("mutual exclusion", () => {
 
 	test("the cost of an entry is the mean over all members", () => {
 		const props = propsFor(facts);
-		expect(costOf(props, contendersOf(props))).toMatchObject({ algorithm: "ricart-agrawala", entries: 4, meanMessages: 5, expected: [4, 4] });
-		expect(costOf(propsFor([]), [])).toMatchObject({ meanMessages: null, expected: null });
+		expect(computeMessageCost(props, readContenders(props))).toMatchObject({
+			algorithm: "ricart-agrawala",
+			entryCount: 4,
+			meanMessages: 5,
+			expectedMessages: [4, 4],
+		});
+		expect(computeMessageCost(propsFor([]), [])).toMatchObject({ meanMessages: null, expectedMessages: null });
 	});
 });
 
@@ -115,8 +120,8 @@ test("malformed fact values are ignored without throwing", () => {
 	const propsFor = factTableBuilder({ a: ["elections", "mutual-exclusion"] });
 	for (const value of [null, "x", [1], { round: "?", leader: 3, asks: [4], most: "x" }]) {
 		const props = propsFor([...electionFacts, ...mutexFacts].map((name) => ["a", name, value] as const));
-		expect(electorsOf(props)).toHaveLength(1);
-		expect(roundsOf(props)[0]?.winners).toEqual([]);
-		expect(costOf(props, contendersOf(props)).meanMessages).toBeNull();
+		expect(readElectionMembers(props)).toHaveLength(1);
+		expect(readRounds(props)[0]?.winners).toEqual([]);
+		expect(computeMessageCost(props, readContenders(props)).meanMessages).toBeNull();
 	}
 });

@@ -14,7 +14,7 @@ export const viewsByName: ReadonlyMap<string, ServiceView> = new Map(
 const allViews = [...viewsByName.values()];
 
 /** The views for services that run on at least one node of the plan. */
-export function viewsOf(plan: Plan, views: readonly ServiceView[] = allViews): readonly ServiceView[] {
+export function viewsForPlan(plan: Plan, views: readonly ServiceView[] = allViews): readonly ServiceView[] {
 	const usedServices = new Set(plan.nodes.flatMap(({ services }) => services.map(({ service }) => service)));
 	return views.filter(({ services }) => services.some((service) => usedServices.has(service)));
 }

@@ -36,7 +36,7 @@ export interface DrawingProps {
 	/** Name patterns of the nodes to omit. */
 	readonly hide: readonly string[];
 	/** Whether the student can select and act on elements. */
-	readonly isActive: boolean;
+	readonly isInteractive: boolean;
 	/** Whether the lesson step is waiting for the student's commands. */
 	readonly acceptsCommands: boolean;
 	/** Submits commands in palette syntax as one turn of the student. */
@@ -51,7 +51,7 @@ export interface Caption {
 
 export interface Captions {
 	/** Keyed by node index. */
-	readonly lines: ReadonlyMap<number, Caption>;
+	readonly byNode: ReadonlyMap<number, Caption>;
 	/** Nodes that consider themselves leader, drawn with a crown. Defaults to the run's known leaders. */
 	readonly leaders?: ReadonlySet<number>;
 	/** Nodes drawn dimmed, e.g. because a rumour has not reached them. */

@@ -2,9 +2,9 @@
 import type { ActionLog, AnswerInput } from "../lesson/action-log.ts";
 import { deriveProgress } from "../lesson/engine.ts";
 import { lessonLimits } from "../lesson/lesson.ts";
-import { type BlockWork, foldLog, untouched } from "../lesson/lesson-work.ts";
+import { type BlockWork, emptyBlockWork, foldLog } from "../lesson/lesson-work.ts";
 import type { BlockProgress, LessonCase } from "../lesson/progress.ts";
-import { filledText, leadsTo, type RunPoint, type Simulated } from "../lesson/simulation.ts";
+import { canContinueTo, filledText, type RunPoint, type Simulated } from "../lesson/simulation.ts";
 import { type MarkedBlock, questionsOf } from "./questions.ts";
 
 export interface LoggedLesson extends Pick<LessonCase, "lesson" | "seed"> {
@@ -39,17 +39,17 @@ export function* deriveAnswers({ lesson, seed, log }: LoggedLesson): Simulated<r
 		const progress = blocks.find(({ key }) => key === question.id);
 		if (progress === undefined) return { question, input: null, before: null, point: null, verdict: null, warning: null };
 		const { before, after, verdict, warning } = progress;
-		const input = extractInput(progress, work.blocks.get(question.id) ?? untouched);
+		const input = extractInput(progress, work.blocks.get(question.id) ?? emptyBlockWork);
 		const point = question.kind === "task" || question.kind === "try" ? after : before;
 		return { question, input, before, point: warning === "runMissing" ? null : point, verdict, warning };
 	});
 }
 
 /** The smallest set of run points whose runs pass through the run points of all given answers. */
-export function runsOf(answers: readonly StudentAnswer[]): readonly RunPoint[] {
+export function coveringRuns(answers: readonly StudentAnswer[]): readonly RunPoint[] {
 	let runs: readonly RunPoint[] = [];
 	for (const { point, input } of answers)
-		if (point !== null && input !== null && !runs.some((run) => leadsTo(point, run))) runs = [...runs.filter((run) => !leadsTo(run, point)), point];
+		if (point !== null && input !== null && !runs.some((run) => canContinueTo(point, run))) runs = [...runs.filter((run) => !canContinueTo(run, point)), point];
 	return runs;
 }
 
@@ -62,7 +62,7 @@ export function answerText({ question, input }: Pick<StudentAnswer, "question" |
 }
 
 /** The question and the answer with the values that the student saw. */
-export function* readableAnswer(answer: StudentAnswer): Simulated<{ readonly question: string; readonly answer: string }> {
+export function* renderQuestionAndAnswer(answer: StudentAnswer): Simulated<{ readonly question: string; readonly answer: string }> {
 	const { question, before } = answer;
 	const text = answerText(answer);
 	return {

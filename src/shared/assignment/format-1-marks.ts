@@ -20,7 +20,7 @@ export interface Format1Answer {
 	readonly point: RunPoint | null;
 }
 
-export function* withFormat1Rules(mark: QuestionMark, { question, typed, point }: Format1Answer): Simulated<QuestionMark> {
+export function* applyFormat1Rules(mark: QuestionMark, { question, typed, point }: Format1Answer): Simulated<QuestionMark> {
 	// No answer gives no points. Otherwise the lesson engine would credit a task whose goal was already met when it started.
 	if (typed === undefined) return { ...mark, answer: "", state: "none", points: 0 };
 	if (question.kind === "try") return { ...mark, answer: typed };

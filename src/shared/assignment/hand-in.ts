@@ -2,10 +2,10 @@
 import { type Infer, list, text, timeUs, z } from "../contract/schema.ts";
 import { actionLog } from "../lesson/action-log.ts";
 import { lessonLimits } from "../lesson/lesson.ts";
-import type { FieldName } from "../session.ts";
+import type { SessionFieldKey } from "../session.ts";
 import { assignmentId, assignmentLimits } from "./assignment.ts";
 
-export const handInField: FieldName = { subject: "session", of: 0, name: "handIn" };
+export const handInField: SessionFieldKey = { subject: "session", of: 0, name: "handIn" };
 
 export const studentSchema = z.strictObject({ name: z.string().min(1).max(200), number: text(60) });
 

@@ -56,7 +56,7 @@ export interface Total {
 	readonly toMark: number;
 }
 
-export function totalOf({ isMarked, questions }: Pick<MarkedHandIn, "isMarked" | "questions">): Total {
+export function computeTotal({ isMarked, questions }: Pick<MarkedHandIn, "isMarked" | "questions">): Total {
 	// Rounded, because 0.1 + 0.2 is not 0.3 in binary.
 	const sum = (numbers: readonly number[]): number => Number(numbers.reduce((total, number) => total + number, 0).toFixed(6));
 	return {

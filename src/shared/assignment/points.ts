@@ -1,9 +1,9 @@
 /** Computes the points for one answer. Free-text answers are left to the teacher. Pure. */
 import type { AnswerInput } from "../lesson/action-log.ts";
-import { expectedNumber, judge, type Verdict } from "../lesson/marking.ts";
+import { checkAnswer, expectedNumber, type Verdict } from "../lesson/marking.ts";
 import { filledText, type RunPoint, type Simulated } from "../lesson/simulation.ts";
-import { numberText } from "../lesson/typed-number.ts";
-import { answerText, readableAnswer, type StudentAnswer } from "./answers.ts";
+import { formatNumberWithUnit } from "../lesson/typed-number.ts";
+import { answerText, renderQuestionAndAnswer, type StudentAnswer } from "./answers.ts";
 import type { MarkedBlock } from "./questions.ts";
 
 export const markStates = ["right", "partly", "wrong", "none", "toMark"] as const;
@@ -50,7 +50,7 @@ function* computeCredit(
 		}
 		case "number":
 		case "select":
-			return verdictToCredit(yield* judge(question, answer, point));
+			return verdictToCredit(yield* checkAnswer(question, answer, point));
 		case "order": {
 			const items = displayedQuestion.kind === "order" ? answer.chosen.map((item) => displayedQuestion.items[item]) : [];
 			const { items: correctOrder } = question;
@@ -76,7 +76,7 @@ function* expectedText(question: MarkedBlock, point: RunPoint | null): Simulated
 			return question.options.flatMap(({ text, isRight }) => (isRight ? [text] : [])).join("\n\n");
 		case "number": {
 			const expected = yield* expectedNumber(question, point);
-			return expected === null ? "…" : numberText(expected);
+			return expected === null ? "…" : formatNumberWithUnit(expected);
 		}
 		case "order":
 			return answerText({ question, input: { chosen: [...question.items.keys()], text: "" } });
@@ -92,11 +92,15 @@ function* expectedText(question: MarkedBlock, point: RunPoint | null): Simulated
 }
 
 /** @param question from the key, with its answers */
-export function* markOf(question: MarkedBlock, studentAnswer: StudentAnswer, pointsMax: number): Simulated<Omit<QuestionMark, "lesson" | "run" | "branch">> {
+export function* markAnswer(
+	question: MarkedBlock,
+	studentAnswer: StudentAnswer,
+	pointsMax: number,
+): Simulated<Omit<QuestionMark, "lesson" | "run" | "branch">> {
 	const { input, point, before } = studentAnswer;
 	const credit = input === null ? 0 : yield* computeCredit(question, studentAnswer, input);
 	const state: MarkState = input === null ? "none" : credit === undefined ? "toMark" : credit === 1 ? "right" : credit === 0 ? "wrong" : "partly";
-	const rendered = yield* readableAnswer(studentAnswer);
+	const rendered = yield* renderQuestionAndAnswer(studentAnswer);
 	const criteria: string[] = [];
 	for (const criterion of question.kind === "write" ? question.criteria : []) criteria.push(yield* filledText(criterion, before));
 	return {

@@ -14,7 +14,7 @@ export function questionsOf({ steps }: Pick<Lesson, "steps">): readonly MarkedBl
 }
 
 /** `load-balancer/spare` */
-export const questionName = (lesson: string, question: string): string => `${lesson}/${question}`;
+export const qualifiedQuestionId = (lesson: string, question: string): string => `${lesson}/${question}`;
 
 /**
  * Reduces a lesson to the given questions. Text and runs up to the last of them stay, and so do `task` and `try` blocks, because

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { Lesson } from "../lesson/lesson.ts";
 import type { Assignment } from "./assignment.ts";
 import { handInFileName } from "./hand-in.ts";
-import { casesOf, identityOf } from "./student.ts";
+import { assignCases, identityOf } from "./student.ts";
 
 const lesson = { id: "one-link", steps: [] } as unknown as Lesson;
 const assignment = (id: string): Assignment => ({
@@ -13,7 +13,7 @@ const assignment = (id: string): Assignment => ({
 	quorate: "0",
 	parts: [{ cases: [{ lesson, seeds: Array.from({ length: 50 }, (_, index) => index + 1) }] }],
 });
-const seedOf = (name: string, number = "", id = "a"): number => casesOf(assignment(id), { name, number })[0]?.seed ?? 0;
+const seedOf = (name: string, number = "", id = "a"): number => assignCases(assignment(id), { name, number })[0]?.seed ?? 0;
 
 test("a student gets the same seed on every computer, however the name is typed", () => {
 	expect(seedOf("Ada Lovelace")).toBe(seedOf(" ada  LOVELACE "));

@@ -4,7 +4,7 @@
  */
 
 import type { Lesson } from "../lesson/lesson.ts";
-import { hashOf } from "../lesson/shuffle.ts";
+import { stableHash } from "../lesson/shuffle.ts";
 import type { Assignment } from "./assignment.ts";
 
 export interface Student {
@@ -33,10 +33,10 @@ export interface AssignedCase {
 }
 
 /** The student's case and seed for each part of the assignment. */
-export function casesOf({ id, parts }: Assignment, student: Student): readonly AssignedCase[] {
+export function assignCases({ id, parts }: Assignment, student: Student): readonly AssignedCase[] {
 	const identity = identityOf(student);
 	return parts.map(({ cases }) => {
 		const candidates = cases.flatMap(({ lesson, seeds }, index) => seeds.map((seed) => ({ index, lesson, seed })));
-		return candidates[hashOf(`${id}\n${cases[0]?.lesson.id}\n${identity}`) % candidates.length] as AssignedCase;
+		return candidates[stableHash(`${id}\n${cases[0]?.lesson.id}\n${identity}`) % candidates.length] as AssignedCase;
 	});
 }

@@ -28,7 +28,7 @@ import { tryParseDurationUs } from "../units.ts";
 import {
 	type Check,
 	type FactFilter,
-	type FieldTest,
+	type FieldCondition,
 	type NameFilter,
 	type NodeFilter,
 	type Operator,
@@ -58,7 +58,7 @@ const windowStepUs = 100;
 const windowUsMax = 3_600_000_000;
 
 function takeName(cursor: Cursor, plan: Plan, expected: string): NameFilter {
-	const token = cursor.word(expected, plan.names);
+	const token = cursor.expectWord(expected, plan.names);
 	const name = plan.names.indexOf(token.text);
 	if (name < 0) cursor.fail(token, expected, plan.names);
 	return name;
@@ -92,7 +92,7 @@ function takeOptionalSpan(cursor: Cursor, plan: Plan): { readonly name: NameFilt
 }
 
 function takeEventKind(cursor: Cursor): EventKind {
-	const token = cursor.word("a kind of event", eventKinds);
+	const token = cursor.expectWord("a kind of event", eventKinds);
 	const kind = eventKinds.find((candidate) => candidate === token.text);
 	if (kind === undefined) cursor.fail(token, "a kind of event", eventKinds);
 	return kind;
@@ -115,12 +115,12 @@ const countRule = (event: EventKind, usage: string): SubjectRule => ({
 
 /** `[of NODES] [with FIELD] [with FIELD=VALUE]`, in any order. */
 function takeFactFilter(cursor: Cursor, plan: Plan, name: NameFilter): FactFilter {
-	const fields: FieldTest[] = [];
+	const fields: FieldCondition[] = [];
 	let nodes: NodeFilter = null;
 	for (;;) {
 		if (cursor.takeWord("with")) {
 			const field = takeField(cursor);
-			const value = cursor.takeWord("=") ? (cursor.take("text") ?? cursor.word("a value such as active")).text : null;
+			const value = cursor.takeWord("=") ? (cursor.take("text") ?? cursor.expectWord("a value such as active")).text : null;
 			fields.push({ field, value });
 		} else if (nodes === null && cursor.takeWord("of")) nodes = takeNodes(cursor, plan);
 		else return { name, nodes, fields };
@@ -128,7 +128,7 @@ function takeFactFilter(cursor: Cursor, plan: Plan, name: NameFilter): FactFilte
 }
 
 function takeField(cursor: Cursor): string {
-	return cursor.word("a field of the fact, such as role").text;
+	return cursor.expectWord("a field of the fact, such as role").text;
 }
 
 const takeFactName = (cursor: Cursor, plan: Plan): NameFilter => takeName(cursor, plan, "the name of a fact");
@@ -182,7 +182,7 @@ const subjects: { readonly [word: string]: SubjectRule } = {
 		parse(cursor: Cursor, plan: Plan): ParsedSubject {
 			const route = takeRoute(cursor, plan);
 			if (!cursor.takeWord("because")) return { subject: { kind: "dropped", ...route, reason: null }, unit: "count" };
-			const token = cursor.word("the reason for a lost message", dropReasons);
+			const token = cursor.expectWord("the reason for a lost message", dropReasons);
 			const reason = dropReasons.find((candidate) => candidate === token.text);
 			if (reason === undefined) cursor.fail(token, "the reason for a lost message", dropReasons);
 			return { subject: { kind: "dropped", ...route, reason }, unit: "count" };
@@ -267,7 +267,7 @@ function takeComparison(cursor: Cursor, unit: Unit): { readonly operator: Operat
 	if (operatorToken.kind !== "compare" || operator === undefined) cursor.fail(operatorToken, `a comparison (${operators.join(", ")})`);
 	cursor.next();
 	const { expected, read } = valueParsers[unit];
-	const token = cursor.word(expected);
+	const token = cursor.expectWord(expected);
 	const value = read(token.text);
 	if (value === undefined) cursor.fail(token, expected);
 	return { operator, value };
@@ -275,7 +275,7 @@ function takeComparison(cursor: Cursor, unit: Unit): { readonly operator: Operat
 
 function takeOverClause(cursor: Cursor, subject: Subject): Subject {
 	if (subject.kind !== "utilisation" || !cursor.takeWord("over")) return subject;
-	const token = cursor.word("a duration such as 1s");
+	const token = cursor.expectWord("a duration such as 1s");
 	const overUs = tryParseDurationUs(token.text);
 	const isValid = overUs !== undefined && overUs >= windowStepUs && overUs <= windowUsMax && overUs % windowStepUs === 0;
 	if (!isValid) cursor.fail(token, "a duration from 100us to 1h, in whole steps of 100us");
@@ -283,7 +283,7 @@ function takeOverClause(cursor: Cursor, subject: Subject): Subject {
 }
 
 function takeExpression(cursor: Cursor, plan: Plan, readComparison: (unit: Unit) => ValueExpression["comparison"]): ValueExpression {
-	const token = cursor.word("the value to check", checkSubjects);
+	const token = cursor.expectWord("the value to check", checkSubjects);
 	const rule = findSubjectRule(token.text);
 	if (rule === undefined) cursor.fail(token, "the value to check", checkSubjects);
 	cursor.usage = rule.usage;
@@ -295,7 +295,7 @@ function takeExpression(cursor: Cursor, plan: Plan, readComparison: (unit: Unit)
 	const when = subject.kind === "invariant" ? wholeRun : takeInterval(cursor, plan);
 	const countsEvents = parsed.unit === "count" && subject.kind !== "nodes";
 	if (when.isLastOnly && !countsEvents) cursor.failAt(intervalOffset, "after last needs a count of events, such as errors or facts");
-	cursor.end();
+	cursor.expectEnd();
 	return { subject, unit: parsed.unit, when, comparison };
 }
 

@@ -26,7 +26,7 @@ export function takeNodes(cursor: Cursor, plan: Plan): readonly number[] {
 	const expected = "a node, a pattern such as web-*, a @region or a role such as role:web";
 	const nodes = new Set<number>();
 	do {
-		const token = cursor.word(expected, planIndexOf(plan).nodeNames);
+		const token = cursor.expectWord(expected, planIndexOf(plan).nodeNames);
 		const selected = selectNodes(plan, token.text);
 		if (selected.length === 0) cursor.fail(token, expected, candidatesFor(plan, token.text));
 		for (const node of selected) nodes.add(node);
@@ -51,6 +51,6 @@ export function takeNodesAfter(cursor: Cursor, plan: Plan, keyword: string): Nod
 export function parseNodes(text: string, plan: Plan): readonly number[] {
 	const cursor = new Cursor(text, "check-invalid");
 	const nodes = takeNodes(cursor, plan);
-	cursor.end();
+	cursor.expectEnd();
 	return nodes;
 }

@@ -11,7 +11,7 @@ function takeOffset(cursor: Cursor): number {
 	if (token.kind !== "word" || !/^[+-]/.test(token.text)) return 0;
 	cursor.next();
 	if (token.text.startsWith("-")) cursor.fail(token, "+ and a duration; a time before an event is not possible");
-	const text = token.text === "+" ? cursor.word("a duration such as 600ms").text : token.text;
+	const text = token.text === "+" ? cursor.expectWord("a duration such as 600ms").text : token.text;
 	const us = tryParseDurationUs(text);
 	if (us === undefined || us < 0) cursor.fail(token, "+ and a duration such as + 600ms");
 	return us;
@@ -20,7 +20,7 @@ function takeOffset(cursor: Cursor): number {
 function takeTimePoint(cursor: Cursor, plan: Plan): TimePoint {
 	const keywords = Object.keys(anchorEvents) as readonly AnchorKeyword[];
 	const expected = "a time such as 6s, end, or crash web-3 + 600ms";
-	const token = cursor.word(expected);
+	const token = cursor.expectWord(expected);
 	if (token.text === "end") return { kind: "end" };
 	const us = tryParseDurationUs(token.text);
 	if (us !== undefined) {

@@ -9,7 +9,7 @@ export type NodeFilter = readonly number[] | null;
 export type NameFilter = number;
 
 /** A condition on a field of a fact's value. `field` may be a path such as `was.order`. */
-export interface FieldTest {
+export interface FieldCondition {
 	readonly field: string;
 	/** Compared as text. Null matches any value except null, false, 0 or empty. */
 	readonly value: string | null;
@@ -19,7 +19,7 @@ export interface FieldTest {
 export interface FactFilter {
 	readonly name: NameFilter;
 	readonly nodes: NodeFilter;
-	readonly fields: readonly FieldTest[];
+	readonly fields: readonly FieldCondition[];
 }
 
 export type Subject =

@@ -1,9 +1,9 @@
 /** Matches the value of a fact against the field conditions of a check. Pure. */
 import type { PlainValue } from "../codec.ts";
-import type { FieldTest } from "./check.ts";
+import type { FieldCondition } from "./check.ts";
 
 /** Looks up a dotted path such as `role` or `was.order`. Returns undefined if it does not exist. */
-export function fieldOf(value: PlainValue, path: string): PlainValue | undefined {
+export function getFieldByPath(value: PlainValue, path: string): PlainValue | undefined {
 	let current: PlainValue | undefined = value;
 	for (const name of path.split(".")) {
 		if (typeof current !== "object" || current === null || current instanceof Uint8Array || !Object.hasOwn(current, name)) return undefined;
@@ -12,9 +12,9 @@ export function fieldOf(value: PlainValue, path: string): PlainValue | undefined
 	return current;
 }
 
-export function matchesFields(value: PlainValue, fields: readonly FieldTest[]): boolean {
+export function matchesFields(value: PlainValue, fields: readonly FieldCondition[]): boolean {
 	return fields.every(({ field, value: expected }) => {
-		const actual = fieldOf(value, field);
+		const actual = getFieldByPath(value, field);
 		return expected === null ? isSet(actual) : actual !== undefined && String(actual) === expected;
 	});
 }

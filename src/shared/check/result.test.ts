@@ -1,12 +1,12 @@
 import { describe, expect, test } from "vitest";
-import { checkStatusOf, differingResults, storedResultOf } from "./result.ts";
+import { checkStatusOf, differingResults, readStoredResult } from "./result.ts";
 
 describe("check results", () => {
 	test("are derived from ok in older sessions", () => {
-		expect(storedResultOf({ ok: true }, true)).toBe("passed");
-		expect(storedResultOf({ ok: false }, true)).toBe("failed");
-		expect(storedResultOf({ ok: false, final: false }, false)).toBe("undecided");
-		expect(storedResultOf({ ok: false, result: "undecided" }, true)).toBe("undecided");
+		expect(readStoredResult({ ok: true }, true)).toBe("passed");
+		expect(readStoredResult({ ok: false }, true)).toBe("failed");
+		expect(readStoredResult({ ok: false, final: false }, false)).toBe("undecided");
+		expect(readStoredResult({ ok: false, result: "undecided" }, true)).toBe("undecided");
 	});
 
 	test("are final at the end of the run, or when they can no longer change", () => {

@@ -21,7 +21,7 @@ export interface StoredResult {
 }
 
 /** Reads a stored result, falling back to `ok` for older sessions. */
-export function storedResultOf({ ok, result, final }: StoredResult, hasRunEnded: boolean): CheckResult {
+export function readStoredResult({ ok, result, final }: StoredResult, hasRunEnded: boolean): CheckResult {
 	const parsed = checkResults.find((candidate) => candidate === result);
 	if (parsed !== undefined) return parsed;
 	if (ok) return "passed";
@@ -40,7 +40,7 @@ export function differingResults(
 	const differing = recorded.flatMap((stored) => {
 		const result = rerunById.get(stored.id);
 		const isLegacy = stored.result === undefined;
-		const isSame = result === storedResultOf(stored, true) || (isLegacy && result === "undecided");
+		const isSame = result === readStoredResult(stored, true) || (isLegacy && result === "undecided");
 		return isSame ? [] : [stored.id];
 	});
 	const knownIds = new Set([...recorded.map(({ id }) => id), programErrorsCheck.id]);

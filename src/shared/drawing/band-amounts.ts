@@ -17,7 +17,7 @@ function percentText(ratio: number): string {
 	return `${Math.round(ratio * 1_000) / 10}%`;
 }
 
-export function linkPropertyOf(name: unknown): LinkProperty | undefined {
+export function parseLinkProperty(name: unknown): LinkProperty | undefined {
 	return linkProperties.find((property) => property === name);
 }
 

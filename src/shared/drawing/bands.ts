@@ -8,7 +8,7 @@ import type { DecodedEvent } from "../event-record.ts";
 import type { EventKind } from "../event-schema.ts";
 import type { Plan } from "../plan.ts";
 import { decodeOrNull } from "../projection/preview.ts";
-import { changeText, driftText, factorText, isPlannedValue, linkPropertyOf } from "./band-amounts.ts";
+import { changeText, driftText, factorText, isPlannedValue, parseLinkProperty } from "./band-amounts.ts";
 
 export const bandKinds = ["down", "paused", "slow", "drift", "partition", "cut", "clogged", "changed"] as const;
 export type BandKind = (typeof bandKinds)[number];
@@ -142,7 +142,7 @@ export class BandFold {
 		if (plannedLink === undefined) return;
 		const change =
 			kind === "linkChanged" ? (decodeOrNull(body) as { readonly property?: unknown; readonly value?: unknown; readonly restored?: unknown } | null) : null;
-		const property = linkPropertyOf(change?.property);
+		const property = parseLinkProperty(change?.property);
 		if (kind === "linkChanged" && property === undefined) return;
 		const slot = property === undefined ? `connectivity ${link}` : `${property} ${link}`;
 		const states = this.#linkStates.get(slot) ?? { forward: "", backward: "" };

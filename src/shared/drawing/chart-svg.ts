@@ -1,7 +1,7 @@
 /** Renders a time series chart as inline SVG. Lines are distinguished by dash pattern and label as well as by colour. Pure. */
 import type { DrawingColour, DrawingPalette } from "./palette.ts";
 import { clipText, element, svgDocument, svgNumber, svgText } from "./svg.ts";
-import { ticksOf, xOf } from "./time-scale.ts";
+import { computeTicks, xOf } from "./time-scale.ts";
 
 export interface ChartLine {
 	readonly name: string;
@@ -52,7 +52,7 @@ export function chartSvg({ id, title, description, fromUs, toUs, lines, valueMin
 			svgText(valueText(axisMax * ratio), { x: marginLeft - 8, y: y + 4, size: 11.5, anchor: "end", fill: palette.soft })
 		);
 	});
-	const ticks = ticksOf(scale, 90).map(({ label, xPx }) =>
+	const ticks = computeTicks(scale, 90).map(({ label, xPx }) =>
 		svgText(label, { x: marginLeft + xPx, y: heightPx - marginBottom + 18, size: 11.5, anchor: "middle", fill: palette.soft }),
 	);
 	const paths = drawnLines.map(({ values }, lineIndex) =>

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { clampScale, clockText, panBy, reveal, shortDuration, type TimeScale, tickLabel, ticksOf, usAt, xOf, zoomAt } from "./time-scale.ts";
+import { clampScale, clockText, computeTicks, panBy, reveal, shortDuration, type TimeScale, tickLabel, usAt, xOf, zoomAt } from "./time-scale.ts";
 
 const bounds = { startUs: 0, endUs: 20_000_000 };
 const fullScale: TimeScale = { fromUs: 0, toUs: 20_000_000, widthPx: 1_000 };
@@ -56,14 +56,14 @@ describe("a time scale", () => {
 
 describe("ticks", () => {
 	test("fall on round times with a minimum spacing", () => {
-		const ticks = ticksOf(fullScale, 90);
+		const ticks = computeTicks(fullScale, 90);
 		expect(ticks.map(({ label }) => label)).toEqual(["0", "2 s", "4 s", "6 s", "8 s", "10 s", "12 s", "14 s", "16 s", "18 s", "20 s"]);
 	});
 
 	test("keep their spacing and have distinct labels at every zoom level", () => {
 		fc.assert(
 			fc.property(fc.double({ min: 2, max: 10.5, noNaN: true }), fc.integer({ min: 0, max: 3_600_000_000 }), (exponent, fromUs) => {
-				const ticks = ticksOf({ fromUs, toUs: fromUs + 10 ** exponent, widthPx: 1_000 }, 90);
+				const ticks = computeTicks({ fromUs, toUs: fromUs + 10 ** exponent, widthPx: 1_000 }, 90);
 				for (let i = 1; i < ticks.length; i++) {
 					expect(ticks[i]!.xPx - ticks[i - 1]!.xPx).toBeGreaterThanOrEqual(89.9);
 					expect(ticks[i]!.label).not.toBe(ticks[i - 1]!.label);
@@ -92,7 +92,7 @@ describe("ticks", () => {
 test("ranges of one and thirty years get a few ticks labelled in days", () => {
 	for (const years of [1, 30]) {
 		const toUs = years * 365 * 86_400_000_000;
-		const ticks = ticksOf({ fromUs: 0, toUs, widthPx: 1_200 });
+		const ticks = computeTicks({ fromUs: 0, toUs, widthPx: 1_200 });
 		expect(ticks.length).toBeGreaterThan(3);
 		expect(ticks.length).toBeLessThan(15);
 		for (const { label } of ticks.slice(1)) expect(label).toMatch(/^\d+ d$/);

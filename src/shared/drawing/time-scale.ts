@@ -94,7 +94,7 @@ function tickStepUs(scale: TimeScale, gapPxMin: number): number {
 	return stepsUs.find((step) => step >= stepUsMin) ?? (stepsUs.at(-1) as number);
 }
 
-export function ticksOf(scale: TimeScale, gapPxMin = 90): readonly Tick[] {
+export function computeTicks(scale: TimeScale, gapPxMin = 90): readonly Tick[] {
 	const stepUs = tickStepUs(scale, gapPxMin);
 	const ticks: Tick[] = [];
 	const firstIndex = Math.ceil(scale.fromUs / stepUs);

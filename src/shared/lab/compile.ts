@@ -14,13 +14,13 @@ import { GrammarError } from "../scanner.ts";
 import { contentLines } from "../typed-text.ts";
 import { formatDurationUs } from "../units.ts";
 import { describeSections, type LabDescription } from "./describe.ts";
-import { overrideValues, type ParameterValue, type ParameterValues, referencePattern, substitute, variantValues } from "./parameters.ts";
-import { entriesWithin, isMapValue, type LabHead, type LabSections, readHead, readSections, scenarioOf } from "./sections.ts";
+import { overrideValues, type ParameterValue, type ParameterValues, referencePattern, resolveVariantValues, substitute } from "./parameters.ts";
+import { isMapValue, type LabHead, type LabSections, readHead, readSections, resolveScenario, toEntries } from "./sections.ts";
 import { ServiceBinder, type ServiceInfo } from "./services.ts";
 import { type Entry, valueAt } from "./shape.ts";
 import { type LabSource, readSource } from "./source.ts";
 import { buildTopology, type Topology } from "./topology.ts";
-import { unusedParameters } from "./variant-values.ts";
+import { findUnusedParameters } from "./variant-values.ts";
 
 /** User overrides of the lab file. */
 export interface LabOverrides {
@@ -61,13 +61,13 @@ export function compileLab({ text, fileName, services, overrides = {} }: LabInpu
 	const sections = readSections(source, substituteAll(source, values));
 	if (head.invalidParameters.length > 0) source.problems.throwIfAny();
 	const variant = sections.variants.entries.find(({ value }) => value.id === overrides.variant);
-	const topology = buildTopology(source, { ...sections, overlays: entriesWithin(variant?.value.links, [...(variant?.path ?? []), "links"]) });
-	const serviceOverrides = entriesWithin(variant?.value.services, [...(variant?.path ?? []), "services"]);
+	const topology = buildTopology(source, { ...sections, linkOverrides: toEntries(variant?.value.links, [...(variant?.path ?? []), "links"]) });
+	const serviceOverrides = toEntries(variant?.value.services, [...(variant?.path ?? []), "services"]);
 	const binder = new ServiceBinder(source, services, serviceOverrides, (path) => usesDefaultParameters(valueAt(source.data, path), overrides));
 	const nodes = binder.bind(topology, overrides.untilUs ?? sections.head.duration);
-	const draft = buildDraftPlan({ sections, topology, nodes, names: binder.namesOf(nodes), values, overrides });
-	const scenario = topology.complete ? parseScenario(source, scenarioOf(sections, variant), draft) : [];
-	const checks = topology.complete ? readChecks(source, sections, draft) : [];
+	const draft = buildDraftPlan({ sections, topology, nodes, names: binder.collectNames(nodes), values, overrides });
+	const scenario = topology.isComplete ? parseScenario(source, resolveScenario(sections, variant), draft) : [];
+	const checks = topology.isComplete ? readChecks(source, sections, draft) : [];
 	source.problems.throwIfAny();
 	const addedCommands = (overrides.story ?? []).flatMap(contentLines).map((line) => parseAddedLine(line, draft));
 	const plan = { ...draft, ...splitScenario([...scenario, ...addedCommands]), checks };
@@ -109,8 +109,8 @@ function buildDescription(source: LabSource, sections: LabSections, { parameters
 	const names = parameters.entries.map(({ value }) => value.name);
 	return describeSections(sections, parameters.entries, ({ value: { id } }) => {
 		const raw = variants.find((variant) => variant.id === id);
-		const values = variantValues(source, parameters.entries, (raw?.parameters ?? {}) as ParameterValues, []);
-		return { values: Object.fromEntries(values), unused: unusedParameters(source.data, raw?.raw, names) };
+		const values = resolveVariantValues(source, parameters.entries, (raw?.parameters ?? {}) as ParameterValues, []);
+		return { values: Object.fromEntries(values), unused: findUnusedParameters(source.data, raw?.raw, names) };
 	});
 }
 
@@ -120,12 +120,12 @@ function resolveParameters(
 	{ parameters, invalidParameters, variants }: LabHead,
 	overrides: LabOverrides,
 ): ReadonlyMap<string, ParameterValue> {
-	let values = variantValues(source, parameters.entries, {}, []);
+	let values = resolveVariantValues(source, parameters.entries, {}, []);
 	const selectedId = overrides.variant ?? "";
 	let isFound = selectedId === "";
 	for (const variant of variants) {
 		const validParameters = Object.fromEntries(Object.entries(variant.parameters as ParameterValues).filter(([name]) => !invalidParameters.includes(name)));
-		const resolved = variantValues(source, parameters.entries, validParameters, [...variant.path, "parameters"]);
+		const resolved = resolveVariantValues(source, parameters.entries, validParameters, [...variant.path, "parameters"]);
 		if (variant.id !== selectedId) continue;
 		values = resolved;
 		isFound = true;

@@ -24,7 +24,7 @@ function toJitterModel(settings: JitterFile): JitterModel {
 const queueBytesDefault = 262_144;
 
 /** Finds a conflict between link properties that are individually valid. */
-export function linkSettingsConflict(settings: LinkSettingsFile): { readonly key: keyof LinkSettingsFile; readonly message: string } | undefined {
+export function findLinkSettingsConflict(settings: LinkSettingsFile): { readonly key: keyof LinkSettingsFile; readonly message: string } | undefined {
 	if (settings.fifo === true && settings.reorder !== undefined) return { key: "fifo", message: "a link cannot have both fifo and reorder" };
 	if (settings.jitter !== undefined && typeof settings.jitter === "object" && "empirical" in settings.jitter) {
 		const { empirical } = settings.jitter;
@@ -35,7 +35,7 @@ export function linkSettingsConflict(settings: LinkSettingsFile): { readonly key
 }
 
 /** The model of one link direction; undefined if no latency is given. */
-export function linkModelOf(settings: LinkSettingsFile): LinkModel | undefined {
+export function toLinkModel(settings: LinkSettingsFile): LinkModel | undefined {
 	if (settings.latency === undefined) return undefined;
 	return {
 		floorUs: settings.latency,
@@ -70,7 +70,7 @@ export function overrideLinkModel(base: LinkModel, settings: LinkSettingsFile): 
 const clockKinds = ["drift", "swing", "jump", "walk", "strobe"] as const;
 
 /** Returns the clock model, or an error message. */
-export function clockOf(settings: ClockFile | undefined): ClockModel | string {
+export function toClockModel(settings: ClockFile | undefined): ClockModel | string {
 	const offsetUs = settings?.offset ?? 0;
 	if (settings === undefined) return { kind: "perfect", offsetUs };
 	const specifiedKinds = clockKinds.filter((kind) => settings[kind] !== undefined);
@@ -84,7 +84,7 @@ export function clockOf(settings: ClockFile | undefined): ClockModel | string {
 	return { kind: "perfect", offsetUs };
 }
 
-export function diskOf(settings: DiskFile | undefined): DiskPlan {
+export function toDiskPlan(settings: DiskFile | undefined): DiskPlan {
 	return {
 		drives: settings?.drives ?? 1,
 		capacityBytes: settings?.capacity ?? 67_108_864,

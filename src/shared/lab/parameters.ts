@@ -69,7 +69,7 @@ export function checkParameters(source: LabSource, parameters: readonly Entry<Pa
 }
 
 /** Applies a variant's values to the defaults, and reports unknown names and invalid values. */
-export function variantValues(
+export function resolveVariantValues(
 	source: LabSource,
 	parameters: readonly Entry<ParameterFile>[],
 	overrides: ParameterValues,

@@ -154,21 +154,21 @@ function validateIds(source: LabSource, { checks, variants }: LabSections): void
 		if (variantIds.has(value.id)) source.report([...path, "id"], `duplicate variant id: ${value.id}`);
 		variantIds.add(value.id);
 		const { breaks } = value;
-		const isKnown = breaks === undefined || checkIds.has(breaks) || !checks.complete;
+		const isKnown = breaks === undefined || checkIds.has(breaks) || !checks.isComplete;
 		if (!isKnown) source.report([...path, "breaks"], `unknown check id: ${breaks}${suggestionHint(breaks, [...checkIds])}`);
 	}
 }
 
 /** Wraps the items of a nested list as entries with their own paths. */
-export function entriesWithin<Value>(list: readonly Value[] | undefined, path: Path): readonly Entry<Value>[] {
+export function toEntries<Value>(list: readonly Value[] | undefined, path: Path): readonly Entry<Value>[] {
 	return (list ?? []).map((value, index) => ({ value, path: [...path, index] }));
 }
 
 /** The effective scenario: the lab's or the variant's replacement, plus the variant's additions. */
-export function scenarioOf(sections: LabSections, variant: Entry<VariantFile> | undefined): readonly Entry<string>[] {
+export function resolveScenario(sections: LabSections, variant: Entry<VariantFile> | undefined): readonly Entry<string>[] {
 	if (variant === undefined) return sections.story;
 	const { value, path } = variant;
 	const [replaceKey, addKey] = [usedKey(value, "scenario"), usedKey(value, "addScenario")];
-	const base = value[replaceKey] === undefined ? sections.story : entriesWithin(value[replaceKey], [...path, replaceKey]);
-	return [...base, ...entriesWithin(value[addKey], [...path, addKey])];
+	const base = value[replaceKey] === undefined ? sections.story : toEntries(value[replaceKey], [...path, replaceKey]);
+	return [...base, ...toEntries(value[addKey], [...path, addKey])];
 }

@@ -75,17 +75,17 @@ export class ServiceBinder {
 	}
 
 	/** @returns the nodes with their services */
-	bind({ nodes, regions, complete }: Topology, untilUs: number): readonly NodePlan[] {
+	bind({ nodes, regions, isComplete }: Topology, untilUs: number): readonly NodePlan[] {
 		const boundNodes = nodes.map((node) => this.#bindNode(node, regions));
 		for (const override of this.#overrides) {
-			if (this.#appliedOverrides.has(override) || !complete) continue;
+			if (this.#appliedOverrides.has(override) || !isComplete) continue;
 			const { nodes: target, service } = override.value;
 			this.#source.report(override.path, `no node that matches ${target} has the service ${service}`);
 		}
 		// If invalid entries were skipped, omit the context: an unknown node name could be a follow-on error.
 		for (const instance of this.#instances) {
 			const remark = (key: string, text: string): void => this.#warn(instance, key, text);
-			this.#validate(instance, complete ? { self: instance.node, nodes: boundNodes, untilUs, remark } : undefined);
+			this.#validate(instance, isComplete ? { self: instance.node, nodes: boundNodes, untilUs, remark } : undefined);
 		}
 		return boundNodes;
 	}
@@ -141,7 +141,7 @@ export class ServiceBinder {
 	}
 
 	/** All names that the services of these nodes may use, sorted by code unit. */
-	namesOf(nodes: readonly NodePlan[]): readonly string[] {
+	collectNames(nodes: readonly NodePlan[]): readonly string[] {
 		const used = new Set(nodes.flatMap((node) => node.services.map(({ service }) => service)));
 		const names = new Set([...used].flatMap((service) => [...(this.#services.get(service)?.names ?? [])]));
 		return [...names].sort();

@@ -90,7 +90,7 @@ export interface Entry<Value> {
 export interface Entries<Value> {
 	readonly entries: readonly Entry<Value>[];
 	/** False if invalid entries were skipped. */
-	readonly complete: boolean;
+	readonly isComplete: boolean;
 }
 
 /** Validates a list entry by entry, so that one invalid entry does not hide problems in the others. */
@@ -101,10 +101,10 @@ export function readEntries<Schema extends z.ZodType>(
 	path: Path,
 	entriesMax: number,
 ): Entries<z.output<Schema>> {
-	if (list === undefined) return { entries: [], complete: true };
+	if (list === undefined) return { entries: [], isComplete: true };
 	if (!Array.isArray(list)) {
 		source.report(path, `expected a list; found ${describeValue(list)}`);
-		return { entries: [], complete: false };
+		return { entries: [], isComplete: false };
 	}
 	if (list.length > entriesMax) source.report([...path, entriesMax], `expected at most ${entriesMax} entries; found ${list.length}`);
 	const entries: Entry<z.output<Schema>>[] = [];
@@ -112,5 +112,5 @@ export function readEntries<Schema extends z.ZodType>(
 		const value = readShape(source, schema, item, [...path, index]);
 		if (value !== undefined) entries.push({ value, path: [...path, index] });
 	}
-	return { entries, complete: entries.length === list.length };
+	return { entries, isComplete: entries.length === list.length };
 }

@@ -8,7 +8,7 @@ import type { PlainValue } from "../codec.ts";
 import { suggestionHint } from "../nearest.ts";
 import { type LinkModel, type LinkPlan, type NodePlan, nodesMax, type SwitchPlan, totalDrivesMax } from "../plan.ts";
 import { globMatches } from "../plan-index.ts";
-import { clockOf, diskOf, linkModelOf, linkSettingsConflict, overrideLinkModel } from "./hardware-settings.ts";
+import { findLinkSettingsConflict, overrideLinkModel, toClockModel, toDiskPlan, toLinkModel } from "./hardware-settings.ts";
 import type { Path } from "./problems.ts";
 import type { LinkFile, LinkSettingsFile, NodeFile, regionSchema, switchSchema } from "./schema.ts";
 import type { Entries, Entry } from "./shape.ts";
@@ -26,7 +26,7 @@ export interface TopologyInput {
 	readonly nodes: Entries<NodeFile>;
 	readonly links: Entries<LinkFile>;
 	/** A variant's overrides of existing links. */
-	readonly overlays: readonly Entry<LinkFile>[];
+	readonly linkOverrides: readonly Entry<LinkFile>[];
 }
 
 /** A node and its source entry; services.ts fills in its services. */
@@ -43,7 +43,7 @@ export interface Topology {
 	readonly switches: readonly SwitchPlan[];
 	readonly links: readonly LinkPlan[];
 	/** False if invalid entries were skipped, so that an unknown name may be a follow-on error. */
-	readonly complete: boolean;
+	readonly isComplete: boolean;
 }
 
 /** Replaces `{n}` in all strings of a value. */
@@ -79,7 +79,7 @@ class TopologyBuilder {
 	constructor(source: LabSource, input: TopologyInput) {
 		this.#source = source;
 		this.#input = input;
-		this.#isComplete = input.regions.complete && input.switches.complete && input.nodes.complete;
+		this.#isComplete = input.regions.isComplete && input.switches.isComplete && input.nodes.isComplete;
 	}
 
 	build(): Topology {
@@ -88,9 +88,9 @@ class TopologyBuilder {
 		this.#addSwitches();
 		this.#addAccessLinks();
 		for (const entry of this.#input.links.entries) this.#addLinks(entry);
-		for (const entry of this.#input.overlays) this.#applyOverride(entry);
-		if (this.#isComplete && this.#input.links.complete) this.#checkConnectivity();
-		return { regions: this.#regions, nodes: this.#nodes, switches: this.#switches, links: this.#links, complete: this.#isComplete };
+		for (const entry of this.#input.linkOverrides) this.#applyOverride(entry);
+		if (this.#isComplete && this.#input.links.isComplete) this.#checkConnectivity();
+		return { regions: this.#regions, nodes: this.#nodes, switches: this.#switches, links: this.#links, isComplete: this.#isComplete };
 	}
 
 	#registerRegions(): void {
@@ -114,7 +114,7 @@ class TopologyBuilder {
 	#regionIndex(name: string | undefined, path: Path): number {
 		if (name === undefined) return -1;
 		const region = this.#regions.indexOf(name);
-		if (region < 0 && this.#input.regions.complete) this.#source.report([...path, "region"], `unknown region: ${name}${suggestionHint(name, this.#regions)}`);
+		if (region < 0 && this.#input.regions.isComplete) this.#source.report([...path, "region"], `unknown region: ${name}${suggestionHint(name, this.#regions)}`);
 		return region;
 	}
 
@@ -125,7 +125,7 @@ class TopologyBuilder {
 			this.#source.report([...path, "name"], `expected {n} in the name of a group, such as ${file.name}-{n}; found "${file.name}"`);
 		if (file.count === undefined && isGroup) this.#source.report([...path, "name"], `{n} needs a count; add the number of nodes for ${file.name}`);
 		const region = this.#regionIndex(file.region, path);
-		const clock = clockOf(file.clock);
+		const clock = toClockModel(file.clock);
 		if (typeof clock === "string") this.#source.report([...path, "clock"], clock);
 		const count = isGroup ? (file.count ?? 1) : 1;
 		for (let number = 1; number <= count; number++) {
@@ -133,7 +133,7 @@ class TopologyBuilder {
 				this.#source.report(path, `a cluster has at most ${nodesMax} nodes`);
 				return;
 			}
-			const disk = diskOf(file.disk);
+			const disk = toDiskPlan(file.disk);
 			if (this.#driveCount + disk.drives > totalDrivesMax) {
 				this.#source.report([...path, "disk"], `a cluster has at most ${totalDrivesMax} drives`);
 				return;
@@ -186,9 +186,9 @@ class TopologyBuilder {
 	}
 
 	#buildLinkModel(file: LinkSettingsFile, path: Path): LinkModel | undefined {
-		const conflict = linkSettingsConflict(file);
+		const conflict = findLinkSettingsConflict(file);
 		if (conflict !== undefined) this.#source.report([...path, conflict.key], conflict.message);
-		return linkModelOf(file);
+		return toLinkModel(file);
 	}
 
 	#pairKey(a: number, b: number): number {

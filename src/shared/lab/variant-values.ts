@@ -55,7 +55,7 @@ function isMap(value: PlainValue | undefined): boolean {
  * @param data the lab before parameter substitution
  * @param variant the raw variant; undefined for the base lab
  */
-export function unusedParameters(data: PlainValue, variant: PlainValue | undefined, names: readonly string[]): readonly string[] {
+export function findUnusedParameters(data: PlainValue, variant: PlainValue | undefined, names: readonly string[]): readonly string[] {
 	const { parameters: _, variants: _others, nodes, scenario, story, ...rest } = asMap(data);
 	const { parameters: _values, id: _id, title: _title, ...changes } = asMap(variant);
 	const used = new Set<string>();

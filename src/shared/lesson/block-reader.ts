@@ -2,14 +2,23 @@
 import type { EventKind } from "../event-schema.ts";
 import { readShape } from "../lab/shape.ts";
 import { suggestionHint } from "../nearest.ts";
-import { delayOf } from "./delay.ts";
-import { type AttributesOf, type ContainerName, containerNames, containers, type LeafName, type LessonHead, leafNames, leaves } from "./directives.ts";
+import { parseDelayedCommand } from "./delay.ts";
+import {
+	type AttributesOf,
+	type ContainerName,
+	containerNames,
+	containerSchemas,
+	type LeafName,
+	type LessonHead,
+	leafNames,
+	leafSchemas,
+} from "./directives.ts";
 import { conditionParts } from "./expressions.ts";
 import type { LabValidator, RunSetup } from "./lab-validator.ts";
 import { type LessonBlock, lessonLimits } from "./lesson.ts";
-import { attributeAt, attributesSource, type Directive, directiveOf, type LessonSource, type MarkdownNode, rangeOf } from "./lesson-source.ts";
-import { valuesIn } from "./lesson-text.ts";
-import { parametersWith } from "./parameter-value.ts";
+import { attributesSource, attributeValueOffset, type Directive, type LessonSource, type MarkdownNode, rangeOf, toDirective } from "./lesson-source.ts";
+import { findPlaceholders } from "./lesson-text.ts";
+import { parametersWithValue } from "./parameter-value.ts";
 import type { TextReader } from "./text-reader.ts";
 import { lessonViews } from "./views.ts";
 
@@ -23,10 +32,10 @@ interface ContainerParts {
 export interface BlockReaderDependencies {
 	readonly source: LessonSource;
 	readonly head: LessonHead;
-	readonly names: LabValidator;
-	readonly texts: TextReader;
+	readonly validator: LabValidator;
+	readonly textReader: TextReader;
 	/** Records a claim: a condition that the run must satisfy at this offset of the file. `quorate lessons` verifies it. */
-	claim(condition: string, at: number): void;
+	addClaim(condition: string, at: number): void;
 }
 
 export class BlockReader {
@@ -34,23 +43,23 @@ export class BlockReader {
 	readonly #head: LessonHead;
 	readonly #validator: LabValidator;
 	readonly #textReader: TextReader;
-	readonly #addClaim: BlockReaderDependencies["claim"];
+	readonly #addClaim: BlockReaderDependencies["addClaim"];
 	readonly #questionKindById = new Map<string, LessonBlock["kind"]>();
 	/** Ids of the predictions that have a `result` block. */
 	readonly #predictionsWithResult = new Set<string>();
 	/** The `check` condition of each prediction. It becomes a claim at the prediction's `result` block. */
 	readonly #predictionChecks = new Map<string, string>();
 
-	constructor({ source, head, names, texts, claim }: BlockReaderDependencies) {
+	constructor({ source, head, validator, textReader, addClaim }: BlockReaderDependencies) {
 		this.#source = source;
 		this.#head = head;
-		this.#validator = names;
-		this.#textReader = texts;
-		this.#addClaim = claim;
+		this.#validator = validator;
+		this.#textReader = textReader;
+		this.#addClaim = addClaim;
 	}
 
 	/** Call after the last directive. Reports predictions without a result. */
-	end(): void {
+	finish(): void {
 		const { report, text } = this.#source;
 		for (const [id, kind] of this.#questionKindById)
 			if (kind === "predict" && !this.#predictionsWithResult.has(id))
@@ -81,22 +90,22 @@ export class BlockReader {
 		const quotes: string[] = [];
 		for (const node of children) {
 			const { at, end } = rangeOf(node);
-			if (directiveOf(node, this.#source.text) !== undefined)
+			if (toDirective(node, this.#source.text) !== undefined)
 				this.#source.report(at, "a directive cannot stand in another one; a line with ::: may be missing above");
 			else if (node.type === "heading") this.#source.report(start, "expected a line with ::: before the next heading");
 			else if (node.type === "list")
 				for (const item of node.children) {
 					const range = rangeOf(item as MarkdownNode);
-					items.push({ text: this.#textReader.markdown(range.at, range.end), at: range.at });
+					items.push({ text: this.#textReader.readMarkdown(range.at, range.end), at: range.at });
 				}
-			else if (node.type === "blockquote") quotes.push(this.#textReader.markdown(at, end));
-			else texts.push(this.#textReader.markdown(at, end));
+			else if (node.type === "blockquote") quotes.push(this.#textReader.readMarkdown(at, end));
+			else texts.push(this.#textReader.readMarkdown(at, end));
 		}
 		return { text: texts.join("\n\n"), items, quote: quotes.join("\n\n") };
 	}
 
 	#readAttributes<Name extends LeafName | ContainerName>(name: Name, directive: Directive): AttributesOf<Name> | undefined {
-		const schema = { ...leaves, ...containers }[name];
+		const schema = { ...leafSchemas, ...containerSchemas }[name];
 		const attributes = readShape(attributesSource(directive, this.#source), schema, directive.attributes, []) as AttributesOf<Name> | undefined;
 		const id = (attributes as { readonly id?: string } | undefined)?.id;
 		if (id === undefined) return attributes;
@@ -108,14 +117,14 @@ export class BlockReader {
 	/** Returns an error reporter whose positions are relative to an attribute's value, or to `part` within it. */
 	#attributeReporter(directive: Directive, name: string, part = ""): (position: number, message: string) => void {
 		const { text, report } = this.#source;
-		const at = attributeAt(directive, name, text);
+		const at = attributeValueOffset(directive, name, text);
 		const partOffset = part === "" ? 0 : Math.max(0, text.slice(at, directive.end).indexOf(part));
 		return (position, message) => report(at + partOffset + position, message);
 	}
 
 	#readLabel({ label, at, name }: Directive, example: string): string {
 		if (label.trim() === "") this.#source.report(at, `expected a text in brackets, such as ::${name}[${example}]`);
-		return this.#textReader.plain(label);
+		return this.#textReader.readPlainText(label);
 	}
 
 	#resolveSetup(directive: Directive, attributes: AttributesOf<"run">): RunSetup & { readonly seed: number | null } {
@@ -150,11 +159,11 @@ export class BlockReader {
 				const button = this.#readLabel(directive, "Start");
 				const attributes = this.#readAttributes("run", directive);
 				if (attributes === undefined) {
-					this.#validator.startUnknown();
+					this.#validator.startInvalidRun();
 					return undefined;
 				}
 				const setup = this.#resolveSetup(directive, attributes);
-				this.#validator.start(setup, attributes.until, this.#setupReporter(directive));
+				this.#validator.startRun(setup, attributes.until, this.#setupReporter(directive));
 				return { kind: "run", button, ...setup, ...this.#stopCondition(attributes) };
 			}
 			case "continue": {
@@ -163,7 +172,7 @@ export class BlockReader {
 				if (attributes === undefined) return undefined;
 				this.#requireRun(directive);
 				const { commands = [], until } = attributes;
-				for (const line of commands) this.#validator.command(line, this.#attributeReporter(directive, "commands", line));
+				for (const line of commands) this.#validator.validateCommand(line, this.#attributeReporter(directive, "commands", line));
 				this.#validator.advanceTo(until, this.#attributeReporter(directive, "until"));
 				return { kind: "continue", button, commands, ...this.#stopCondition(attributes) };
 			}
@@ -173,15 +182,15 @@ export class BlockReader {
 				if (attributes === undefined) return undefined;
 				const { view = "topology", highlight = [], hide = [] } = attributes;
 				if (!lessonViews.includes(view)) this.#attributeReporter(directive, "view")(0, `unknown view "${view}"${suggestionHint(view, lessonViews)}`);
-				for (const part of highlight) this.#validator.part(part, this.#attributeReporter(directive, "highlight", part));
-				for (const part of hide) this.#validator.part(part, this.#attributeReporter(directive, "hide", part));
+				for (const part of highlight) this.#validator.validateNodesOrLink(part, this.#attributeReporter(directive, "highlight", part));
+				for (const part of hide) this.#validator.validateNodesOrLink(part, this.#attributeReporter(directive, "hide", part));
 				return { kind: "show", view, heading, series: [], highlight, hide };
 			}
 			case "claim": {
 				const attributes = this.#readAttributes("claim", directive);
 				if (attributes === undefined) return undefined;
 				this.#requireRun(directive);
-				this.#textReader.condition(attributes.condition, this.#attributeReporter(directive, "condition"));
+				this.#textReader.validateCondition(attributes.condition, this.#attributeReporter(directive, "condition"));
 				this.#addClaim(attributes.condition, directive.at);
 				return undefined;
 			}
@@ -191,7 +200,7 @@ export class BlockReader {
 				if (attributes === undefined) return undefined;
 				this.#requireRun(directive);
 				const setup = this.#resolveSetup(directive, attributes);
-				this.#validator.compare(setup, this.#setupReporter(directive));
+				this.#validator.validateComparedRun(setup, this.#setupReporter(directive));
 				return { kind: "compare", button, heading: attributes.heading ?? "", ...setup, ...this.#stopCondition(attributes) };
 			}
 		}
@@ -228,7 +237,7 @@ export class BlockReader {
 			case "predict": {
 				const attributes = this.#readAttributes(name, directive);
 				if (attributes?.check !== undefined) {
-					this.#textReader.condition(attributes.check, this.#attributeReporter(directive, "check"));
+					this.#textReader.validateCondition(attributes.check, this.#attributeReporter(directive, "check"));
 					this.#predictionChecks.set(attributes.id, attributes.check);
 				}
 				return attributes && { kind: "predict", id: attributes.id, text: parts.text, options: this.#readOptions(directive, parts, { rightMax: 1 }) };
@@ -237,7 +246,7 @@ export class BlockReader {
 				const attributes = this.#readAttributes(name, directive);
 				const options = this.#readOptions(directive, parts, { rightMax: lessonLimits.options });
 				if (attributes?.check !== undefined) {
-					this.#textReader.condition(attributes.check, this.#attributeReporter(directive, "check"));
+					this.#textReader.validateCondition(attributes.check, this.#attributeReporter(directive, "check"));
 					this.#addClaim(attributes.check, at);
 				}
 				const severalRight = options.filter(({ isRight }) => isRight).length > 1;
@@ -246,8 +255,8 @@ export class BlockReader {
 			case "number": {
 				const attributes = this.#readAttributes(name, directive);
 				if (attributes === undefined) return undefined;
-				const answer = this.#textReader.expressionOf(attributes.answer);
-				if (!/^[+-]?\d+(\.\d+)?$/.test(answer)) this.#textReader.value(attributes.answer, attributeAt(directive, "answer", this.#source.text));
+				const answer = this.#textReader.expandNamedValue(attributes.answer);
+				if (!/^[+-]?\d+(\.\d+)?$/.test(answer)) this.#textReader.validateValue(attributes.answer, attributeValueOffset(directive, "answer", this.#source.text));
 				return {
 					kind: "number",
 					id: attributes.id,
@@ -272,7 +281,7 @@ export class BlockReader {
 				const attributes = this.#readAttributes(name, directive);
 				if (attributes === undefined) return undefined;
 				this.#requireRun(directive);
-				this.#validator.selection(attributes.condition, this.#attributeReporter(directive, "condition"));
+				this.#validator.validateSelection(attributes.condition, this.#attributeReporter(directive, "condition"));
 				return { kind: "select", id: attributes.id, text: parts.text, condition: attributes.condition, hints: itemTexts, feedback: parts.quote };
 			}
 			case "wait":
@@ -284,7 +293,8 @@ export class BlockReader {
 				const condition = this.#readGoalCondition(directive, attributes.condition);
 				if (solution.length === 0)
 					this.#attributeReporter(directive, "solution")(0, "expected the commands that reach the goal, such as crash web-1; crash web-2");
-				for (const line of solution) this.#validator.command(delayOf(line).command, this.#attributeReporter(directive, "solution", delayOf(line).command));
+				for (const line of solution)
+					this.#validator.validateCommand(parseDelayedCommand(line).command, this.#attributeReporter(directive, "solution", parseDelayedCommand(line).command));
 				this.#validator.markTimeUnknown();
 				const goal = { text: parts.text, condition, hints: itemTexts, solution, ...(turn === undefined ? {} : { turnUs: turn }) };
 				return "id" in attributes ? { kind: "task", id: attributes.id, ...goal, feedback: parts.quote } : { kind: "wait", ...goal };
@@ -295,8 +305,8 @@ export class BlockReader {
 	/** Validates each part of a condition, and expands the names of values. */
 	#readGoalCondition(directive: Directive, rawText: string): string {
 		const parts = conditionParts(rawText);
-		for (const part of parts) this.#textReader.condition(part, this.#attributeReporter(directive, "condition", part));
-		return parts.map((part) => this.#textReader.expressionOf(part)).join("; ");
+		for (const part of parts) this.#textReader.validateCondition(part, this.#attributeReporter(directive, "condition", part));
+		return parts.map((part) => this.#textReader.expandNamedValue(part)).join("; ");
 	}
 
 	/** Reads a `try` block. Later blocks are validated against the run that uses the solution's value. */
@@ -304,18 +314,19 @@ export class BlockReader {
 		const button = this.#readLabel(directive, "Test it");
 		const attributes = this.#readAttributes("try", directive);
 		if (attributes === undefined) {
-			this.#validator.startUnknown();
+			this.#validator.startInvalidRun();
 			return undefined;
 		}
 		const { id, parameter, unit = "", solution, step = null, shows = "" } = attributes;
 		const setup = this.#resolveSetup(directive, attributes);
 		const report = this.#setupReporter(directive);
-		const parameters = parametersWith({ ...setup, parameter, unit }, solution);
-		this.#validator.start({ ...setup, parameters }, attributes.until, (part, message) =>
+		const parameters = parametersWithValue({ ...setup, parameter, unit }, solution);
+		this.#validator.startRun({ ...setup, parameters }, attributes.until, (part, message) =>
 			part === "parameters" ? this.#attributeReporter(directive, "parameter")(0, message) : report(part, message),
 		);
 		if (step === 0) this.#attributeReporter(directive, "step")(0, "expected a number above 0");
-		for (const { expression, at } of valuesIn(shows)) this.#textReader.value(expression, attributeAt(directive, "shows", this.#source.text) + at);
+		for (const { expression, at } of findPlaceholders(shows))
+			this.#textReader.validateValue(expression, attributeValueOffset(directive, "shows", this.#source.text) + at);
 		const parts = this.#splitContainer(directive);
 		if (parts.text === "") this.#source.report(directive.at, "expected a question");
 		const condition = this.#readGoalCondition(directive, attributes.condition);
@@ -331,7 +342,7 @@ export class BlockReader {
 			condition,
 			solution: String(solution),
 			step,
-			shows: this.#textReader.plain(shows),
+			shows: this.#textReader.readPlainText(shows),
 			hints: parts.items.map((item) => item.text),
 			feedback: parts.quote,
 		};
@@ -344,7 +355,7 @@ export class BlockReader {
 			this.#source.report(at, "expected a text below this");
 			return "";
 		}
-		return this.#textReader.markdown(rangeOf(first).at, rangeOf(last).end);
+		return this.#textReader.readMarkdown(rangeOf(first).at, rangeOf(last).end);
 	}
 
 	/** Parses options such as `- [x] Two`. An item's further lines are that option's feedback. */
@@ -371,8 +382,8 @@ export class BlockReader {
 		const series = items.flatMap((item) => {
 			const [, label = "", rawText = ""] = /^(.*?):?\s*`([^`]+)`$/s.exec(item.text) ?? [];
 			if (rawText === "") this.#source.report(item.at, "expected a name and an expression, such as Errors: `errors of visit`");
-			else this.#textReader.value(rawText, item.at + this.#source.text.slice(item.at).indexOf("`") + 1);
-			return rawText === "" ? [] : [{ label: label.trim(), expression: this.#textReader.expressionOf(rawText) }];
+			else this.#textReader.validateValue(rawText, item.at + this.#source.text.slice(item.at).indexOf("`") + 1);
+			return rawText === "" ? [] : [{ label: label.trim(), expression: this.#textReader.expandNamedValue(rawText) }];
 		});
 		return { kind: "show", view: "chart", heading: this.#readLabel(directive, "Errors per second"), series, highlight: [], hide: [] };
 	}

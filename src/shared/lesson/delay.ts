@@ -2,7 +2,7 @@
 import { tryParseDurationUs } from "../units.ts";
 
 /** `3s resume server-1` takes effect three seconds after it is issued. */
-export function delayOf(line: string): { readonly delayUs: number; readonly command: string } {
+export function parseDelayedCommand(line: string): { readonly delayUs: number; readonly command: string } {
 	const [, delay = "", command = ""] = /^(\S+)\s+(.*)$/s.exec(line) ?? [];
 	const delayUs = tryParseDurationUs(delay);
 	return delayUs === undefined || delayUs < 0 ? { delayUs: 0, command: line } : { delayUs, command };

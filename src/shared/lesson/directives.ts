@@ -105,7 +105,7 @@ const goalAttributes = { condition, solution: separatedList(/;/), turn: duration
 /** The condition that justifies the right answer; verified by `quorate lessons`. */
 const check = text("a condition such as errors of visit >= 1", 2_000).optional();
 
-export const leaves = {
+export const leafSchemas = {
 	run: fields(setupAttributes),
 	continue: fields({ commands, ...stopAttributes }),
 	show: fields({
@@ -117,7 +117,7 @@ export const leaves = {
 	compare: fields({ ...setupAttributes, heading: text("a heading").optional() }),
 } as const;
 
-export const containers = {
+export const containerSchemas = {
 	predict: fields({ id: questionId, check }),
 	result: fields({ of: id("the name of a prediction") }),
 	choice: fields({ id: questionId, check }),
@@ -146,12 +146,12 @@ export const containers = {
 	note: fields({}),
 } as const;
 
-export type LeafName = keyof typeof leaves;
-export type ContainerName = keyof typeof containers;
-export const leafNames = Object.keys(leaves) as readonly LeafName[];
-export const containerNames = Object.keys(containers) as readonly ContainerName[];
+export type LeafName = keyof typeof leafSchemas;
+export type ContainerName = keyof typeof containerSchemas;
+export const leafNames = Object.keys(leafSchemas) as readonly LeafName[];
+export const containerNames = Object.keys(containerSchemas) as readonly ContainerName[];
 export type AttributesOf<Name extends LeafName | ContainerName> = Name extends LeafName
-	? z.output<(typeof leaves)[Name]>
+	? z.output<(typeof leafSchemas)[Name]>
 	: Name extends ContainerName
-		? z.output<(typeof containers)[Name]>
+		? z.output<(typeof containerSchemas)[Name]>
 		: never;

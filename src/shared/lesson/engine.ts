@@ -7,12 +7,12 @@
  */
 import type { AnswerInput, RecoveredRun } from "./action-log.ts";
 import type { BlockOf, Lesson, LessonBlock, LessonStep } from "./lesson.ts";
-import { type BlockWork, type LessonWork, untouched } from "./lesson-work.ts";
-import { isRight, judge, type Verdict } from "./marking.ts";
-import { type BlockProgress, type LessonCase, type LessonProgress, type StepProgress, startOf, type Trial } from "./progress.ts";
+import { type BlockWork, emptyBlockWork, type LessonWork } from "./lesson-work.ts";
+import { checkAnswer, isRight, type Verdict } from "./marking.ts";
+import { type BlockProgress, initialRunPoint, type LessonCase, type LessonProgress, type StepProgress, type Trial } from "./progress.ts";
 import { format1Order } from "./shuffle.ts";
 import { type RunPoint, type Simulated, withCommand } from "./simulation.ts";
-import { playTask, runUntil, scriptMoves, tryInput, tryValue } from "./tasks.ts";
+import { replayTask, runUntil, scriptMoves, tryInput, tryValue } from "./tasks.ts";
 
 type IndexedStep = LessonStep & { readonly index: number };
 type BlockOutcome = Partial<BlockProgress>;
@@ -29,7 +29,7 @@ export function* deriveProgress(lessonCase: LessonCase, work: LessonWork): Simul
 	const deriver = new ProgressDeriver(lessonCase, work);
 	const progress: StepProgress[] = [];
 	for (const step of indexSteps(lessonCase.lesson)) {
-		progress.push(yield* deriver.step(step));
+		progress.push(yield* deriver.deriveStep(step));
 		if (step.index >= work.reached) break;
 	}
 	return progress;
@@ -64,15 +64,15 @@ class ProgressDeriver {
 		return this.#stepIndex < this.#work.reached;
 	}
 
-	*step(step: IndexedStep): Simulated<StepProgress> {
+	*deriveStep(step: IndexedStep): Simulated<StepProgress> {
 		this.#stepIndex = step.index;
 		const pointBeforeStep = this.#runPoint;
 		const blocks: BlockProgress[] = [];
 		for (const block of step.blocks) {
 			const key = this.#assignKey(block);
-			const work = this.#work.blocks.get(key) ?? untouched;
+			const work = this.#work.blocks.get(key) ?? emptyBlockWork;
 			const before = this.#runPoint;
-			const isUnreached = !this.#isPastStep && work === untouched && blocks.some(({ status }) => status === "open");
+			const isUnreached = !this.#isPastStep && work === emptyBlockWork && blocks.some(({ status }) => status === "open");
 			const outcome = isUnreached ? {} : yield* this.#deriveBlock(block, key, work);
 			blocks.push({
 				key,
@@ -134,10 +134,10 @@ class ProgressDeriver {
 
 	*#deriveRunBlock(block: BlockOf<"run" | "continue" | "compare">): Simulated<BlockOutcome> {
 		if (block.kind === "compare") {
-			const start = startOf({ ...this.#case, seed: this.#runPoint?.seed ?? this.#case.seed }, block);
+			const start = initialRunPoint({ ...this.#case, seed: this.#runPoint?.seed ?? this.#case.seed }, block);
 			return { status: "done", compared: yield* runUntil(start, block) };
 		}
-		if (block.kind === "run") this.#startRun(yield* runUntil(startOf(this.#case, block), block), 0);
+		if (block.kind === "run") this.#startRun(yield* runUntil(initialRunPoint(this.#case, block), block), 0);
 		else if (this.#runPoint !== null) {
 			let point = this.#runPoint;
 			for (const line of block.commands) point = yield* withCommand(point, line);
@@ -150,16 +150,16 @@ class ProgressDeriver {
 		const start = this.#runPoint;
 		if (start === null) return { status: "skipped" };
 		const isRestored =
-			work.moves.length === 0 && (work.restored !== null || (work === untouched && block.kind === "wait" && this.#stepIndex < this.#work.restoredSteps));
+			work.moves.length === 0 && (work.restored !== null || (work === emptyBlockWork && block.kind === "wait" && this.#stepIndex < this.#work.restoredSteps));
 		if (isRestored && this.#case.isAssigned) {
 			this.#hasUnloggedCommands = true;
 			if (work.restored === null) return { status: "done" };
 			if (work.restored.run !== null) {
 				this.#runPoint = yield* rebuildRunPoint(start, work.restored.run);
-				return { status: "done", verdict: { isRight: (yield* playTask(block, this.#runPoint, [])).isReached } };
+				return { status: "done", verdict: { isRight: (yield* replayTask(block, this.#runPoint, [])).isReached } };
 			}
 		}
-		const { point, isReached, clock } = yield* playTask(block, start, work.moves);
+		const { point, isReached, clock } = yield* replayTask(block, start, work.moves);
 		this.#runPoint = point;
 		if (!isRestored) this.#runRevision = Math.max(this.#runRevision, work.revision);
 		if (isReached) return { status: "done", verdict: { isRight: true }, clock };
@@ -167,7 +167,7 @@ class ProgressDeriver {
 		const status = isRestored && work.closedBy === null ? "done" : statusFromClosure(work);
 		// Later texts describe the solved task, so the run continues from the solution. Assigned lessons contain no solutions.
 		if (block.solution.length > 0 && (status !== "open" || this.#isPastStep))
-			this.#runPoint = (yield* playTask(block, start, scriptMoves(key, block.solution, clock))).point;
+			this.#runPoint = (yield* replayTask(block, start, scriptMoves(key, block.solution, clock))).point;
 		return { status, clock, after: status === "open" ? point : this.#runPoint, verdict: work.moves.length > 0 ? { isRight: false } : null };
 	}
 
@@ -193,7 +193,7 @@ class ProgressDeriver {
 			if (solutionTrial !== null && !("problem" in solutionTrial)) {
 				nextPoint = solutionTrial.point;
 				if (status !== "open") addTrial(solutionTrial);
-			} else nextPoint ??= yield* runUntil(startOf(lessonCase, block), block);
+			} else nextPoint ??= yield* runUntil(initialRunPoint(lessonCase, block), block);
 		}
 		if (nextPoint !== null) this.#startRun(nextPoint, work.revision);
 		return { status, answer, verdict, trials, after: status === "open" ? (lastTrialPoint ?? before) : nextPoint };
@@ -210,7 +210,7 @@ class ProgressDeriver {
 		}
 		let verdict: Verdict | null = null;
 		for (const attempt of work.attempts) {
-			verdict = yield* judge(block, attempt, this.#runPoint);
+			verdict = yield* checkAnswer(block, attempt, this.#runPoint);
 			if (isRight(verdict)) return { status: "done", answer: attempt, verdict };
 		}
 		return { status: statusFromClosure(work), answer, verdict };
@@ -222,7 +222,7 @@ class ProgressDeriver {
 		const answer = block.kind === "order" && stored.chosen.length === 0 ? { ...stored, chosen: format1Order(block.items.length) } : stored;
 		if (!this.#case.isAssigned) {
 			const hasVerdict = block.kind !== "predict" && block.kind !== "write" && block.kind !== "select";
-			return { status: "done", answer, verdict: hasVerdict ? yield* judge(block, answer, this.#runPoint) : null };
+			return { status: "done", answer, verdict: hasVerdict ? yield* checkAnswer(block, answer, this.#runPoint) : null };
 		}
 		if (this.#runPoint !== null && restored?.run != null) {
 			const before = yield* rebuildRunPoint(this.#runPoint, restored.run);

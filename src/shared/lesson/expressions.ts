@@ -1,6 +1,6 @@
 /** Finds the value expressions in a lesson. A simulation must know them before it starts. Pure. */
 import type { Lesson, LessonBlock } from "./lesson.ts";
-import { valuesIn } from "./lesson-text.ts";
+import { findPlaceholders } from "./lesson-text.ts";
 
 /** Splits a condition at semicolons outside of quotation marks. All parts must be true. */
 export function conditionParts(condition: string): readonly string[] {
@@ -11,11 +11,11 @@ export function conditionParts(condition: string): readonly string[] {
 export const isExpression = (answer: string): boolean => !/^[+-]?\d+(\.\d+)?$/.test(answer);
 
 export const expressionsInTexts = (texts: readonly string[]): readonly string[] => [
-	...new Set(texts.flatMap((text) => valuesIn(text).map(({ expression }) => expression))),
+	...new Set(texts.flatMap((text) => findPlaceholders(text).map(({ expression }) => expression))),
 ];
 
 /** The Markdown texts of a block, grouped by whether their placeholders are evaluated before or after the block's run. */
-export function textsOf(block: LessonBlock): { readonly before: readonly string[]; readonly after: readonly string[] } {
+export function blockTexts(block: LessonBlock): { readonly before: readonly string[]; readonly after: readonly string[] } {
 	switch (block.kind) {
 		case "run":
 		case "continue":
@@ -48,7 +48,7 @@ export function textsOf(block: LessonBlock): { readonly before: readonly string[
 }
 
 function expressionsInBlock(block: LessonBlock): readonly string[] {
-	const { before, after } = textsOf(block);
+	const { before, after } = blockTexts(block);
 	const inTexts = expressionsInTexts([...before, ...after]);
 	if (block.kind === "wait" || block.kind === "task" || block.kind === "try") return [...inTexts, ...conditionParts(block.condition)];
 	return block.kind === "number" && isExpression(block.answer) ? [...inTexts, block.answer] : inTexts;

@@ -21,7 +21,7 @@ export interface RunSetup {
 }
 
 /** @throws QuorateError as the lab compiler does */
-export type PlanOf = (setup: RunSetup) => Plan;
+export type PlanCompiler = (setup: RunSetup) => Plan;
 
 /** Texts of the lab files in a lesson's folder, by file name. */
 export type LabFiles = { readonly [fileName: string]: string };
@@ -29,7 +29,7 @@ export type LabFiles = { readonly [fileName: string]: string };
 type ErrorReporter = (position: number, message: string) => void;
 
 export class LabValidator {
-	readonly #compilePlan: PlanOf | undefined;
+	readonly #compilePlan: PlanCompiler | undefined;
 	#plan: Plan | undefined;
 	#atUs = 0;
 	/** A task has let the student advance the run, so its time is unknown. */
@@ -42,7 +42,7 @@ export class LabValidator {
 	readonly #fileNames = new Map<string, string>();
 	readonly #labFiles: LabFiles;
 
-	constructor(compilePlan: PlanOf | undefined, labFiles: LabFiles = {}) {
+	constructor(compilePlan: PlanCompiler | undefined, labFiles: LabFiles = {}) {
 		this.#compilePlan = compilePlan;
 		this.#labFiles = labFiles;
 	}
@@ -69,15 +69,15 @@ export class LabValidator {
 	}
 
 	/** Starts tracking a new run. @param report receives the invalid part of the setup */
-	start(setup: RunSetup, untilUs: number, report: (part: "lab" | "variant" | "parameters" | "commands" | "until", message: string) => void): void {
-		this.startUnknown();
+	startRun(setup: RunSetup, untilUs: number, report: (part: "lab" | "variant" | "parameters" | "commands" | "until", message: string) => void): void {
+		this.startInvalidRun();
 		const plan = this.#compile(setup, report);
 		this.#plan = plan;
 		this.advanceTo(untilUs, (_, message) => report("until", message));
 	}
 
 	/** Starts a run whose setup is invalid, so that later blocks are not checked against it. */
-	startUnknown(): void {
+	startInvalidRun(): void {
 		this.hasRun = true;
 		this.#isTimeUnknown = false;
 		this.#plan = undefined;
@@ -85,7 +85,7 @@ export class LabValidator {
 	}
 
 	/** Validates the second run of a `compare` block, without replacing the current run. */
-	compare(setup: RunSetup, report: (part: "lab" | "variant" | "parameters" | "commands", message: string) => void): void {
+	validateComparedRun(setup: RunSetup, report: (part: "lab" | "variant" | "parameters" | "commands", message: string) => void): void {
 		this.#compile(setup, report);
 	}
 
@@ -120,28 +120,28 @@ export class LabValidator {
 		this.#atUs = untilUs;
 	}
 
-	command(line: string, report: ErrorReporter): void {
+	validateCommand(line: string, report: ErrorReporter): void {
 		this.#tryParse((plan) => parseCommand(line, plan), report);
 	}
 
-	value(expression: string, report: ErrorReporter): void {
+	validateValue(expression: string, report: ErrorReporter): void {
 		this.#tryParse((plan) => parseValueExpression(expression, plan), report);
 	}
 
 	/** Requires a boolean expression, that is, one with a comparison. */
-	condition(expression: string, report: ErrorReporter): void {
+	validateCondition(expression: string, report: ErrorReporter): void {
 		this.#tryParse((plan) => {
 			const { comparison } = parseValueExpression(expression, plan);
 			if (comparison === null) throw new GrammarError("check-invalid", "expected a comparison at the end, such as >= 1", expression.length, "");
 		}, report);
 	}
 
-	selection(text: string, report: ErrorReporter): void {
+	validateSelection(text: string, report: ErrorReporter): void {
 		this.#tryParse((plan) => parseSelection(text, plan), report);
 	}
 
 	/** Validates a node pattern (`web-*`) or a link (`server-1 server-2`). */
-	part(text: string, report: ErrorReporter): void {
+	validateNodesOrLink(text: string, report: ErrorReporter): void {
 		this.#tryParse((plan) => (/\s/.test(text) ? parseSelection(`link ${text}`, plan) : parseNodes(text, plan)), report);
 	}
 

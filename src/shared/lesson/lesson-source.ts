@@ -150,7 +150,7 @@ export function rangeOf(node: MarkdownNode): { readonly at: number; readonly end
 }
 
 /** @returns undefined if the node is not a directive */
-export function directiveOf(node: MarkdownNode, text: string): Directive | undefined {
+export function toDirective(node: MarkdownNode, text: string): Directive | undefined {
 	if (node.type !== "leafDirective" && node.type !== "containerDirective") return undefined;
 	const { at, end } = rangeOf(node);
 	const isContainer = node.type === "containerDirective";
@@ -180,7 +180,7 @@ function attributeNameOffset({ at, end }: Directive, name: string, text: string)
 }
 
 /** Offset of an attribute's value, or of the directive if the attribute is absent. */
-export function attributeAt({ at, end }: Pick<Directive, "at" | "end">, name: string, text: string): number {
+export function attributeValueOffset({ at, end }: Pick<Directive, "at" | "end">, name: string, text: string): number {
 	const [line = ""] = text.slice(at, end).split(/\r?\n/, 1);
 	const match = new RegExp(`[{\\s]${name}\\s*=\\s*["']?`).exec(line);
 	return match === null ? at : at + match.index + match[0].length;
@@ -189,7 +189,7 @@ export function attributeAt({ at, end }: Pick<Directive, "at" | "end">, name: st
 /** Wraps a directive's attributes as a `LabSource`, so that the lab file validator can check them. */
 export function attributesSource(directive: Directive, { text, head }: LessonSource): LabSource {
 	const data: PlainValue = { ...directive.attributes };
-	const offsetOf = (path: Path): number => attributeAt(directive, String(path[0] ?? ""), text);
+	const offsetOf = (path: Path): number => attributeValueOffset(directive, String(path[0] ?? ""), text);
 	return {
 		data,
 		problems: head.problems,

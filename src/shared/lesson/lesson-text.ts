@@ -4,21 +4,21 @@
  */
 import { tryParseDurationUs } from "../units.ts";
 import type { Lesson } from "./lesson.ts";
-import { nounAfter } from "./noun-after-number.ts";
+import { inflectNoun } from "./noun-after-number.ts";
 
 const placeholderPattern = /(\\?)\{([^{}\n]{1,2000})\}/g;
 const placeholderAndWordPattern = new RegExp(`${placeholderPattern.source}(?:( )([a-z]+))?`, "g");
 /** Characters that must be escaped in Markdown or HTML. */
 const specialCharsPattern = /[\\`*_{}[\]()<>#+!|~&-]/g;
 
-export interface TextValue {
+export interface Placeholder {
 	readonly expression: string;
 	/** Offset of the expression in the text. */
 	readonly at: number;
 }
 
 /** The placeholders, in order of appearance. */
-export function valuesIn(markdown: string): readonly TextValue[] {
+export function findPlaceholders(markdown: string): readonly Placeholder[] {
 	return [...markdown.matchAll(placeholderPattern)].flatMap(({ 1: backslash, 2: expression = "", index }) => {
 		const leadingSpaces = expression.length - expression.trimStart().length;
 		return backslash === "" ? [{ expression: expression.trim(), at: index + 1 + leadingSpaces }] : [];
@@ -30,16 +30,16 @@ export function valuesIn(markdown: string): readonly TextValue[] {
  * @param getValueText returns an expression's value as plain text
  * @param lesson its language decides whether a noun after a value is inflected
  */
-export function fillValues(markdown: string, getValueText: (expression: string) => string, lesson: Pick<Lesson, "language"> = { language: "" }): string {
+export function fillPlaceholders(markdown: string, getValueText: (expression: string) => string, lesson: Pick<Lesson, "language"> = { language: "" }): string {
 	return markdown.replace(placeholderAndWordPattern, (raw, backslash: string, expression: string, space = "", word = "") => {
 		if (backslash !== "") return raw;
 		const value = getValueText(expression.trim());
-		return value.replace(specialCharsPattern, "\\$&") + space + nounAfter(value, word, lesson);
+		return value.replace(specialCharsPattern, "\\$&") + space + inflectNoun(value, word, lesson);
 	});
 }
 
 /** Strips the markup from a line of Markdown, for accessible labels. */
-export function plainLineOf(markdown: string): string {
+export function stripMarkdown(markdown: string): string {
 	return markdown
 		.replace(/\[([^\]]*)\]\([^)]*\)/g, "$1")
 		.replace(/\\([\\`*_{}[\]()<>#+!|~&-])|[*`]/g, "$1")
@@ -47,11 +47,11 @@ export function plainLineOf(markdown: string): string {
 }
 
 /** Rewrites the expression of each placeholder. */
-export function renameValues(markdown: string, rewrite: (raw: string) => string): string {
+export function mapPlaceholders(markdown: string, rewrite: (raw: string) => string): string {
 	return markdown.replace(placeholderPattern, (raw, backslash: string, expression: string) => (backslash === "" ? `{${rewrite(expression.trim())}}` : raw));
 }
 
 /** The simulation time of a link such as `#6s`; undefined for any other link. */
-export function timeOfLink(href: string): number | undefined {
+export function parseTimeLink(href: string): number | undefined {
 	return href.startsWith("#") ? tryParseDurationUs(href.slice(1)) : undefined;
 }

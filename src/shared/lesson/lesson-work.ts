@@ -35,7 +35,7 @@ export interface LessonWork {
 	readonly sessions: ReadonlySet<string>;
 }
 
-export const untouched: BlockWork = { draft: null, attempts: [], moves: [], closedBy: null, restored: null, revision: 0 };
+export const emptyBlockWork: BlockWork = { draft: null, attempts: [], moves: [], closedBy: null, restored: null, revision: 0 };
 
 export function foldLog(log: ActionLog): LessonWork {
 	const reducer = new WorkReducer();
@@ -88,7 +88,7 @@ class WorkReducer implements LessonWork {
 				this.#update(action.block, ({ attempts }) => ({ draft: null, attempts: [...attempts, toAnswerInput(action)], restored: null }));
 				break;
 			case "reopen":
-				this.#update(action.block, ({ draft, attempts }) => ({ ...untouched, draft: attempts.at(-1) ?? draft }));
+				this.#update(action.block, ({ draft, attempts }) => ({ ...emptyBlockWork, draft: attempts.at(-1) ?? draft }));
 				break;
 			case "command":
 			case "advance":
@@ -100,7 +100,7 @@ class WorkReducer implements LessonWork {
 				this.#update(action.block, () => ({ closedBy: action.kind }));
 				break;
 			case "restart":
-				for (const block of action.blocks) this.#update(block, () => untouched);
+				for (const block of action.blocks) this.#update(block, () => emptyBlockWork);
 				break;
 			case "next":
 			case "back":
@@ -123,7 +123,7 @@ class WorkReducer implements LessonWork {
 	}
 
 	#update(block: string, change: (before: BlockWork) => Partial<BlockWork>): void {
-		const before = this.blocks.get(block) ?? untouched;
+		const before = this.blocks.get(block) ?? emptyBlockWork;
 		this.blocks.set(block, { ...before, ...change(before), revision: this.#revision });
 	}
 
@@ -142,7 +142,7 @@ class WorkReducer implements LessonWork {
 		for (const [block, voteCounts] of Object.entries(hands)) if (!this.votes.has(block)) this.votes.set(block, voteCounts);
 		for (const [block, answer] of Object.entries(answers)) {
 			if (this.#editedBlocks.has(block)) continue;
-			const { restored } = this.blocks.get(block) ?? untouched;
+			const { restored } = this.blocks.get(block) ?? emptyBlockWork;
 			if (!answer.isGiven) this.#update(block, () => ({ draft: toAnswerInput(answer) }));
 			else
 				this.#update(block, () => ({

@@ -3,7 +3,7 @@ import type { AnswerInput } from "./action-log.ts";
 import { isExpression } from "./expressions.ts";
 import type { BlockOf } from "./lesson.ts";
 import { type RunPoint, type Simulated, valuesAt } from "./simulation.ts";
-import { ambiguityOf, type NumberProblem, readPrintedNumber, readTypedNumber } from "./typed-number.ts";
+import { ambiguityProblem, type NumberProblem, readPrintedNumber, readTypedNumber } from "./typed-number.ts";
 
 /** The result of checking an answer. A `NumberProblem` means that the input could not be evaluated, so it is neither right nor wrong. */
 export type Verdict = { readonly isRight: boolean } | NumberProblem;
@@ -30,11 +30,15 @@ function* checkNumber(question: BlockOf<"number">, typed: string, point: RunPoin
 	if ("problem" in parsed) return parsed;
 	const isWithinTolerance = (value: number): boolean => Math.abs(value - expected.value) <= question.tolerance + 1e-9;
 	if (isWithinTolerance(parsed.value) || (expected.unit === "" && parsed.unit === "%" && isWithinTolerance(parsed.value / 100))) return { isRight: true };
-	return parsed.alternative !== null && isWithinTolerance(parsed.alternative) ? ambiguityOf(parsed.value, parsed.alternative) : { isRight: false };
+	return parsed.alternative !== null && isWithinTolerance(parsed.alternative) ? ambiguityProblem(parsed.value, parsed.alternative) : { isRight: false };
 }
 
 /** @param point the run and simulation time that the question refers to */
-export function* judge(question: BlockOf<"choice" | "number" | "order" | "select">, { chosen, text }: AnswerInput, point: RunPoint | null): Simulated<Verdict> {
+export function* checkAnswer(
+	question: BlockOf<"choice" | "number" | "order" | "select">,
+	{ chosen, text }: AnswerInput,
+	point: RunPoint | null,
+): Simulated<Verdict> {
 	switch (question.kind) {
 		case "choice":
 			return { isRight: question.options.every((option, index) => option.isRight === chosen.includes(index)) };

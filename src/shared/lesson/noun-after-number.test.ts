@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { fillValues } from "./lesson-text.ts";
-import { nounAfter } from "./noun-after-number.ts";
+import { fillPlaceholders } from "./lesson-text.ts";
+import { inflectNoun } from "./noun-after-number.ts";
 
 const english = { language: "en" };
 
@@ -19,14 +19,14 @@ test.each([
 	["plus 2", "plus 2"],
 	["", ""],
 ])("after 1, %j becomes %j", (plural, singular) => {
-	expect(nounAfter("1", plural, english)).toBe(singular);
-	expect(nounAfter("2", plural, english)).toBe(plural);
-	expect(nounAfter("1", plural, { language: "de" })).toBe(plural);
+	expect(inflectNoun("1", plural, english)).toBe(singular);
+	expect(inflectNoun("2", plural, english)).toBe(plural);
+	expect(inflectNoun("1", plural, { language: "de" })).toBe(plural);
 });
 
 test("nouns agree with the values of a run", () => {
 	const filled = (errors: string): string =>
-		fillValues("{errors} visitors got {errors} errors. Step {errors} is next. \\{errors} errors", () => errors, english);
+		fillPlaceholders("{errors} visitors got {errors} errors. Step {errors} is next. \\{errors} errors", () => errors, english);
 	expect(filled("1")).toBe("1 visitor got 1 error. Step 1 is next. \\{errors} errors");
 	expect(filled("12")).toBe("12 visitors got 12 errors. Step 12 is next. \\{errors} errors");
 });

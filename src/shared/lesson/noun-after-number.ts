@@ -13,7 +13,7 @@ const pluralPattern = /^(?=[a-z]{4})([a-z]+?)(ies|(?<=(?<!ca)ch|sh|ss|x)es|(?<![
 const singularVerbs: { readonly [plural: string]: string } = { are: "is", were: "was", have: "has" };
 
 /** @param text starts with the noun, if there is one: `copies of it` */
-export function nounAfter(number: string, text: string, { language }: Pick<Lesson, "language">): string {
+export function inflectNoun(number: string, text: string, { language }: Pick<Lesson, "language">): string {
 	if (number.trim() !== "1" || !/^en\b/.test(language) || falsePluralPattern.test(text) || !pluralPattern.test(text)) return text;
 	const withSingularNoun = text.replace(pluralPattern, (_, stem: string, ending: string) => (ending === "ies" ? `${stem}y` : stem));
 	return withSingularNoun.replace(/^([a-z]+ )(are|were|have)\b/, (_, noun: string, verb: string) => noun + singularVerbs[verb]);

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { numbersIn, withNumbers } from "./numbers.ts";
+import { readNumberRows, substituteNumbers } from "./numbers.ts";
 import { parseLesson } from "./parse-lesson.ts";
 
 const text = `---
@@ -24,14 +24,14 @@ numbers:
 `;
 
 test("numbers are substituted in texts, answers and parameters; the first row is the default", () => {
-	const rows = numbersIn(text);
+	const rows = readNumberRows(text);
 	expect(rows).toEqual([
 		{ visitors: 400, spare: 2 },
 		{ visitors: 600, spare: 1 },
 	]);
 	const parseQuestion = (source: string) => parseLesson({ text: source, fileName: "a.md", id: "a", language: "en" }).lesson.steps[1]?.blocks[0];
 	expect(parseQuestion(text)).toMatchObject({ answer: "2", text: expect.stringMatching(/^400 visitors .* \{errors of visit\} got/) });
-	expect(parseQuestion(withNumbers(text, rows[1]))).toMatchObject({ answer: "1", text: expect.stringMatching(/^600 visitors/) });
+	expect(parseQuestion(substituteNumbers(text, rows[1]))).toMatchObject({ answer: "1", text: expect.stringMatching(/^600 visitors/) });
 });
 
 test("all rows of numbers must have the same names", () => {

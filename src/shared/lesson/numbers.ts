@@ -13,7 +13,7 @@ export type LessonNumbers = { readonly [name: string]: unknown };
 const headPattern = /^\ufeff?---\r?\n([\s\S]*?)\r?\n---/;
 
 /** The `numbers` rows of the front matter. Empty if the front matter is invalid; the lesson parser reports that. */
-export function numbersIn(text: string): readonly LessonNumbers[] {
+export function readNumberRows(text: string): readonly LessonNumbers[] {
 	try {
 		const head = parse(headPattern.exec(text)?.[1] ?? "") as { readonly numbers?: unknown } | null;
 		const rows: unknown = head?.numbers;
@@ -23,7 +23,7 @@ export function numbersIn(text: string): readonly LessonNumbers[] {
 	}
 }
 
-export function withNumbers(text: string, numbers: LessonNumbers | undefined): string {
+export function substituteNumbers(text: string, numbers: LessonNumbers | undefined): string {
 	return numbers === undefined
 		? text
 		: text.replaceAll(/\{([a-z][A-Za-z0-9 ]*)\}/g, (placeholder, name: string) => (Object.hasOwn(numbers, name) ? String(numbers[name]) : placeholder));

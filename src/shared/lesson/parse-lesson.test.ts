@@ -2,16 +2,16 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { labIds, labPlan } from "../../../test/support/lab-run.ts";
 import { QuorateError } from "../errors.ts";
-import type { PlanOf } from "./lab-validator.ts";
+import type { PlanCompiler } from "./lab-validator.ts";
 import { lesson as lessonSchema } from "./lesson.ts";
 import { type ParsedLesson, parseLesson } from "./parse-lesson.ts";
 
-const compilePlan: PlanOf = ({ lab, variant, parameters, commands }) => {
+const compilePlan: PlanCompiler = ({ lab, variant, parameters, commands }) => {
 	if (!labIds.includes(lab)) throw new QuorateError("lab-not-found", `no lab is called "${lab}"`);
 	return labPlan(lab, { variant: variant ?? undefined, parameters, story: commands });
 };
 
-const parse = (text: string): ParsedLesson => parseLesson({ text, fileName: "lesson.md", id: "test", language: "en", planOf: compilePlan });
+const parse = (text: string): ParsedLesson => parseLesson({ text, fileName: "lesson.md", id: "test", language: "en", compilePlan });
 
 /** The error messages for a lesson, without the file name. */
 function parseErrors(text: string): readonly string[] {

@@ -6,11 +6,11 @@ import { readShape } from "../lab/shape.ts";
 import { suggestionHint } from "../nearest.ts";
 import { BlockReader } from "./block-reader.ts";
 import { containerNames, headSchema, type LessonHead, leafNames } from "./directives.ts";
-import { type LabFiles, LabValidator, type PlanOf } from "./lab-validator.ts";
+import { type LabFiles, LabValidator, type PlanCompiler } from "./lab-validator.ts";
 import { type Lesson, type LessonBlock, type LessonStep, lessonLimits, lesson as lessonShape } from "./lesson.ts";
-import { directiveOf, findMalformedDirective, type LessonSource, type MarkdownNode, rangeOf, readLessonSource } from "./lesson-source.ts";
-import { numbersIn, withNumbers } from "./numbers.ts";
-import { requiredWordsOf } from "./required-words.ts";
+import { findMalformedDirective, type LessonSource, type MarkdownNode, rangeOf, readLessonSource, toDirective } from "./lesson-source.ts";
+import { readNumberRows, substituteNumbers } from "./numbers.ts";
+import { countRequiredWords } from "./required-words.ts";
 import type { TeacherNotes } from "./teacher-notes.ts";
 import { TextReader } from "./text-reader.ts";
 
@@ -23,7 +23,7 @@ export interface Claim {
 }
 
 /** Looks up a question of another lesson. Returns an error message if there is none. */
-export type EarlierOf = (lesson: string, question: string) => NonNullable<Lesson["earlier"]> | string;
+export type EarlierQuestionLookup = (lesson: string, question: string) => NonNullable<Lesson["earlier"]> | string;
 
 export interface LessonFile {
 	readonly text: string;
@@ -33,9 +33,9 @@ export interface LessonFile {
 	readonly language: string;
 	readonly labFiles?: LabFiles | undefined;
 	/** Compiles a run's plan. Without it, names are not validated. */
-	readonly planOf?: PlanOf | undefined;
+	readonly compilePlan?: PlanCompiler | undefined;
 	/** Without it, the review question from an earlier lesson is omitted. */
-	readonly earlierOf?: EarlierOf | undefined;
+	readonly findEarlierQuestion?: EarlierQuestionLookup | undefined;
 }
 
 export interface ParsedLesson {
@@ -53,16 +53,16 @@ export interface ParsedLesson {
 }
 
 /** @throws QuorateError `lab-invalid` listing all errors */
-export function parseLesson({ text: rawText, fileName, id, language, labFiles, planOf, earlierOf }: LessonFile): ParsedLesson {
-	const text = withNumbers(rawText, numbersIn(rawText)[0]);
+export function parseLesson({ text: rawText, fileName, id, language, labFiles, compilePlan, findEarlierQuestion }: LessonFile): ParsedLesson {
+	const text = substituteNumbers(rawText, readNumberRows(rawText)[0]);
 	const source = readLessonSource(text, fileName);
 	const head = source.head.data === null ? undefined : readShape(source.head, headSchema, source.head.data, []);
 	// Without valid front matter the lab is unknown, so names are not validated.
-	const validator = new LabValidator(head === undefined ? undefined : planOf, labFiles);
+	const validator = new LabValidator(head === undefined ? undefined : compilePlan, labFiles);
 	const reader = new LessonReader(source, head ?? { title: "", summary: "", lab: "unknown" }, validator);
 	const { steps, lines } = reader.read();
 	const [otherLesson = "", question = ""] = head?.repeats?.split(" ") ?? [];
-	const earlier = otherLesson === "" ? undefined : earlierOf?.(otherLesson, question);
+	const earlier = otherLesson === "" ? undefined : findEarlierQuestion?.(otherLesson, question);
 	if (typeof earlier === "string") source.head.report(["repeats"], earlier);
 	checkDiscussionPrompts(source, head?.teacher, steps);
 	source.throwIfAny();
@@ -83,7 +83,7 @@ export function parseLesson({ text: rawText, fileName, id, language, labFiles, p
 		...(validator.labs.size > 0 && { labs: Object.fromEntries(validator.labs) }),
 	};
 	checkLimits(source, lesson, lines);
-	return { lesson, lab: validator.labId(lab), claims: reader.claims, lines, requiredWords: requiredWordsOf(lesson), teacher: head?.teacher ?? null };
+	return { lesson, lab: validator.labId(lab), claims: reader.claims, lines, requiredWords: countRequiredWords(lesson), teacher: head?.teacher ?? null };
 }
 
 /** Validates against the contract's schema, so that any lesson that parses can be displayed. @throws QuorateError `lab-invalid` */
@@ -118,7 +118,7 @@ class LessonReader {
 	constructor(source: LessonSource, head: LessonHead, validator: LabValidator) {
 		this.#source = source;
 		this.#textReader = new TextReader(source, head, validator);
-		this.#blockReader = new BlockReader({ source, head, names: validator, texts: this.#textReader, claim: (condition, at) => this.#addClaim(condition, at) });
+		this.#blockReader = new BlockReader({ source, head, validator, textReader: this.#textReader, addClaim: (condition, at) => this.#addClaim(condition, at) });
 	}
 
 	read(): { readonly steps: readonly LessonStep[]; readonly lines: readonly (readonly number[])[] } {
@@ -129,7 +129,7 @@ class LessonReader {
 			prose = [];
 		};
 		for (const node of body) {
-			const directive = directiveOf(node, this.#source.text);
+			const directive = toDirective(node, this.#source.text);
 			if (directive === undefined && node.type !== "heading") {
 				prose.push(node);
 				continue;
@@ -145,7 +145,7 @@ class LessonReader {
 		if (this.#steps.length === 0)
 			report(Math.max(0, this.#source.text.trimEnd().length - 1), "expected a step, which begins with a heading such as ## What will happen?");
 		if (this.#steps.length > lessonLimits.steps) report(0, `expected at most ${lessonLimits.steps} steps`);
-		this.#blockReader.end();
+		this.#blockReader.finish();
 		return { steps: this.#steps.map(({ heading, isOptional, blocks }) => ({ heading, isOptional, blocks })), lines: this.#steps.map(({ lines }) => lines) };
 	}
 
@@ -153,7 +153,7 @@ class LessonReader {
 
 	#beginStep(node: Extract<MarkdownNode, { type: "heading" }>): void {
 		const { at, end } = rangeOf(node);
-		const heading = this.#textReader.markdown(at, end).replace(/^#+\s*/, "");
+		const heading = this.#textReader.readMarkdown(at, end).replace(/^#+\s*/, "");
 		if (node.depth === 1 && this.#steps.length === 0)
 			this.#source.report(at, "the title stands in the head; type ## for a step (# begins the part for those who have time left)");
 		if (node.depth === 1) this.#isOptional = true;
@@ -166,7 +166,7 @@ class LessonReader {
 		const rawText = this.#source.text.slice(first.at, last.end);
 		const malformed = findMalformedDirective(rawText, [...leafNames, ...containerNames]);
 		if (malformed !== undefined) this.#source.report(first.at + malformed.at, malformed.message);
-		this.#addBlock({ kind: "text", text: this.#textReader.markdown(first.at, last.end) }, first.at);
+		this.#addBlock({ kind: "text", text: this.#textReader.readMarkdown(first.at, last.end) }, first.at);
 	}
 
 	#addBlock(block: LessonBlock, at: number): void {
@@ -185,7 +185,7 @@ class LessonReader {
 
 	#addClaim(condition: string, at: number): void {
 		this.claims.push({
-			condition: this.#textReader.expressionOf(condition),
+			condition: this.#textReader.expandNamedValue(condition),
 			line: this.#lineAt(at),
 			step: this.#steps.length - 1,
 			block: this.#steps.at(-1)?.blocks.length ?? 0,

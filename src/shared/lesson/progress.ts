@@ -74,14 +74,14 @@ export const isTaskBlock = (block: LessonBlock | undefined): block is BlockOf<"w
 	block?.kind === "wait" || block?.kind === "task" || block?.kind === "try" || block?.kind === "select";
 
 /** The first block that waits for the student. */
-export const openBlockOf = ({ blocks }: StepProgress): BlockProgress | undefined => blocks.find(({ status }) => status === "open");
+export const findOpenBlock = ({ blocks }: StepProgress): BlockProgress | undefined => blocks.find(({ status }) => status === "open");
 
 /** The nearest step that was reached: a log may come from a longer or shorter edition of the lesson. */
 export const stepAt = (progress: LessonProgress, index: number): StepProgress =>
 	(progress.find((step) => step.index >= index) ?? progress.at(-1)) as StepProgress;
 
 /** The run point at time 0 of the run that a block starts. */
-export function startOf({ lesson, seed }: LessonCase, block: BlockOf<"run" | "try" | "compare">): RunPoint {
+export function initialRunPoint({ lesson, seed }: LessonCase, block: BlockOf<"run" | "try" | "compare">): RunPoint {
 	const { lab, variant, parameters, commands } = block;
 	const labText = lesson.labs !== undefined && Object.hasOwn(lesson.labs, lab) ? lesson.labs[lab] : undefined;
 	return { setup: { lab, variant, parameters, commands, ...(labText === undefined ? {} : { labText }) }, seed: block.seed ?? seed, commands: [], atUs: 0 };

@@ -2,7 +2,7 @@
 import type { Lesson, LessonBlock } from "./lesson.ts";
 
 /** Excludes the optional steps. */
-export function requiredWordsOf({ steps, earlier }: Pick<Lesson, "steps" | "earlier">): number {
+export function countRequiredWords({ steps, earlier }: Pick<Lesson, "steps" | "earlier">): number {
 	return countWords([
 		...(earlier === null ? [] : requiredTexts(earlier.question)),
 		...steps.flatMap(({ isOptional, heading, blocks }) => (isOptional ? [] : [heading, ...blocks.flatMap(requiredTexts)])),

@@ -12,7 +12,7 @@ import { parseValue } from "../check/check-grammar.ts";
 import { parseNodes } from "../check/check-nodes.ts";
 import { matchesFields } from "../check/fact-fields.ts";
 import type { DecodedEvent } from "../event-record.ts";
-import { nodesOfHiddenFault } from "../hidden-fault.ts";
+import { candidateNodes } from "../hidden-fault.ts";
 import type { Plan } from "../plan.ts";
 import { planIndexOf } from "../plan-index.ts";
 import { decodeOrNull } from "../projection/preview.ts";
@@ -66,7 +66,7 @@ function parseHiddenFaultCandidates(rest: string, plan: Plan): readonly number[]
 	const { hiddenFaults = [] } = plan;
 	if (rest.trim() !== "") throw new GrammarError("check-invalid", "expected nothing after hiddenFault", 1, usage);
 	if (hiddenFaults.length === 0) throw new GrammarError("check-invalid", "this run has no hidden fault", -"hiddenFault".length, usage);
-	return [...new Set(hiddenFaults.flatMap((fault) => nodesOfHiddenFault(fault, plan)))];
+	return [...new Set(hiddenFaults.flatMap((fault) => candidateNodes(fault, plan)))];
 }
 
 /** Whether answering the question requires finding the hidden fault. */
@@ -93,7 +93,7 @@ function parseEventSubject(word: "count" | "facts", text: string, plan: Plan): E
 }
 
 /** Formats a selection as action logs and answer sheets store it. */
-export function selectionText(selected: Selected, plan: Plan): string {
+export function formatSelected(selected: Selected, plan: Plan): string {
 	const { vertexNames } = planIndexOf(plan);
 	if (selected.kind === "event") return `event ${selected.index}`;
 	if (selected.kind === "node") return `node ${vertexNames[selected.node]}`;
@@ -102,7 +102,7 @@ export function selectionText(selected: Selected, plan: Plan): string {
 }
 
 /** The inverse of `formatSelected`; null if the text names nothing in this lab. */
-export function readSelected(text: string, plan: Plan): Selected | null {
+export function parseSelected(text: string, plan: Plan): Selected | null {
 	const [kind, ...names] = text.trim().split(/[\s,]+/);
 	if (kind === "event") return /^\d{1,15}$/.test(names.join(" ")) ? { kind, index: Number(names[0]) } : null;
 	const [a, b] = names.map((name) => planIndexOf(plan).vertexOf(name));
@@ -112,7 +112,7 @@ export function readSelected(text: string, plan: Plan): Selected | null {
 	return link === undefined ? null : { kind: "link", link };
 }
 
-export function fitsEvent({ subject }: Extract<Selection, { kind: "event" }>, event: DecodedEvent): boolean {
+export function matchesEvent({ subject }: Extract<Selection, { kind: "event" }>, event: DecodedEvent): boolean {
 	if (subject.nodes !== null && !subject.nodes.includes(event.node)) return false;
 	if (subject.kind === "count") return event.kind === subject.event;
 	return event.kind === "factStated" && event.fields.name === subject.name && matchesFields(decodeOrNull(event.body), subject.fields);

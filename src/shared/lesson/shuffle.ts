@@ -6,7 +6,7 @@ import { sha256 } from "@noble/hashes/sha2.js";
 import { utf8ToBytes } from "@noble/hashes/utils.js";
 
 /** A stable hash below 2^48. Students' seeds depend on it. */
-export function hashOf(text: string): number {
+export function stableHash(text: string): number {
 	return sha256(utf8ToBytes(text))
 		.subarray(0, 6)
 		.reduce((number, byte) => number * 256 + byte, 0);
@@ -14,7 +14,7 @@ export function hashOf(text: string): number {
 
 /** Sorts by a hash of the content, so that knowing the salt does not reveal the original order. */
 function shuffledIndices(texts: readonly string[], salt: string): readonly number[] {
-	const ranked = texts.map((text, index) => ({ index, rank: hashOf(`${salt}\n${text}`) }));
+	const ranked = texts.map((text, index) => ({ index, rank: stableHash(`${salt}\n${text}`) }));
 	return ranked.sort((a, b) => a.rank - b.rank).map(({ index }) => index);
 }
 

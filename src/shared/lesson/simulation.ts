@@ -7,7 +7,7 @@ import { type Infer, list, text, timeUs, z } from "../contract/schema.ts";
 import { timedCommands } from "./action-log.ts";
 import { expressionsInTexts } from "./expressions.ts";
 import { eventBreakpoint, labSetup, lessonLimits } from "./lesson.ts";
-import { fillValues } from "./lesson-text.ts";
+import { fillPlaceholders } from "./lesson-text.ts";
 
 export const defaultLessonSeed = 42;
 
@@ -74,7 +74,7 @@ export function* valuesAt(point: RunPoint | null, valueExpressions: readonly str
 /** Replaces the placeholders in Markdown with their values at a run point. */
 export function* filledText(markdown: string, point: RunPoint | null): Simulated<string> {
 	const values = yield* valuesAt(point, expressionsInTexts([markdown]));
-	return fillValues(markdown, (name) => values.get(name)?.text ?? "…");
+	return fillPlaceholders(markdown, (name) => values.get(name)?.text ?? "…");
 }
 
 /**
@@ -87,7 +87,7 @@ export function* withCommand(point: RunPoint, line: string, atUs = point.atUs): 
 }
 
 /** Whether a run at `from` can be continued to `to`. */
-export function leadsTo(from: RunPoint, to: RunPoint): boolean {
+export function canContinueTo(from: RunPoint, to: RunPoint): boolean {
 	if (from.seed !== to.seed || from.atUs > to.atUs || from.commands.length > to.commands.length) return false;
 	const hasCompatibleCommands = to.commands.every(({ atUs, line }, index) => {
 		const existing = from.commands[index];

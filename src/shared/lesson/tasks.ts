@@ -3,11 +3,11 @@
  * a later one. Simulation time passes only by logged actions, never by the wall clock. Pure.
  */
 import { type AnswerInput, logLimits } from "./action-log.ts";
-import { delayOf } from "./delay.ts";
+import { parseDelayedCommand } from "./delay.ts";
 import type { BlockOf } from "./lesson.ts";
 import type { Move } from "./lesson-work.ts";
-import { neighboursOf, parametersWith } from "./parameter-value.ts";
-import { type LessonCase, startOf, type TaskClock, type Trial } from "./progress.ts";
+import { adjacentValues, parametersWithValue } from "./parameter-value.ts";
+import { initialRunPoint, type LessonCase, type TaskClock, type Trial } from "./progress.ts";
 import { type RunPoint, type Simulated, withCommand } from "./simulation.ts";
 import { type NumberProblem, readTypedNumber } from "./typed-number.ts";
 
@@ -23,7 +23,7 @@ export function* runUntil(point: RunPoint, { untilUs, waitFor }: Pick<BlockOf<"r
 
 /** Moves for a list of commands with optional delays (`3s resume server-1`), as in solutions and answer sheets. */
 export function scriptMoves(block: string, lines: readonly string[], { scriptUs }: TaskClock): readonly Move[] {
-	const commands = lines.map(delayOf).map(({ delayUs, command }) => ({ kind: "command" as const, block, line: command, offsetUs: delayUs }));
+	const commands = lines.map(parseDelayedCommand).map(({ delayUs, command }) => ({ kind: "command" as const, block, line: command, offsetUs: delayUs }));
 	return [...commands, { kind: "advance", block, durationUs: scriptUs + Math.max(0, ...commands.map(({ offsetUs }) => offsetUs)) }];
 }
 
@@ -34,7 +34,7 @@ export interface TaskAttempt {
 }
 
 /** Replays moves until the goal is reached. Later moves, such as those of a stale tab, have no effect. */
-export function* playTask({ condition, turnUs }: BlockOf<"wait" | "task">, start: RunPoint, moves: readonly Move[]): Simulated<TaskAttempt> {
+export function* replayTask({ condition, turnUs }: BlockOf<"wait" | "task">, start: RunPoint, moves: readonly Move[]): Simulated<TaskAttempt> {
 	const { setup } = start;
 	const { atUs: labDurationUs } = yield { kind: "validate", setup, line: null };
 	const defaultTurnUs = Math.ceil(labDurationUs / 10);
@@ -69,7 +69,7 @@ function toStudentMessage(message: string): NumberProblem {
 }
 
 function* runWithValue(lessonCase: LessonCase, block: BlockOf<"try">, value: number): Simulated<Pick<TaskAttempt, "point" | "isReached"> | NumberProblem> {
-	const start = startOf(lessonCase, { ...block, parameters: parametersWith(block, value) });
+	const start = initialRunPoint(lessonCase, { ...block, parameters: parametersWithValue(block, value) });
 	const { ok, text } = yield { kind: "validate", setup: start.setup, line: null };
 	if (!ok) return toStudentMessage(text);
 	const point = yield* runUntil(start, block);
@@ -82,7 +82,7 @@ export function* tryValue(lessonCase: LessonCase, block: BlockOf<"try">, value: 
 	if ("problem" in run) return run;
 	const { point, isReached } = run;
 	if (!isReached || block.step === null) return { value, point, outcome: isReached ? "solved" : "failed" };
-	for (const adjacentValue of neighboursOf(value, block.step)) {
+	for (const adjacentValue of adjacentValues(value, block.step)) {
 		const adjacentRun = yield* runWithValue(lessonCase, block, adjacentValue);
 		if (!("problem" in adjacentRun) && !adjacentRun.isReached) return { value, point, outcome: "solved" };
 	}

@@ -8,7 +8,7 @@ import type { LessonHead } from "./directives.ts";
 import type { LabValidator } from "./lab-validator.ts";
 import { lessonLimits } from "./lesson.ts";
 import type { LessonSource } from "./lesson-source.ts";
-import { renameValues, valuesIn } from "./lesson-text.ts";
+import { findPlaceholders, mapPlaceholders } from "./lesson-text.ts";
 
 export class TextReader {
 	readonly #source: LessonSource;
@@ -22,31 +22,31 @@ export class TextReader {
 	}
 
 	/** A range of the file as Markdown, without list or block quote markers. */
-	markdown(at: number, end: number): string {
+	readMarkdown(at: number, end: number): string {
 		const rawText = this.#source.text.slice(at, end);
-		for (const value of valuesIn(rawText)) this.value(value.expression, at + value.at);
+		for (const value of findPlaceholders(rawText)) this.validateValue(value.expression, at + value.at);
 		if (rawText.length > lessonLimits.textChars) this.#source.report(at, `expected at most ${lessonLimits.textChars} characters`);
-		return renameValues(stripBlockMarkers(rawText), (name) => this.expressionOf(name));
+		return mapPlaceholders(stripBlockMarkers(rawText), (name) => this.expandNamedValue(name));
 	}
 
 	/** Expands a named value to its expression, also before a comparison: `lost orders >= 1`. */
-	expressionOf(rawText: string): string {
+	expandNamedValue(rawText: string): string {
 		const name = stripComparison(rawText);
 		const { values = {} } = this.#head;
 		return Object.hasOwn(values, name) ? `${values[name]}${rawText.slice(name.length)}` : rawText;
 	}
 
 	/** Validates an expression or a named value. */
-	value(rawText: string, at: number): void {
+	validateValue(rawText: string, at: number): void {
 		const { report, head } = this.#source;
 		const { values = {} } = this.#head;
 		if (!this.#validator.hasRun) report(at, "there is no value before the first run");
 		else if (Object.hasOwn(values, rawText))
-			this.#validator.value(values[rawText] as string, (position, message) =>
+			this.#validator.validateValue(values[rawText] as string, (position, message) =>
 				head.reportWithin(["values", rawText], values[rawText] as string, position, message),
 			);
 		else
-			this.#validator.value(rawText, (position, message) =>
+			this.#validator.validateValue(rawText, (position, message) =>
 				report(
 					at + position,
 					Object.keys(values).length === 0 ? message : `${message} (or one of the values in the head${suggestionHint(rawText, Object.keys(values))})`,
@@ -55,15 +55,15 @@ export class TextReader {
 	}
 
 	/** Expands the named values in plain text, such as a button label. */
-	plain(rawText: string): string {
-		return renameValues(rawText.trim(), (name) => this.expressionOf(name));
+	readPlainText(rawText: string): string {
+		return mapPlaceholders(rawText.trim(), (name) => this.expandNamedValue(name));
 	}
 
 	/** Validates a condition. @param report takes positions relative to the condition */
-	condition(rawText: string, report: (position: number, message: string) => void): void {
-		const expression = this.expressionOf(rawText);
-		if (expression === rawText) this.#validator.condition(expression, report);
-		else if (this.#validateNamedValue(rawText)) this.#validator.condition(expression, (_, message) => report(0, message));
+	validateCondition(rawText: string, report: (position: number, message: string) => void): void {
+		const expression = this.expandNamedValue(rawText);
+		if (expression === rawText) this.#validator.validateCondition(expression, report);
+		else if (this.#validateNamedValue(rawText)) this.#validator.validateCondition(expression, (_, message) => report(0, message));
 	}
 
 	/** Reports an error in a named value at its definition, so that it appears once however often the name is used. */
@@ -72,7 +72,7 @@ export class TextReader {
 		const name = stripComparison(rawText);
 		const expression = values[name] as string;
 		let isValid = true;
-		this.#validator.value(expression, (position, message) => {
+		this.#validator.validateValue(expression, (position, message) => {
 			isValid = false;
 			this.#source.head.reportWithin(["values", name], expression, position, message);
 		});

@@ -96,7 +96,7 @@ function conversionFactor(typed: string, fieldUnit: string): number | null {
 	return isNoun(typed) && isNoun(fieldUnit) ? 1 : null;
 }
 
-export function ambiguityOf(value: number, alternative: number): NumberProblem {
+export function ambiguityProblem(value: number, alternative: number): NumberProblem {
 	const [decimal, integer] = Math.abs(value) < Math.abs(alternative) ? [value, alternative] : [alternative, value];
 	// Three decimals would be ambiguous again.
 	return { problem: `This can mean two numbers. Type ${integer} or ${String(decimal).replace(/\.\d{3}$/, "$&0")}.` };
@@ -121,7 +121,8 @@ export function readTypedNumber(typed: string, unit: string): TypedNumber | Numb
 	const { value, alternative } = prefix;
 	// The page never displays a time with a thousands separator or a count with three decimals, so such input may be in another
 	// locale's notation.
-	if (alternative !== undefined && (value > alternative ? isTimeOrPercent(typedUnit || fieldUnit) : isNoun(fieldUnit))) return ambiguityOf(value, alternative);
+	if (alternative !== undefined && (value > alternative ? isTimeOrPercent(typedUnit || fieldUnit) : isNoun(fieldUnit)))
+		return ambiguityProblem(value, alternative);
 	const scale = (sign === "" || sign === "+" ? 1 : -1) * (multiplier ?? 1) * factor;
 	return {
 		value: trimFloatError(value * scale),
@@ -140,6 +141,6 @@ export function readPrintedNumber(printed: string, unit: string): Omit<TypedNumb
 	};
 }
 
-export function numberText({ value, unit }: Omit<TypedNumber, "alternative">): string {
+export function formatNumberWithUnit({ value, unit }: Omit<TypedNumber, "alternative">): string {
 	return `${Number(value.toPrecision(12))}${unit === "" || unit === "%" ? "" : " "}${unit}`;
 }

@@ -2,12 +2,12 @@
  * Turns uploads into attempts and applies the teacher's marks to them. A submission is the set of all attempts by one group of
  * students. Pure.
  */
-import { type Total, totalOf } from "../assignment/marked-hand-in.ts";
+import { computeTotal, type Total } from "../assignment/marked-hand-in.ts";
 import type { QuestionMark } from "../assignment/points.ts";
-import { questionName } from "../assignment/questions.ts";
+import { qualifiedQuestionId } from "../assignment/questions.ts";
 import type { AttributedUpload } from "./authorship.ts";
 import type { MarkTarget, TeacherMark } from "./records.ts";
-import { answerDigest, contentOf, isMoved, senderOf } from "./uploads.ts";
+import { answerDigest, contentHashOf, isMoved, senderKeyOf } from "./uploads.ts";
 
 /** The effective mark for one answer: the automatic one, or the teacher's if `given` has points. */
 export interface Mark extends QuestionMark {
@@ -25,7 +25,7 @@ export interface Attempt extends AttributedUpload {
 	readonly total: Total;
 }
 
-export const targetOf = ({ id }: Attempt, { name, answer }: Mark): MarkTarget => ({ attempt: id, question: name, answer: answerDigest(answer) });
+export const toMarkTarget = ({ id }: Attempt, { name, answer }: Mark): MarkTarget => ({ attempt: id, question: name, answer: answerDigest(answer) });
 
 const submissionKey = ({ id, group }: AttributedUpload): string => [...new Set(group.map(({ student }) => student.id))].sort().join(" ") || id;
 
@@ -39,14 +39,14 @@ class MarkIndex {
 	constructor(marks: readonly TeacherMark[], uploads: readonly AttributedUpload[]) {
 		this.#submissionByUploadId = new Map(uploads.map((upload) => [upload.id, submissionKey(upload)]));
 		const readable = uploads.filter(({ problem }) => problem === null);
-		const bySender = Map.groupBy(readable, ({ id }) => senderOf(id));
-		const byContent = Map.groupBy(readable, ({ id }) => contentOf(id));
+		const bySender = Map.groupBy(readable, ({ id }) => senderKeyOf(id));
+		const byContent = Map.groupBy(readable, ({ id }) => contentHashOf(id));
 		const findSuccessor = (attempt: string): string | undefined => {
-			const moved = byContent.get(contentOf(attempt))?.filter(({ id }) => isMoved(attempt, id)) ?? [];
-			const [successor, ...others] = new Set((moved.length > 0 ? moved : (bySender.get(senderOf(attempt)) ?? [])).map(submissionKey));
+			const moved = byContent.get(contentHashOf(attempt))?.filter(({ id }) => isMoved(attempt, id)) ?? [];
+			const [successor, ...others] = new Set((moved.length > 0 ? moved : (bySender.get(senderKeyOf(attempt)) ?? [])).map(submissionKey));
 			return others.length === 0 ? successor : undefined;
 		};
-		this.#byContent = Map.groupBy(marks, ({ target }) => contentOf(target.attempt));
+		this.#byContent = Map.groupBy(marks, ({ target }) => contentHashOf(target.attempt));
 		this.#bySubmission = Map.groupBy(marks, ({ target }) => this.#submissionByUploadId.get(target.attempt) ?? findSuccessor(target.attempt));
 	}
 
@@ -54,7 +54,7 @@ class MarkIndex {
 		const submission = this.#submissionByUploadId.get(id);
 		const isRemoved = (attempt: string): boolean => !this.#submissionByUploadId.has(attempt);
 		const isSameAttempt = (attempt: string): boolean => (isRemoved(attempt) ? isMoved(attempt, id) : this.#submissionByUploadId.get(attempt) === submission);
-		const directMark = this.#byContent.get(contentOf(id))?.findLast(({ target }) => target.question === name && isSameAttempt(target.attempt));
+		const directMark = this.#byContent.get(contentHashOf(id))?.findLast(({ target }) => target.question === name && isSameAttempt(target.attempt));
 		if (directMark !== undefined) return directMark;
 		const submissionMarks = this.#bySubmission.get(submission)?.filter(({ target }) => target.question === name) ?? [];
 		const sameAnswerMark = submissionMarks.findLast(({ target }) => target.answer === answerDigest(answer));
@@ -66,7 +66,7 @@ class MarkIndex {
 }
 
 function applyMark(automatic: QuestionMark, id: string, index: MarkIndex): Mark {
-	const namedMark = { ...automatic, name: questionName(automatic.lesson, automatic.question) };
+	const namedMark = { ...automatic, name: qualifiedQuestionId(automatic.lesson, automatic.question) };
 	const mark = { ...namedMark, given: index.find(id, namedMark) };
 	const points = mark.given?.value.points ?? null;
 	if (points === null) return mark;
@@ -94,10 +94,10 @@ function duplicateNotes({ uploader, files: [first, ...others] }: AttributedUploa
 	return copies.length === 0 ? [] : [`${copies.slice(0, 3).join(", ")}: identical to ${first}. Check that no other student handed it in.`];
 }
 
-export function attemptsOf(uploads: readonly AttributedUpload[], teacherMarks: readonly TeacherMark[]): readonly Attempt[] {
+export function buildAttempts(uploads: readonly AttributedUpload[], teacherMarks: readonly TeacherMark[]): readonly Attempt[] {
 	const index = new MarkIndex(teacherMarks, uploads);
 	const byWork = Map.groupBy(uploads, ({ id, result }) => result?.work || id);
-	const identical = Map.groupBy(uploads, (upload) => `${submissionKey(upload)} ${contentOf(upload.id)}`);
+	const identical = Map.groupBy(uploads, (upload) => `${submissionKey(upload)} ${contentHashOf(upload.id)}`);
 	return [...identical.values()].flatMap(([upload, ...copies]): readonly Attempt[] => {
 		if (upload === undefined) return [];
 		const { id, result, problem } = upload;
@@ -113,6 +113,8 @@ export function attemptsOf(uploads: readonly AttributedUpload[], teacherMarks: r
 		const members = [upload, ...copies].flatMap(({ group }) => group).toSorted((a, b) => Number(b.role === "partner") - Number(a.role === "partner"));
 		const group = [...new Map(members.map((member) => [member.student.id, member])).values()];
 		const files = [...upload.files, ...copies.flatMap((copy) => copy.files)] as const;
-		return [{ ...upload, files, group, notes, marks, submission: submissionKey(upload), total: totalOf({ isMarked: problem === null, questions: marks }) }];
+		return [
+			{ ...upload, files, group, notes, marks, submission: submissionKey(upload), total: computeTotal({ isMarked: problem === null, questions: marks }) },
+		];
 	});
 }

@@ -1,8 +1,8 @@
 /** Attributes each upload to a group of students. An uncertain author stays a separate student, with the reason in `doubt`. Pure. */
-import { Directory, typedAuthor } from "./directory.ts";
+import { declaredAuthor, StudentDirectory } from "./directory.ts";
 import { type Author, isUploaderName, nameKey, namesAgree } from "./names.ts";
 import { accountKey, type Decision, type MarkingRecords, markingLimits, type Student } from "./records.ts";
-import { isMoved, senderOf, shortDigest, type Upload } from "./uploads.ts";
+import { isMoved, senderKeyOf, shortDigest, type Upload } from "./uploads.ts";
 
 export interface Member {
 	readonly student: Student;
@@ -27,20 +27,20 @@ function unlistedStudent({ name, number }: Author, scope: string): Student {
 
 const withNumber = (student: Student, author: Author | undefined): Student => ({ ...student, number: student.number || (author?.number ?? "") });
 
-function memberByName(author: Author, upload: Upload, directory: Directory): Member {
+function memberByName(author: Author, upload: Upload, directory: StudentDirectory): Member {
 	const role = upload.uploader === null ? "author" : "partner";
 	const [match, ...others] = directory.candidates(author);
 	if (match !== undefined && others.length === 0) return { student: withNumber(match, author), role };
-	const student = unlistedStudent(author, upload.uploader !== null || upload.result?.student.number !== "" ? senderOf(upload.id) : upload.result.work);
+	const student = unlistedStudent(author, upload.uploader !== null || upload.result?.student.number !== "" ? senderKeyOf(upload.id) : upload.result.work);
 	return match === undefined ? { student, role } : { student, role, doubt: `${others.length + 1} students have this name.` };
 }
 
 /** @param isShared another account uploaded the same work */
-function determineAuthorship(upload: Upload, directory: Directory, isShared: boolean): Authorship {
+function determineAuthorship(upload: Upload, directory: StudentDirectory, isShared: boolean): Authorship {
 	const { uploader } = upload;
 	const authors = directory.authorsOf(upload);
 	if (uploader === null) return { group: authors.map((author) => memberByName(author, upload, directory)), notes: [] };
-	const mismatchNote = `Uploaded by ${uploader.name}, but the file names ${typedAuthor(upload)?.name}.`;
+	const mismatchNote = `Uploaded by ${uploader.name}, but the file names ${declaredAuthor(upload)?.name}.`;
 	const sender = directory.senderOf(uploader);
 	if (sender === undefined) {
 		const people = isShared && authors.length > 0 ? [{ name: uploader.name, number: "" }] : authors;
@@ -85,15 +85,15 @@ function assignedAuthors(id: string, decisions: readonly Decision[], uploadIds: 
 	return lastDecision?.kind === "authors" ? lastDecision.students : null;
 }
 
-export function attribute(uploads: readonly Upload[], { roster, decisions }: Pick<MarkingRecords, "roster" | "decisions">): readonly AttributedUpload[] {
-	const directory = new Directory(roster ?? [], uploads);
+export function attributeUploads(uploads: readonly Upload[], { roster, decisions }: Pick<MarkingRecords, "roster" | "decisions">): readonly AttributedUpload[] {
+	const directory = new StudentDirectory(roster ?? [], uploads);
 	const byWork = Map.groupBy(uploads, ({ id, result }) => result?.work || id);
 	const attributed = uploads.map((upload): AttributedUpload => {
-		const isShared = byWork.get(upload.result?.work ?? "")?.some(({ id, uploader }) => uploader !== null && senderOf(id) !== senderOf(upload.id));
+		const isShared = byWork.get(upload.result?.work ?? "")?.some(({ id, uploader }) => uploader !== null && senderKeyOf(id) !== senderKeyOf(upload.id));
 		const isGroupFolder = upload.uploader !== null && directory.senderOf(upload.uploader)?.isGroup === true;
 		return { ...upload, isGroupFolder, ...determineAuthorship(upload, directory, isShared === true) };
 	});
-	const bySender = Map.groupBy(attributed, ({ id }) => senderOf(id));
+	const bySender = Map.groupBy(attributed, ({ id }) => senderKeyOf(id));
 	const students = new Map([...(roster ?? []), ...attributed.flatMap(({ group }) => group)].map(({ student }) => [student.id, student]));
 	const uploadIds = new Set(uploads.map(({ id }) => id));
 	return attributed.map((upload): AttributedUpload => {
@@ -101,6 +101,6 @@ export function attribute(uploads: readonly Upload[], { roster, decisions }: Pic
 		if (assigned?.length === 0) return { ...upload, group: [], problem: { kind: "skipped", reason: "You excluded this file." } };
 		if (assigned !== null)
 			return { ...upload, notes: [], group: assigned.map((saved) => ({ student: resolveStudent(saved, students) ?? saved, role: "assigned" })) };
-		return upload.group.length > 0 ? upload : { ...upload, group: fallbackGroup(upload, bySender.get(senderOf(upload.id)) ?? []) };
+		return upload.group.length > 0 ? upload : { ...upload, group: fallbackGroup(upload, bySender.get(senderKeyOf(upload.id)) ?? []) };
 	});
 }

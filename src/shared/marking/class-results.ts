@@ -4,11 +4,11 @@
  *
  *     files -> uploads -> groups of students (with the roster) -> attempts with marks -> results
  */
-import { type Attempt, attemptsOf, type Mark } from "./attempts.ts";
-import { attribute, type Member, resolveStudent } from "./authorship.ts";
-import { compareText, nameKey, sortName } from "./names.ts";
+import { type Attempt, buildAttempts, type Mark } from "./attempts.ts";
+import { attributeUploads, type Member, resolveStudent } from "./authorship.ts";
+import { compareText, nameKey, nameSortKey } from "./names.ts";
 import type { MarkingRecords, Student } from "./records.ts";
-import { contentOf, uploadsOf } from "./uploads.ts";
+import { contentHashOf, groupIntoUploads } from "./uploads.ts";
 
 export const fileStatuses = ["marked", "superseded", "unreadable", "skipped", "unmatched"] as const;
 export const studentStatuses = ["marked", "unreadable", "unmatched", "no submission"] as const;
@@ -49,7 +49,7 @@ export interface ClassResults {
 	readonly warnings: readonly string[];
 }
 
-export const labelOf = ({ student, distinction }: StudentResult): string => (distinction === "" ? student.name : `${student.name} (${distinction})`);
+export const studentLabel = ({ student, distinction }: StudentResult): string => (distinction === "" ? student.name : `${student.name} (${distinction})`);
 
 type Participation = Member & { readonly attempt: Attempt };
 
@@ -57,7 +57,7 @@ type Participation = Member & { readonly attempt: Attempt };
 const sortScore = ({ total, problem }: Attempt): number => total.points ?? (problem?.kind === "unreadable" ? -1 : -2);
 const potentialPoints = ({ marks }: Attempt): number => marks.reduce((sum, { points, pointsMax }) => sum + (points ?? pointsMax), 0);
 const bestFirst = (a: Attempt, b: Attempt): number =>
-	sortScore(b) - sortScore(a) || potentialPoints(b) - potentialPoints(a) || compareText(contentOf(a.id), contentOf(b.id));
+	sortScore(b) - sortScore(a) || potentialPoints(b) - potentialPoints(a) || compareText(contentHashOf(a.id), contentHashOf(b.id));
 
 /**
  * Whether an attempt can still beat the best one. An unmarked answer that both share gets the same points in both, so it is not
@@ -158,8 +158,8 @@ function summariseQuestions(students: readonly StudentResult[]): readonly Questi
 	});
 }
 
-export function deriveClass(records: MarkingRecords): ClassResults {
-	const attempts = attemptsOf(attribute(uploadsOf(records), records), records.marks);
+export function deriveClassResults(records: MarkingRecords): ClassResults {
+	const attempts = buildAttempts(attributeUploads(groupIntoUploads(records), records), records.marks);
 	const participations = attempts.flatMap((attempt) => attempt.group.map((member) => ({ ...member, attempt })));
 	const participationsByStudent = Map.groupBy(participations, ({ student }) => student.id);
 	const studentsById = collectStudents(participations, records);
@@ -178,7 +178,7 @@ export function deriveClass(records: MarkingRecords): ClassResults {
 		return byName.get(nameKey(name))?.length === 1 ? [] : ["Another hand-in has the same name. It may be from the same student."];
 	};
 	const students = [...studentsById.values()]
-		.map((student) => ({ student, order: `${sortName(student.name)}\n${student.number}\n${student.id}` }))
+		.map((student) => ({ student, order: `${nameSortKey(student.name)}\n${student.number}\n${student.id}` }))
 		.sort((a, b) => compareText(a.order, b.order))
 		.map(({ student }): StudentResult => {
 			const ownParticipations = participationsByStudent.get(student.id) ?? [];
@@ -195,7 +195,7 @@ export function deriveClass(records: MarkingRecords): ClassResults {
 }
 
 /** Formats counts such as `3 marked, 1 skipped`, omitting zeros. */
-export function statusCounts<Status extends string>(items: readonly { readonly status: Status }[], statuses: readonly Status[]): string {
+export function formatStatusCounts<Status extends string>(items: readonly { readonly status: Status }[], statuses: readonly Status[]): string {
 	const groups = Map.groupBy(items, ({ status }) => status);
 	return statuses.flatMap((status) => (groups.has(status) ? `${groups.get(status)?.length} ${status}` : [])).join(", ");
 }

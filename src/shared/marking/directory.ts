@@ -1,13 +1,13 @@
 /** Index of the students whose identity is certain: those on the roster, and uploaders who are named in their own hand-in. Pure. */
 import { type Author, isUploaderName, nameKey, namesAgree, splitAuthors } from "./names.ts";
-import { folderName } from "./platform-names.ts";
+import { sanitiseMoodleName } from "./platform-names.ts";
 import { accountKey, type Roster, type RosterEntry, type Student, type Uploader } from "./records.ts";
 import type { Upload } from "./uploads.ts";
 
 /** The name and number entered in the hand-in; null if its header is unreadable. */
-export const typedAuthor = ({ result }: Upload): Author | null => (result === null || result.work === "" ? null : result.student);
+export const declaredAuthor = ({ result }: Upload): Author | null => (result === null || result.work === "" ? null : result.student);
 
-export class Directory {
+export class StudentDirectory {
 	readonly #entries = new Map<string, RosterEntry>();
 	readonly #byName = new Map<string, Student[]>();
 	readonly #byLabel = new Map<string, Student[]>();
@@ -26,7 +26,7 @@ export class Directory {
 			const key = accountKey(uploader);
 			const isUnique = uploadersByName.get(uploader.name)?.length === 1;
 			const authors = (byAccount.get(key) ?? []).flatMap((upload) => this.authorsOf(upload));
-			const members = uploader.platform === "moodle" && isUnique ? this.#byLabel.get(folderName(uploader.name)) : undefined;
+			const members = uploader.platform === "moodle" && isUnique ? this.#byLabel.get(sanitiseMoodleName(uploader.name)) : undefined;
 			const student = members === undefined ? (this.#findEnrolled(uploader, authors) ?? this.#registerUnlisted(uploader, authors, isUnique)) : undefined;
 			if (members !== undefined) this.#senders.set(key, { students: members, isGroup: true });
 			else if (student !== undefined) this.#senders.set(key, { students: [student], isGroup: false });
@@ -42,13 +42,13 @@ export class Directory {
 	}
 
 	authorsOf(upload: Upload): readonly Author[] {
-		const [declared, { uploader }] = [typedAuthor(upload), upload];
+		const [declared, { uploader }] = [declaredAuthor(upload), upload];
 		return declared === null ? [] : splitAuthors(declared, (name) => this.#byName.has(nameKey(name)) || (uploader !== null && isUploaderName(uploader, name)));
 	}
 
 	/** All students who could be this author. The author is identified only if there is exactly one. */
 	candidates({ name, number }: Author): readonly Student[] {
-		const numberMatches = (this.#byLabel.get(folderName(number)) ?? []).filter((student) => namesAgree(student.name, name));
+		const numberMatches = (this.#byLabel.get(sanitiseMoodleName(number)) ?? []).filter((student) => namesAgree(student.name, name));
 		if (numberMatches.length > 0) return numberMatches;
 		return (this.#byName.get(nameKey(name)) ?? []).filter((student) => number === "" || student.number === "");
 	}
@@ -60,7 +60,7 @@ export class Directory {
 			else if (key !== "") index.set(key, [student]);
 		};
 		add(this.#byName, nameKey(student.name));
-		for (const label of new Set([student.number, ...labels].map(folderName))) add(this.#byLabel, label);
+		for (const label of new Set([student.number, ...labels].map(sanitiseMoodleName))) add(this.#byLabel, label);
 	}
 
 	/**

@@ -1,8 +1,8 @@
 /** Fills a gradebook downloaded from Moodle or Canvas, preserving manually entered grades and comments. Pure. */
 import { QuorateError } from "../errors.ts";
 import { formatCount } from "../units.ts";
-import { type ClassResults, labelOf, type StudentResult } from "./class-results.ts";
-import { type GradeTable, pointsPossible, summaryOf, summaryPattern } from "./gradebooks.ts";
+import { type ClassResults, type StudentResult, studentLabel } from "./class-results.ts";
+import { formatFeedbackSummary, type GradeTable, pointsPossibleLabel, summaryPattern } from "./gradebooks.ts";
 import { headingKey, type PlatformTable, type Row } from "./platform-tables.ts";
 import { parsePoints } from "./records.ts";
 
@@ -37,7 +37,7 @@ function findGradeColumn(sheet: PlatformTable, options: FillOptions): number {
 const withCell = (row: Row, column: number, cell: string): Row =>
 	Array.from({ length: Math.max(row.length, column + 1) }, (_, index) => (index === column ? cell : (row[index] ?? "")));
 
-const isPointsPossibleRow = (row: Row): boolean => row[0]?.includes(pointsPossible.trim()) === true;
+const isPointsPossibleRow = (row: Row): boolean => row[0]?.includes(pointsPossibleLabel.trim()) === true;
 
 function readMaximumCell({ platform, header, rows }: PlatformTable, column: number): string {
 	if (platform === "canvas") return rows.find(({ cells }) => isPointsPossibleRow(cells))?.cells[column] ?? "";
@@ -61,7 +61,7 @@ function orphanedGradeWarnings({ students }: ClassResults, { rows }: PlatformTab
 	return rows.flatMap(({ cells, entry }) => {
 		const [result, cellText] = [ungraded.get(entry?.student.id ?? ""), (cells[column] ?? "").trim()];
 		const isGraded = (parsePoints(cellText) ?? 0) > 0;
-		return result === undefined || !isGraded ? [] : `${labelOf(result)} keeps “${cellText}” from the file, but has no marked hand-in.`;
+		return result === undefined || !isGraded ? [] : `${studentLabel(result)} keeps “${cellText}” from the file, but has no marked hand-in.`;
 	});
 }
 
@@ -83,17 +83,20 @@ export function fillGradebook(results: ClassResults, sheet: PlatformTable, optio
 		const cellText = (row[column] ?? "").trim();
 		const existingPoints = parsePoints(cellText);
 		if (cellText !== "" && existingPoints !== result.points && (existingPoints === undefined || !options.mayReplace(result.student.id, existingPoints))) {
-			warnings.push(`${labelOf(result)} keeps “${cellText}” from the file. Quorate has ${formatCount(result.points ?? 0, "point")}.`);
+			warnings.push(`${studentLabel(result)} keeps “${cellText}” from the file. Quorate has ${formatCount(result.points ?? 0, "point")}.`);
 			return row;
 		}
 		exported.push(result);
 		const filled = withCell(row, column, String(result.points).replace(".", /,\d\d?$/.test(maximum) ? "," : "."));
 		const { commentColumn } = sheet;
-		return commentColumn === null ? filled : withCell(filled, commentColumn, withSummary(row[commentColumn] ?? "", summaryOf(result, results.pointsMax)));
+		return commentColumn === null
+			? filled
+			: withCell(filled, commentColumn, withSummary(row[commentColumn] ?? "", formatFeedbackSummary(result, results.pointsMax)));
 	});
 	warnings.push(...orphanedGradeWarnings(results, sheet, column));
 	const listedIds = new Set(sheet.rows.map(({ entry }) => entry?.student.id));
-	for (const [id, result] of graded) if (!listedIds.has(id)) warnings.push(`${labelOf(result)} is left out: no row in the file is certainly this student's.`);
+	for (const [id, result] of graded)
+		if (!listedIds.has(id)) warnings.push(`${studentLabel(result)} is left out: no row in the file is certainly this student's.`);
 	if (sheet.platform === "moodle" && sheet.commentColumn === null) warnings.push("No feedback column was recognised, so only the grades are filled in.");
 	const sheetPointsMax = parsePoints(maximum) ?? results.pointsMax;
 	if (sheetPointsMax !== results.pointsMax)

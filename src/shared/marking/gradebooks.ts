@@ -5,7 +5,7 @@
  * https://gradescope-autograders.readthedocs.io/en/latest/specs/
  */
 import { formatCount } from "../units.ts";
-import { type ClassResults, labelOf, type StudentResult } from "./class-results.ts";
+import { type ClassResults, type StudentResult, studentLabel } from "./class-results.ts";
 import type { Table } from "./platform-tables.ts";
 import type { Platform, Roster } from "./records.ts";
 
@@ -41,12 +41,12 @@ export function reconciliationTable({ files, students }: ClassResults): Table {
 	return [
 		["file", "status", "students", "reason"],
 		...files.map(({ file, status, attempt, reason }) => [file, status, attempt.group.map(({ student }) => student.name).join("; "), reason]),
-		...students.filter(({ attempts }) => attempts.length === 0).map((result) => ["", "no submission", labelOf(result), ""]),
+		...students.filter(({ attempts }) => attempts.length === 0).map((result) => ["", "no submission", studentLabel(result), ""]),
 	];
 }
 
 /** HTML for Moodle's feedback column. Question ids need no escaping. */
-export function summaryOf({ points, isOverridden, attempts: [best] }: StudentResult, pointsMax: number): string {
+export function formatFeedbackSummary({ points, isOverridden, attempts: [best] }: StudentResult, pointsMax: number): string {
 	const toMark = best?.total.toMark ?? 0;
 	const statusSuffix = isOverridden ? " (set by your teacher)" : toMark === 0 ? "" : ` (${formatCount(toMark, "answer")} not marked yet)`;
 	const questionLines = (best?.marks ?? []).map(
@@ -64,11 +64,13 @@ export const summaryPattern = new RegExp(
 
 function selectExportable({ students }: ClassResults, exclusionReason: (result: StudentResult) => string | null): Omit<GradeTable, "table"> {
 	const graded = students.filter(({ points }) => points !== null);
-	const warnings = graded.filter((result) => exclusionReason(result) !== null).map((result) => `${labelOf(result)} is left out: ${exclusionReason(result)}`);
+	const warnings = graded
+		.filter((result) => exclusionReason(result) !== null)
+		.map((result) => `${studentLabel(result)} is left out: ${exclusionReason(result)}`);
 	return { exported: graded.filter((result) => exclusionReason(result) === null), warnings };
 }
 
-export const pointsPossible = "    Points Possible";
+export const pointsPossibleLabel = "    Points Possible";
 
 export function newPlatformTable(results: ClassResults, platform: Platform, title: string): GradeTable {
 	const { exported, warnings } = selectExportable(results, ({ student }) =>
@@ -78,14 +80,16 @@ export function newPlatformTable(results: ClassResults, platform: Platform, titl
 	const rows = exported.map((result) => {
 		const [{ name, account }, points] = [result.student, formatPoints(result.points)];
 		const id = account?.id ?? "";
-		return platform === "moodle" ? [`Participant ${id}`, name, points, maximum, "-", summaryOf(result, results.pointsMax)] : [name, id, "", "", points];
+		return platform === "moodle"
+			? [`Participant ${id}`, name, points, maximum, "-", formatFeedbackSummary(result, results.pointsMax)]
+			: [name, id, "", "", points];
 	});
 	const headerRows =
 		platform === "moodle"
 			? [["Identifier", "Full name", "Grade", "Maximum grade", "Last modified (grade)", "Feedback comments"]]
 			: [
 					["Student", "ID", "SIS Login ID", "Section", title],
-					[pointsPossible, "", "", "", maximum],
+					[pointsPossibleLabel, "", "", "", maximum],
 				];
 	return { table: [...headerRows, ...rows], exported, warnings };
 }
@@ -96,7 +100,7 @@ function unverifiedNumberWarnings(numbered: readonly StudentResult[], roster: Ro
 	const unverified = numbered.filter(({ student }) => rosterNumbers.get(student.id)?.includes(student.number) !== true);
 	if (unverified.length === 0) return [];
 	if (roster === null) return ["The student numbers are as the students typed them. Check them, or give a class list."];
-	return [`Check the student numbers that are not on the class list: ${unverified.map(labelOf).join("; ")}.`];
+	return [`Check the student numbers that are not on the class list: ${unverified.map(studentLabel).join("; ")}.`];
 }
 
 /** Moodle's gradebook import matches by number alone, so an uncertain number is left for the teacher to enter. */
@@ -104,10 +108,15 @@ export function moodleGradebook(results: ClassResults, title: string, roster: Ro
 	const byNumber = Map.groupBy(results.students, ({ student }) => student.number);
 	const verifiedNumber = ({ student: { number }, status }: StudentResult): string => (status === "marked" && byNumber.get(number)?.length === 1 ? number : "");
 	const exported = results.students.filter(({ points }) => points !== null);
-	const rows = exported.map((result) => [verifiedNumber(result), result.student.name, formatPoints(result.points), summaryOf(result, results.pointsMax)]);
+	const rows = exported.map((result) => [
+		verifiedNumber(result),
+		result.student.name,
+		formatPoints(result.points),
+		formatFeedbackSummary(result, results.pointsMax),
+	]);
 	const warnings = exported
 		.filter((result) => verifiedNumber(result) === "")
-		.map((result) => `${labelOf(result)} has no certain student number. Enter it before you import the file.`);
+		.map((result) => `${studentLabel(result)} has no certain student number. Enter it before you import the file.`);
 	const numbered = exported.filter((result) => verifiedNumber(result) !== "");
 	warnings.push(...unverifiedNumberWarnings(numbered, roster));
 	return { table: [["ID number", "Full name", title, `${title} (feedback)`], ...rows], exported, warnings };

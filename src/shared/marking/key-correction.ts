@@ -4,7 +4,7 @@
  */
 import { type AssignmentKey, assignmentLimits } from "../assignment/assignment.ts";
 import { defaultPoints } from "../assignment/points.ts";
-import { isMarked, type MarkedBlock, questionName, questionsOf } from "../assignment/questions.ts";
+import { isMarked, type MarkedBlock, qualifiedQuestionId, questionsOf } from "../assignment/questions.ts";
 import { type Infer, text, z } from "../contract/schema.ts";
 import { QuorateError } from "../errors.ts";
 import type { Lesson, LessonBlock } from "../lesson/lesson.ts";
@@ -53,7 +53,7 @@ function toQuestionCase(block: MarkedBlock): Infer<typeof questionCase> {
 
 export function keyQuestions({ parts, points }: AssignmentKey): readonly KeyQuestion[] {
 	const blocks = parts.flatMap(({ cases }) =>
-		cases.flatMap((lesson) => questionsOf(lesson).map((block) => ({ name: questionName(lesson.id, block.id), block }))),
+		cases.flatMap((lesson) => questionsOf(lesson).map((block) => ({ name: qualifiedQuestionId(lesson.id, block.id), block }))),
 	);
 	return [...Map.groupBy(blocks, ({ name }) => name)].map(([name, occurrences]) => {
 		const cases = occurrences.map(({ block }) => toQuestionCase(block));
@@ -125,7 +125,7 @@ export function correctKey(key: AssignmentKey, correction: KeyCorrection): Assig
 	const correctLesson = (lesson: Lesson, index: number): Lesson => {
 		const isSelected = cases.length === 1 || (correction.case ?? index + 1) === index + 1;
 		const correct = (block: LessonBlock): readonly LessonBlock[] => {
-			if (!isMarked(block) || questionName(lesson.id, block.id) !== name) return [block];
+			if (!isMarked(block) || qualifiedQuestionId(lesson.id, block.id) !== name) return [block];
 			return drop ? [] : [isSelected ? correctBlock(block, correction) : block];
 		};
 		return { ...lesson, steps: lesson.steps.map((step) => ({ ...step, blocks: step.blocks.flatMap(correct) })) };

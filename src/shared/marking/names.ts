@@ -48,7 +48,7 @@ export function splitAuthors(typed: Author, isKnown: (name: string) => boolean):
 /** Independent of the computer's locale. */
 export const compareText = (a: string, b: string): number => (a < b ? -1 : Number(a > b));
 
-export const sortName = (name: string): string =>
+export const nameSortKey = (name: string): string =>
 	normalisedWords(name)
 		.join(" ")
 		.replaceAll(/\d+/g, (digits) => digits.padStart(10, "0"));

@@ -16,7 +16,7 @@ const moodlePathPattern = /^(.{0,200}?)_(\d{1,20})_assignsubmission_[a-z]+(?:_|$
 const canvasFilePattern = /^(?!(?:LATE_)?anon_)([\p{L}\p{M}\p{N}_]{1,200}?)_(?:LATE_|late_)?(\d{1,20})_(?:\d+_|(?:text|link)\.html$)/u;
 
 /** @param path with `/` between its parts */
-export function uploaderOf(path: string): Uploader | null {
+export function parseUploader(path: string): Uploader | null {
 	const parts = path.normalize("NFC").split("/");
 	for (const part of parts) {
 		const [, name, id] = moodlePathPattern.exec(part) ?? [];
@@ -27,7 +27,7 @@ export function uploaderOf(path: string): Uploader | null {
 }
 
 /** Normalises a name as Moodle does for folder names: removes the characters that Windows forbids, and collapses spaces. */
-export function folderName(name: string): string {
+export function sanitiseMoodleName(name: string): string {
 	return name
 		.normalize("NFC")
 		.replaceAll(/[\p{Cc}&<>"`|':\\/?*]/gu, "")

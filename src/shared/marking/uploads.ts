@@ -30,14 +30,14 @@ export function uploadId(uploader: Uploader | null, { student, hash }: Pick<Mark
 	return `${sender}.${hash.slice(0, 16)}`;
 }
 
-export const senderOf = (id: string): string => id.slice(0, id.indexOf("."));
-export const contentOf = (id: string): string => id.slice(id.indexOf(".") + 1);
+export const senderKeyOf = (id: string): string => id.slice(0, id.indexOf("."));
+export const contentHashOf = (id: string): string => id.slice(id.indexOf(".") + 1);
 
 /**
  * Whether two upload ids can denote one file that was moved into or out of its platform folder. With two different accounts, it is a
  * copy.
  */
-export const isMoved = (from: string, to: string): boolean => contentOf(from) === contentOf(to) && [from, to].some((id) => id.startsWith("name-"));
+export const isMoved = (from: string, to: string): boolean => contentHashOf(from) === contentHashOf(to) && [from, to].some((id) => id.startsWith("name-"));
 
 function markingProblem(result: MarkedHandIn | null): Upload["problem"] {
 	if (result === null) return { kind: "unreadable", reason: "Not marked yet: marking was stopped, or a part is missing." };
@@ -45,7 +45,7 @@ function markingProblem(result: MarkedHandIn | null): Upload["problem"] {
 }
 
 /** Every file is in exactly one upload. The order does not depend on paths. */
-export function uploadsOf({ files, results }: Pick<MarkingRecords, "files" | "results">): readonly Upload[] {
+export function groupIntoUploads({ files, results }: Pick<MarkingRecords, "files" | "results">): readonly Upload[] {
 	const resultByHash = new Map(results.map((result) => [result.hash, result]));
 	const uploads = new Map<string, Upload>();
 	for (const { file, uploader, content } of files) {

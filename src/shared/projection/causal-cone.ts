@@ -38,7 +38,7 @@ export function messageKey(from: number, sequence: number): string {
 	return `${from}:${sequence}`;
 }
 
-export function causalCone({ nodes, links, messages, nearest }: SerialisedCone): CausalCone {
+export function deserialiseCone({ nodes, links, messages, nearest }: SerialisedCone): CausalCone {
 	return {
 		nodes: new Map(nodes.map(({ node, side }) => [node, side])),
 		links: new Map(links.map(({ link, side }) => [link, side])),

@@ -2,7 +2,7 @@
  * A one-line description of every event, shared by the window, the CLI and reports. Names come from the plan; an unknown index, as
  * in a damaged file, is shown as a number. The texts are not meant to be parsed. Pure.
  */
-import { type MessageShapes, nameBody } from "../body-shape.ts";
+import { labelBody, type MessageShapes } from "../body-shape.ts";
 import type { PlainValue } from "../codec.ts";
 import type { DecodedEvent } from "../event-record.ts";
 import type { DropReason, EventKind } from "../event-schema.ts";
@@ -226,5 +226,5 @@ export function decodeEventBody({ kind, fields, body }: DecodedEvent, { names }:
 	const value = decodeOrNull(body);
 	const name = kind === "messageSent" ? names[Number(fields.name)] : undefined;
 	if (name === undefined || !Object.hasOwn(bodies, name)) return value;
-	return nameBody(value, fields.inReplyTo === 0 ? bodies[name]?.body : bodies[name]?.answer);
+	return labelBody(value, fields.inReplyTo === 0 ? bodies[name]?.body : bodies[name]?.answer);
 }

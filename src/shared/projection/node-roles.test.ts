@@ -19,9 +19,9 @@ const fact = (node: number, name: string, value: FactEntry["value"], key = ""): 
 });
 
 test("only leader and membership facts are requested", () => {
-	expect(serviceStanding.namesIn(plan)).toEqual([0, 1, 2]);
-	expect(serviceStanding.hasLeaders(plan)).toBe(true);
-	expect(serviceStanding.hasLeaders({ ...plan, names: ["membership.state", "names.server"] })).toBe(false);
+	expect(serviceStanding.factNameIndexes(plan)).toEqual([0, 1, 2]);
+	expect(serviceStanding.publishesLeadership(plan)).toBe(true);
+	expect(serviceStanding.publishesLeadership({ ...plan, names: ["membership.state", "names.server"] })).toBe(false);
 });
 
 test("a node leads until it publishes another role or goes down; two may lead at once", () => {
@@ -45,6 +45,6 @@ test("suspicions are counted from running nodes only", () => {
 		fact(2, "membership.state", { key: "c", state: "dead" }, "c"),
 		fact(2, "membership.state", "nonsense", "a"),
 	];
-	expect([...serviceStanding.resolve(plan, entries, nodesWithDown()).suspectedBy]).toEqual([[2, 2]]);
-	expect([...serviceStanding.resolve(plan, entries, nodesWithDown(1)).suspectedBy]).toEqual([[2, 1]]);
+	expect([...serviceStanding.resolve(plan, entries, nodesWithDown()).suspicionCounts]).toEqual([[2, 2]]);
+	expect([...serviceStanding.resolve(plan, entries, nodesWithDown(1)).suspicionCounts]).toEqual([[2, 1]]);
 });

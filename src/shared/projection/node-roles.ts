@@ -20,10 +20,10 @@ export interface RoleFacts {
 export interface NodeRoles {
 	readonly leaders: ReadonlySet<number>;
 	/** For each node, the number of nodes that suspect it or consider it dead. */
-	readonly suspectedBy: ReadonlyMap<number, number>;
+	readonly suspicionCounts: ReadonlyMap<number, number>;
 }
 
-export const noNodeRoles: NodeRoles = { leaders: new Set(), suspectedBy: new Map() };
+export const noNodeRoles: NodeRoles = { leaders: new Set(), suspicionCounts: new Map() };
 
 type IsRunning = (node: number) => boolean;
 
@@ -39,12 +39,12 @@ export class NodeRoleResolver {
 	}
 
 	/** The indices, in the plan's names, of the facts that `resolve` needs. */
-	namesIn(plan: Plan): readonly number[] {
+	factNameIndexes(plan: Plan): readonly number[] {
 		return findNameIndexes(plan, (name) => this.#isLeadershipFact(name) || this.#peerStateNames.has(name));
 	}
 
 	/** Whether any service of this lab publishes leadership. */
-	hasLeaders(plan: Plan): boolean {
+	publishesLeadership(plan: Plan): boolean {
 		return findNameIndexes(plan, (name) => this.#isLeadershipFact(name)).length > 0;
 	}
 
@@ -53,12 +53,12 @@ export class NodeRoleResolver {
 		const entriesNamed = (names: ReadonlySet<string>): readonly FactEntry[] => entries.filter(({ name }) => names.has(plan.names[name] ?? ""));
 		return {
 			leaders: findLeaders({ roles: entriesNamed(this.#roleNames), elected: entriesNamed(this.#electedNames) }, isRunning),
-			suspectedBy: countSuspicions(plan, entriesNamed(this.#peerStateNames), isRunning),
+			suspicionCounts: countSuspicions(plan, entriesNamed(this.#peerStateNames), isRunning),
 		};
 	}
 
 	/** Classifies a fact as an election win, a leader's role or another role; null if it is unrelated to leadership. */
-	leadershipIn(name: string, value: FactEntry["value"]): "elected" | "leads" | "follows" | null {
+	classifyLeadership(name: string, value: FactEntry["value"]): "elected" | "leads" | "follows" | null {
 		if (this.#electedNames.has(name)) return "elected";
 		if (!this.#roleNames.has(name)) return null;
 		return readField(value, "role") === "leader" ? "leads" : "follows";

@@ -1,25 +1,25 @@
 /** Application services: shopping carts, film streaming and a parallel sum. */
 import { faultKinds, type ServiceUnderTest } from "../cluster.ts";
-import { fromLab, withRole } from "./from-lab.ts";
+import { fromLab, nodesWithRole } from "./from-lab.ts";
 
 export const cartsService: ServiceUnderTest = {
 	name: "carts",
-	excluded: "wiped disks on more than one of three databases; carts stored in a web server's memory have no guarantees (docs/os/carts.md)",
+	excludedFaults: "wiped disks on more than one of three databases; carts stored in a web server's memory have no guarantees (docs/os/carts.md)",
 	runsMax: 1,
 	cluster(seed) {
 		const { plan, registry } = fromLab({ lab: "shopping-cart", parameters: { shoppers: "6", tabs: String(1 + (seed % 2)) }, untilUs: 14_000_000 });
-		const nodes = [...withRole(plan, "web"), ...withRole(plan, "database")];
+		const nodes = [...nodesWithRole(plan, "web"), ...nodesWithRole(plan, "database")];
 		return { plan, registry, nodes, kinds: faultKinds, wipesMax: 1, fromUs: 500_000, healUs: 10_000_000, faultDurationUsMax: 2_000_000 };
 	},
 };
 
 export const couplingService: ServiceUnderTest = {
 	name: "coupling",
-	excluded: "a crash of the lead node, which is not replicated (docs/os/coupling.md)",
+	excludedFaults: "a crash of the lead node, which is not replicated (docs/os/coupling.md)",
 	cluster() {
 		const { plan, registry } = fromLab({ lab: "one-box-or-many", parameters: { partWork: "50ms", increments: "100" }, untilUs: 8_000_000 });
-		const nodes = [...withRole(plan, "worker"), "box"];
-		return { plan, registry, nodes, neighbours: ["lead"], kinds: faultKinds, wipesMax: 4, fromUs: 20_000, healUs: 1_500_000 };
+		const nodes = [...nodesWithRole(plan, "worker"), "box"];
+		return { plan, registry, nodes, linkOnlyTargets: ["lead"], kinds: faultKinds, wipesMax: 4, fromUs: 20_000, healUs: 1_500_000 };
 	},
 };
 
@@ -29,7 +29,7 @@ const stallUsMax = 1_000_000;
 /** A film must play to its end. If only one region has faults, the other must take over without a long stall. */
 export const filmsService: ServiceUnderTest = {
 	name: "films",
-	excluded: "a crash of the player; stall-free playback is guaranteed only while one region and the origin are healthy (docs/os/edge.md)",
+	excludedFaults: "a crash of the player; stall-free playback is guaranteed only while one region and the origin are healthy (docs/os/edge.md)",
 	cluster(seed) {
 		const region = [null, "chicago", "ohio"][seed % 3] ?? null;
 		const parameters = { filmSeconds: "20", viewers: "2", renditions: String(1 + (seed % 4)), cache: seed % 2 === 0 ? "lfu" : "lru" };
@@ -40,12 +40,12 @@ export const filmsService: ServiceUnderTest = {
 			plan,
 			registry,
 			nodes: region === null ? servers : servers.filter((name) => name.includes(region)),
-			neighbours: region === null ? ["chicago", "ohio", "texas"] : [region],
+			linkOnlyTargets: region === null ? ["chicago", "ohio", "texas"] : [region],
 			kinds: region === null ? faultKinds : faultKinds.filter((kind) => kind !== "partition" && kind !== "isolate"),
 			fromUs: 8_000_000,
 			healUs: 16_000_000,
 			faultDurationUsMax: 3_000_000,
-			problemsIn({ inspect }) {
+			checkEndState({ inspect }) {
 				const { phase, positionUs, stalledUs } = inspect("laptop", "player");
 				return [
 					...(phase === "finished" ? [] : [`playback did not finish: ${phase} at ${positionUs} us`]),

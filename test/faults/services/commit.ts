@@ -40,7 +40,7 @@ export function commitUnderFaults(seed: number, overrides: Config = {}): Cluster
 
 export const commitService: ServiceUnderTest = {
 	name: "commit",
-	excluded:
+	excludedFaults:
 		"wiped disks on more than one node; two-phase commit may block if the coordinator's disk is wiped; three-phase commit also excludes link cuts, message loss and delays beyond the timeout (docs/os/commit.md)",
 	cluster: (seed) => commitUnderFaults(seed),
 };

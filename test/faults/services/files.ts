@@ -33,8 +33,8 @@ function replicaProblems({ inspect }: EndedRun, machines: readonly string[]): re
 }
 
 function findProblems(run: EndedRun, machines: readonly string[]): readonly string[] {
-	const [databaseDump] = run.facts.questionsAt("probe");
-	const openResults = run.facts.questionsAt("user").map(({ line, answer }) => `${line}: ${answer ?? "no answer"}`);
+	const [databaseDump] = run.facts.exchangesWith("probe");
+	const openResults = run.facts.exchangesWith("user").map(({ line, answer }) => `${line}: ${answer ?? "no answer"}`);
 	return [
 		...replicaProblems(run, machines),
 		...findInconsistencies(parseProbeAnswer(databaseDump?.answer ?? "")),
@@ -74,7 +74,7 @@ export function filesUnderFaults(seed: number, blocksConfig: Config = {}): Clust
 		plan,
 		registry,
 		nodes: [...machines, ...metadataNodes],
-		neighbours: ["user"],
+		linkOnlyTargets: ["user"],
 		kinds: faultKinds,
 		wipeable: machines,
 		wipesMax: machines.length,
@@ -82,12 +82,12 @@ export function filesUnderFaults(seed: number, blocksConfig: Config = {}): Clust
 		fromUs: 500_000,
 		healUs,
 		faultDurationUsMax: 900_000,
-		problemsIn: (run) => findProblems(run, machines),
+		checkEndState: (run) => findProblems(run, machines),
 	};
 }
 
 export const filesService: ServiceUnderTest = {
 	name: "files",
-	excluded: "wiped disks on the three metadata nodes (docs/os/raft.md)",
+	excludedFaults: "wiped disks on the three metadata nodes (docs/os/raft.md)",
 	cluster: (seed) => filesUnderFaults(seed),
 };

@@ -28,6 +28,6 @@ export function fromLab({ lab, parameters, untilUs, story = [] }: LabCluster): P
 }
 
 /** Names of the nodes with this role. */
-export function withRole(plan: Plan, role: string): readonly string[] {
+export function nodesWithRole(plan: Plan, role: string): readonly string[] {
 	return plan.nodes.flatMap((node) => (node.role === role ? [node.name] : []));
 }

@@ -1,6 +1,6 @@
 /** Algorithms for groups of peers. */
 import { type FaultKind, faultKinds, type ServiceUnderTest } from "../cluster.ts";
-import { fromLab, withRole } from "./from-lab.ts";
+import { fromLab, nodesWithRole } from "./from-lab.ts";
 
 /** Faults that delay messages, but neither lose nor reorder any. */
 const delayFaults: readonly FaultKind[] = ["pause", "slow", "clock", "drift", "clog"];
@@ -9,84 +9,84 @@ const pickBySeed = <T>(seed: number, items: readonly T[]): T => items[seed % ite
 
 export const electionsService: ServiceUnderTest = {
 	name: "elections",
-	excluded: "wiped disks, and faults that delay a reply beyond its timeout: link cuts, message loss, pauses and slow processors (docs/os/elections.md)",
+	excludedFaults: "wiped disks, and faults that delay a reply beyond its timeout: link cuts, message loss, pauses and slow processors (docs/os/elections.md)",
 	cluster(seed) {
 		const parameters = { members: String(5 + (seed % 3)), algorithm: pickBySeed(seed, ["bully", "ring"]), latency: "1ms" };
 		const { plan, registry } = fromLab({ lab: "elections", parameters, untilUs: 4_000_000 });
 		const kinds: readonly FaultKind[] = ["crash", "powerCut", "clock"];
 		const waivedInvariants = ["election.messagesAsInTheBook"];
-		return { plan, registry, nodes: withRole(plan, "member"), kinds, waivedInvariants, fromUs: 20_000, healUs: 2_500_000 };
+		return { plan, registry, nodes: nodesWithRole(plan, "member"), kinds, waivedInvariants, fromUs: 20_000, healUs: 2_500_000 };
 	},
 };
 
 export const mutexService: ServiceUnderTest = {
 	name: "mutual-exclusion",
-	excluded:
+	excludedFaults:
 		"none for safety (one lock holder at a time); liveness (every member gets the lock) excludes message loss and crashes (docs/os/mutual-exclusion.md)",
 	cluster(seed) {
 		const algorithm = pickBySeed(seed, ["ricart-agrawala", "central", "token-ring", "maekawa"]);
 		const parameters = { members: String(3 + (seed % 5)), algorithm, think: "20ms", entries: "20" };
 		const { plan, registry } = fromLab({ lab: "mutual-exclusion", parameters, untilUs: 2_000_000 });
 		const waivedInvariants = ["mutex.everyoneEnters", "mutex.messagesAsInTheBook"];
-		return { plan, registry, nodes: withRole(plan, "member"), kinds: faultKinds, wipesMax: 3, waivedInvariants, fromUs: 20_000, healUs: 1_500_000 };
+		return { plan, registry, nodes: nodesWithRole(plan, "member"), kinds: faultKinds, wipesMax: 3, waivedInvariants, fromUs: 20_000, healUs: 1_500_000 };
 	},
 };
 
 export const snapshotService: ServiceUnderTest = {
 	name: "snapshot",
-	excluded: "crashes, message loss and link cuts (docs/os/snapshot.md)",
+	excludedFaults: "crashes, message loss and link cuts (docs/os/snapshot.md)",
 	cluster(seed) {
 		const { plan, registry } = fromLab({ lab: "bank-snapshot", parameters: { branches: String(3 + (seed % 3)), latency: "5ms" }, untilUs: 8_000_000 });
-		return { plan, registry, nodes: withRole(plan, "branch"), kinds: delayFaults, fromUs: 20_000, healUs: 4_000_000 };
+		return { plan, registry, nodes: nodesWithRole(plan, "branch"), kinds: delayFaults, fromUs: 20_000, healUs: 4_000_000 };
 	},
 };
 
 export const broadcastService: ServiceUnderTest = {
 	name: "broadcast",
-	excluded: "none for causal order; reliable delivery excludes message loss and crashes (docs/os/broadcast.md)",
+	excludedFaults: "none for causal order; reliable delivery excludes message loss and crashes (docs/os/broadcast.md)",
 	cluster(seed) {
 		const isLossless = seed % 3 === 0;
 		const { plan, registry } = fromLab({ lab: "causal-broadcast", parameters: { members: String(3 + (seed % 4)) }, untilUs: 12_000_000 });
 		const kinds: readonly FaultKind[] = isLossless ? delayFaults : faultKinds;
 		const waivedInvariants = isLossless ? [] : ["broadcast.everyoneIsTold"];
-		return { plan, registry, nodes: withRole(plan, "member"), kinds, waivedInvariants, fromUs: 20_000, healUs: 4_000_000, faultDurationUsMax: 1_000_000 };
+		return { plan, registry, nodes: nodesWithRole(plan, "member"), kinds, waivedInvariants, fromUs: 20_000, healUs: 4_000_000, faultDurationUsMax: 1_000_000 };
 	},
 };
 
 export const gossipService: ServiceUnderTest = {
 	name: "gossip",
-	excluded: "a crash of the member that starts the rumour (docs/os/gossip.md)",
+	excludedFaults: "a crash of the member that starts the rumour (docs/os/gossip.md)",
 	cluster(seed) {
 		const parameters = { members: String(5 + (seed % 20)), mode: pickBySeed(seed, ["push-pull", "push", "pull"]), interest: "0" };
 		const { plan, registry } = fromLab({ lab: "gossip", parameters, untilUs: 5_000_000 });
-		const [, ...nodes] = withRole(plan, "member");
-		return { plan, registry, nodes, neighbours: ["hub"], kinds: faultKinds, fromUs: 20_000, healUs: 2_000_000 };
+		const [, ...nodes] = nodesWithRole(plan, "member");
+		return { plan, registry, nodes, linkOnlyTargets: ["hub"], kinds: faultKinds, fromUs: 20_000, healUs: 2_000_000 };
 	},
 };
 
 export const deadlockService: ServiceUnderTest = {
 	name: "deadlock",
-	excluded: "crashes, message loss and link cuts (docs/os/deadlock.md)",
+	excludedFaults: "crashes, message loss and link cuts (docs/os/deadlock.md)",
 	cluster(seed) {
 		const parameters = { members: String(3 + (seed % 3)), patience: pickBySeed(seed, ["50ms", "100ms"]) };
 		const { plan, registry } = fromLab({ lab: "deadlock", parameters, untilUs: 20_000_000 });
-		return { plan, registry, nodes: withRole(plan, "member"), kinds: delayFaults, fromUs: 20_000, healUs: 3_000_000 };
+		return { plan, registry, nodes: nodesWithRole(plan, "member"), kinds: delayFaults, fromUs: 20_000, healUs: 3_000_000 };
 	},
 };
 
 export const clocksService: ServiceUnderTest = {
 	name: "logical-clocks",
-	excluded: "none (docs/os/logical-clocks.md)",
+	excludedFaults: "none (docs/os/logical-clocks.md)",
 	cluster(seed) {
 		const parameters = { stamp: pickBySeed(seed, ["hybrid", "lamport"]), writes: "20" };
 		const { plan, registry } = fromLab({ lab: "which-came-first", parameters, untilUs: 10_000_000 });
-		return { plan, registry, nodes: withRole(plan, "member"), kinds: faultKinds, fromUs: 100_000, healUs: 8_000_000, faultDurationUsMax: 1_500_000 };
+		return { plan, registry, nodes: nodesWithRole(plan, "member"), kinds: faultKinds, fromUs: 100_000, healUs: 8_000_000, faultDurationUsMax: 1_500_000 };
 	},
 };
 
 export const timeService: ServiceUnderTest = {
 	name: "time-sync",
-	excluded: "injected clock steps and drift, because the error bound covers only message delays (docs/os/time-sync.md)",
+	excludedFaults: "injected clock steps and drift, because the error bound covers only message delays (docs/os/time-sync.md)",
 	cluster(seed) {
 		const parameters = { algorithm: pickBySeed(seed, ["cristian", "ntp", "berkeley"]), period: "200ms" };
 		const { plan, registry } = fromLab({ lab: "clock-sync", parameters, untilUs: 12_000_000 });

@@ -39,7 +39,7 @@ function cluster(seed: number): ClusterUnderTest {
 		plan,
 		registry: jobsRegistry,
 		nodes: [...machines, ...metadataNodes],
-		neighbours: ["user"],
+		linkOnlyTargets: ["user"],
 		kinds: faultKinds,
 		wipeable: machines,
 		wipesMax: machines.length,
@@ -49,13 +49,13 @@ function cluster(seed: number): ClusterUnderTest {
 		fromUs: 350_000,
 		healUs,
 		faultDurationUsMax: 900_000,
-		problemsIn: ({ facts }) => [...checkFinalState(facts.questionsAt("probe")[0]?.answer ?? ""), ...wrongAnswers(facts.questionsAt("user"))],
+		checkEndState: ({ facts }) => [...checkFinalState(facts.exchangesWith("probe")[0]?.answer ?? ""), ...wrongAnswers(facts.exchangesWith("user"))],
 	};
 }
 
 export const jobsService: ServiceUnderTest = {
 	name: "jobs",
-	excluded: "wiped disks on the three database nodes (docs/os/raft.md)",
+	excludedFaults: "wiped disks on the three database nodes (docs/os/raft.md)",
 	runsMax: 1,
 	cluster,
 };

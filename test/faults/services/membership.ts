@@ -33,12 +33,12 @@ function cluster(seed: number): ClusterUnderTest {
 		waivedInvariants: ["membership.noFalseDeath"],
 		fromUs: 200_000,
 		healUs: 1_500_000,
-		problemsIn: findFalseSuspicions,
+		checkEndState: findFalseSuspicions,
 	};
 }
 
 export const membershipService: ServiceUnderTest = {
 	name: "membership",
-	excluded: "none; a live node may be considered dead while messages are delayed beyond the timeouts (docs/os/membership.md)",
+	excludedFaults: "none; a live node may be considered dead while messages are delayed beyond the timeouts (docs/os/membership.md)",
 	cluster,
 };

@@ -20,14 +20,14 @@ export function pairUnderFaults(seed: number, guard: string): ClusterUnderTest {
 		plan: tinyPlan({ ...cluster, nodes: withSlowDisk(cluster.nodes, ["w", "s1", "w", "s2"][seed % 4] as string, 30_000) }, pairRegistry),
 		registry: pairRegistry,
 		nodes: voters,
-		neighbours: guard === "quorum" ? [] : ["db", "pw", "b1", "b2"],
+		linkOnlyTargets: guard === "quorum" ? [] : ["db", "pw", "b1", "b2"],
 		safeLinks: [
 			["s1", "b1"],
 			["s2", "b2"],
 		],
 		kinds: faultKinds,
 		wipesMax: 1,
-		isExpected: (failure) => failure.includes("power cut by"),
+		isExpectedFailure: (failure) => failure.includes("power cut by"),
 		fromUs: 100_000,
 		healUs: 1_800_000,
 		faultDurationUsMax: 500_000,
@@ -36,6 +36,6 @@ export function pairUnderFaults(seed: number, guard: string): ClusterUnderTest {
 
 export const pairService: ServiceUnderTest = {
 	name: "pair",
-	excluded: "a wiped disk on the database, which is not replicated, or on more than one voter (docs/os/pair.md)",
+	excludedFaults: "a wiped disk on the database, which is not replicated, or on more than one voter (docs/os/pair.md)",
 	cluster: (seed) => pairUnderFaults(seed, ["quorum", "none", "quorum", "lease", "quorum", "stonith"][seed % 6] as string),
 };

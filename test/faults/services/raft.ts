@@ -42,14 +42,14 @@ function fixedMembership(seed: number): ClusterUnderTest {
 	const names = serverNames(seed % 4 === 1 ? 5 : 3);
 	const store = { electionTimeout: "60ms", heartbeat: "20ms", compactEntries: 5 + (seed % 7) * 10 };
 	const plan = storePlan({ ...errorRates(seed), servers: names.length, store, load: loadConfig });
-	return { plan, registry: storeRegistry, nodes: names, kinds: faultKinds, fromUs: 100_000, healUs, problemsIn: (run) => findProblems(run, names) };
+	return { plan, registry: storeRegistry, nodes: names, kinds: faultKinds, fromUs: 100_000, healUs, checkEndState: (run) => findProblems(run, names) };
 }
 
 /**
  * One of three servers is removed and added again, and may later lose its disk. It catches up one entry at a time and syncs slowly,
  * so the next fault often finds it with a partial log.
  */
-export function changingServers(seed: number): ClusterUnderTest {
+export function changingMembership(seed: number): ClusterUnderTest {
 	const names = serverNames(3);
 	const readmitted = names[seed % names.length] as string;
 	const store = { electionTimeout: "150ms", heartbeat: "40ms", batchEntries: 1 };
@@ -71,6 +71,6 @@ export function changingServers(seed: number): ClusterUnderTest {
 
 export const raftService: ServiceUnderTest = {
 	name: "raft",
-	excluded: "wiped disks on more than a minority, and Byzantine servers (docs/os/raft.md)",
-	cluster: (seed) => (seed % 2 === 0 ? changingServers(seed) : fixedMembership(seed)),
+	excludedFaults: "wiped disks on more than a minority, and Byzantine servers (docs/os/raft.md)",
+	cluster: (seed) => (seed % 2 === 0 ? changingMembership(seed) : fixedMembership(seed)),
 };

@@ -10,7 +10,7 @@ const healUs = 2_000_000;
 
 export const searchService: ServiceUnderTest = {
 	name: "search",
-	excluded: "none",
+	excludedFaults: "none",
 	cluster(seed) {
 		const server = { services: [{ service: "search-server", config: { usual: "5ms", slow: "100ms", slowRatio: 0.05 } }] };
 		const config = { servers, period: "20ms", timeout: "200ms", repeatAfter: seed % 2 === 0 ? "p90" : "off" };
@@ -23,7 +23,7 @@ export const searchService: ServiceUnderTest = {
 			wipesMax: 1,
 			fromUs: 50_000,
 			healUs,
-			problemsIn: ({ facts }) => (facts.count(queryAnswered, healUs + 250_000) > 0 ? [] : ["no query is answered after healing"]),
+			checkEndState: ({ facts }) => (facts.count(queryAnswered, healUs + 250_000) > 0 ? [] : ["no query is answered after healing"]),
 		};
 	},
 };

@@ -10,7 +10,7 @@ const healUs = 2_000_000;
 
 export const ticketsService: ServiceUnderTest = {
 	name: "tickets",
-	excluded: "none",
+	excludedFaults: "none",
 	cluster(seed) {
 		const tornRatio = (seed % 3) / 2;
 		const client = { services: [{ service: "ticket-client", config: { server: "server", period: "20ms", timeout: "50ms" } }] };
@@ -24,7 +24,7 @@ export const ticketsService: ServiceUnderTest = {
 			wipesMax: 1,
 			fromUs: 50_000,
 			healUs,
-			problemsIn: ({ facts }) => (facts.count(ticketReceived, healUs + 100_000) > 0 ? [] : ["no client receives a ticket in the end"]),
+			checkEndState: ({ facts }) => (facts.count(ticketReceived, healUs + 100_000) > 0 ? [] : ["no client receives a ticket in the end"]),
 		};
 	},
 };

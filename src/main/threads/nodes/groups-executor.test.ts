@@ -12,7 +12,7 @@ test("a run fails instead of hanging if a group's thread has exited", () => {
 		thread: new URL("data:text/javascript,process.exit()"),
 		progressMemory: HandlerProgress.memoryFor(2),
 		heapMb: 64,
-		silentMsMax: 100,
+		responseTimeoutMs: 100,
 	});
 	const kernel = new Kernel({ plan: driverPlan, seed: 1, executor });
 	expect(() => kernel.advance({ untilUs: 1_000_000 })).toThrow("A thread of the simulation has ended");

@@ -41,7 +41,7 @@ export interface GroupsExecutorOptions {
 	/** Size of each ring, a power of two. Affects only speed. */
 	readonly ringBytes?: number | undefined;
 	/** A thread that runs no handler and does not respond for this long is considered dead. */
-	readonly silentMsMax?: number | undefined;
+	readonly responseTimeoutMs?: number | undefined;
 }
 
 const ringBytesDefault = 1_048_576;
@@ -58,7 +58,7 @@ class NodeOutput {
 	readonly records = new RecordBuffer();
 	readonly result: ReusableResult = {
 		nextUs: Number.POSITIVE_INFINITY,
-		handlers: 0,
+		handlerCount: 0,
 		failure: null,
 		sequences: { message: 0, timer: 0, span: 0, disk: 0, draw: 0, step: 0 },
 		lamport: 0,
@@ -79,11 +79,11 @@ class RemoteGroup {
 	#inspection: NodeInspection | null = null;
 
 	constructor(
-		{ thread, heapMb, ringBytes = ringBytesDefault, silentMsMax = responseTimeoutMsDefault }: GroupsExecutorOptions,
+		{ thread, heapMb, ringBytes = ringBytesDefault, responseTimeoutMs = responseTimeoutMsDefault }: GroupsExecutorOptions,
 		data: Omit<GroupThreadData, "inbox" | "outbox">,
 	) {
 		this.#progress = new HandlerProgress(data.progressMemory, data.slot);
-		this.#responseTimeoutMs = silentMsMax;
+		this.#responseTimeoutMs = responseTimeoutMs;
 		const createRegion = (): RingRegion => ({ memory: new SharedArrayBuffer(ringFootprintBytes(ringBytes)), offsetBytes: 0, dataBytes: ringBytes });
 		const rings = { inbox: createRegion(), outbox: createRegion() };
 		this.#inbox = new RingSender(rings.inbox);

@@ -113,7 +113,7 @@ export function encodeDeliver(sender: RingSender, delivery: Delivery): void {
 	words[start + deliverOffsets.spanSequence] = delivery.spanSequence;
 	writeUs(words, start + deliverOffsets.atUs, delivery.atUs);
 	writeUs(words, start + deliverOffsets.sentUs, delivery.sentUs);
-	writeUs(words, start + deliverOffsets.tie, delivery.tie);
+	writeUs(words, start + deliverOffsets.tie, delivery.tieBreaker);
 	words[start + deliverOffsets.bodyBytes] = bodyBytes;
 	copyBytes(body.bytes, body.start, body.end, bytes, (start + deliverOffsets.body) * 4);
 	sender.close();
@@ -124,7 +124,7 @@ export function readDeliver({ words, bytes, start }: RingReceiver, bodies: ByteA
 	const bodyFrom = (start + deliverOffsets.body) * 4;
 	return {
 		atUs: readUs(words, start + deliverOffsets.atUs),
-		tie: readUs(words, start + deliverOffsets.tie),
+		tieBreaker: readUs(words, start + deliverOffsets.tie),
 		from: words[start + deliverOffsets.from] as number,
 		sequence: words[start + deliverOffsets.sequence] as number,
 		copy: words[start + deliverOffsets.copy] as number,
@@ -197,7 +197,7 @@ export function encodeRecords(sender: RingSender, step: number, records: RecordB
 	sender.close();
 }
 
-export function stepOfRecords({ words, start }: RingReceiver): number {
+export function readRecordsStep({ words, start }: RingReceiver): number {
 	return words[start + recordsOffsets.step] as number;
 }
 
@@ -220,7 +220,7 @@ export function encodeResult(sender: RingSender, result: WindowResult): void {
 	const start = sender.open(resultOffsets.failure + 1 + (failure === null ? 0 : (failure.length + 3) >>> 2));
 	const { words } = sender;
 	words[start] = messageTags.result;
-	words[start + resultOffsets.handlers] = result.handlers;
+	words[start + resultOffsets.handlers] = result.handlerCount;
 	words[start + resultOffsets.lamport] = result.lamport;
 	const hasNextEvent = result.nextUs !== Number.POSITIVE_INFINITY;
 	words[start + resultOffsets.pending] = hasNextEvent ? 1 : 0;
@@ -234,7 +234,7 @@ export function encodeResult(sender: RingSender, result: WindowResult): void {
 }
 
 export function readResult({ words, bytes, start }: RingReceiver, result: ReusableResult): void {
-	result.handlers = words[start + resultOffsets.handlers] as number;
+	result.handlerCount = words[start + resultOffsets.handlers] as number;
 	result.lamport = words[start + resultOffsets.lamport] as number;
 	result.nextUs = words[start + resultOffsets.pending] === 1 ? readUs(words, start + resultOffsets.nextUs) : Number.POSITIVE_INFINITY;
 	for (let index = 0; index < sequenceNames.length; index++) {

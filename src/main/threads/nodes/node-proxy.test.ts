@@ -54,7 +54,7 @@ function setUpMidWindow() {
 			outbox.flush();
 		},
 		sendResult(): void {
-			encodeResult(outbox, { nextUs: 900, handlers: 1, failure: null, sequences: { ...sequences, step: 11 }, lamport: 77 });
+			encodeResult(outbox, { nextUs: 900, handlerCount: 1, failure: null, sequences: { ...sequences, step: 11 }, lamport: 77 });
 			outbox.flush();
 		},
 	};
@@ -79,7 +79,7 @@ describe("abandoning a node", () => {
 		expect(readLamports(node.proxy.records)).toEqual([41, 42]);
 		expect(node.proxy.result).toEqual({
 			nextUs: Number.POSITIVE_INFINITY,
-			handlers: 2,
+			handlerCount: 2,
 			failure: { reason: "hung", atUs: 700, step: 12, detail: "" },
 			sequences: { ...sequences, message: 112, step: 12 },
 			lamport: 42,
@@ -130,7 +130,7 @@ test("a request is complete only when the node has sent its result and marked it
 	const node = setUpMidWindow();
 	node.sendResult();
 	expect(node.proxy.exchange()).toBe(false);
-	expect(node.proxy.result).toMatchObject({ nextUs: 900, handlers: 1, lamport: 77 });
+	expect(node.proxy.result).toMatchObject({ nextUs: 900, handlerCount: 1, lamport: 77 });
 	node.memory.completeRequest();
 	expect(node.proxy.exchange()).toBe(true);
 });

@@ -5,7 +5,7 @@
 import type { BootInput, NodeFailure, NodeInspection } from "../../../core/executor.ts";
 import { assert } from "../../../shared/errors.ts";
 import { RecordBuffer, recordLamportWord, recordLengthWord } from "../../../shared/event-record.ts";
-import { appendRecords, messageTags, type ReusableResult, readInspection, readResult, stepOfRecords } from "./node-protocol.ts";
+import { appendRecords, messageTags, type ReusableResult, readInspection, readRecordsStep, readResult } from "./node-protocol.ts";
 import { reportedStep, sealed } from "./thread-memory.ts";
 import type { NodeThread } from "./thread-pool.ts";
 
@@ -18,7 +18,7 @@ export class NodeProxy {
 	/** Result of the last window; the object is reused. */
 	readonly result: ReusableResult = {
 		nextUs: Number.POSITIVE_INFINITY,
-		handlers: 0,
+		handlerCount: 0,
 		failure: null,
 		sequences: { message: 0, timer: 0, span: 0, disk: 0, draw: 0, step: 0 },
 		lamport: 0,
@@ -57,7 +57,7 @@ export class NodeProxy {
 		this.failureReason = null;
 		this.records.clear();
 		this.result.nextUs = boot.atUs;
-		this.result.handlers = 0;
+		this.result.handlerCount = 0;
 		this.result.failure = null;
 		this.result.sequences = { ...boot.sequences };
 		this.result.lamport = boot.lamport;
@@ -139,7 +139,7 @@ export class NodeProxy {
 		const { result } = this;
 		const step = result.sequences.step + 1;
 		result.sequences = { ...result.sequences, step };
-		result.handlers = 1;
+		result.handlerCount = 1;
 		result.failure = { reason, atUs: Math.max(this.#resumedAtUs, Math.min(this.#stagedUs, result.nextUs)), step, detail: "" };
 		result.nextUs = Number.POSITIVE_INFINITY;
 	}
@@ -149,7 +149,7 @@ export class NodeProxy {
 		const { atUs, sequences } = this.thread.memory.readCheckpoint(step);
 		// Discard any records of the failed handler.
 		if (this.#lastStep >= step) records.length = this.#lengthBeforeLast;
-		result.handlers = step - result.sequences.step;
+		result.handlerCount = step - result.sequences.step;
 		result.sequences = sequences;
 		result.lamport = lastLamport(records, result.lamport);
 		result.failure = { reason, atUs, step, detail: "" };
@@ -160,7 +160,7 @@ export class NodeProxy {
 		const { outbox } = this.thread;
 		switch (outbox.words[outbox.start]) {
 			case messageTags.records:
-				this.#lastStep = stepOfRecords(outbox);
+				this.#lastStep = readRecordsStep(outbox);
 				this.#lengthBeforeLast = this.records.length;
 				appendRecords(outbox, this.records);
 				return;

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Random } from "../../../core/node-api.ts";
-import { Philox, ratioOf } from "../../../core/random.ts";
+import { Philox, wordToRatio } from "../../../core/random.ts";
 import { mixHash, textHash } from "../../common/hash.ts";
 import { buildRing, consistentHash, ringIndex } from "./consistent-hash.ts";
 import { type Algorithm, algorithms, strategyOf } from "./index.ts";
@@ -24,7 +24,7 @@ function testRandom(seed: number): Pick<Random, "below"> & Random {
 	let draws = 0;
 	const ratio = (): number => {
 		philox.draw(3, 0, ++draws, 0);
-		return ratioOf(philox.w0);
+		return wordToRatio(philox.w0);
 	};
 	const unused = (): never => {
 		throw new Error("not needed by strategies");

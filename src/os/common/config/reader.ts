@@ -10,7 +10,7 @@
 import type { PlainValue } from "../../../shared/codec.ts";
 import { type LabContext, SettingError } from "../../../shared/lab/lab-context.ts";
 import type { Path } from "../../../shared/lab/problems.ts";
-import { nearest, suggestionHint } from "../../../shared/nearest.ts";
+import { closestMatch, suggestionHint } from "../../../shared/nearest.ts";
 import { globMatches } from "../../../shared/plan-index.ts";
 import { tryParseRatio } from "../../../shared/quantities.ts";
 import { numberHint } from "../../../shared/typed-text.ts";
@@ -128,7 +128,7 @@ export class ConfigReader {
 		const value = this.#take(key, fallback, expected);
 		const choice = choices.find((candidate) => candidate === value);
 		if (choice !== undefined) return choice;
-		const near = typeof value === "string" ? nearest(value, choices) : undefined;
+		const near = typeof value === "string" ? closestMatch(value, choices) : undefined;
 		throw this.#error(key, expected, value, near);
 	}
 
@@ -179,7 +179,7 @@ export class ConfigReader {
 	end(): void {
 		for (const key of Object.keys(this.#given)) {
 			if (this.#asked.includes(key)) continue;
-			const near = nearest(key, this.#asked);
+			const near = closestMatch(key, this.#asked);
 			const isSame = near?.toLowerCase() === key.toLowerCase();
 			const advice =
 				near === undefined

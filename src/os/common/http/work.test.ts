@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { sampleExponential } from "../../../core/distributions/samplers.ts";
 import type { Random } from "../../../core/node-api.ts";
-import { belowOf, Philox, ratioOf } from "../../../core/random.ts";
+import { Philox, wordToIntBelow, wordToRatio } from "../../../core/random.ts";
 import { isHttpRequest, isIdempotent } from "./contract.ts";
 import { drawWorkUs, workShapes } from "./work.ts";
 
@@ -13,8 +13,8 @@ function countingRandom(): { readonly random: Random; draws: () => number } {
 		return philox.w0;
 	};
 	const random = {
-		below: (below: number) => belowOf(word(), below),
-		chance: (ratio: number) => ratioOf(word()) < ratio,
+		below: (below: number) => wordToIntBelow(word(), below),
+		chance: (ratio: number) => wordToRatio(word()) < ratio,
 		exponential: (mean: number) => sampleExponential(mean, word()),
 	} as unknown as Random;
 	return { random, draws: () => draws };

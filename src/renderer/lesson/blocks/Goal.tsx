@@ -1,7 +1,7 @@
 /** Renders a task for the student: selecting a part of the drawing, causing a fault or reaching a goal state. */
 import { CircleCheck, Hand, SkipForward } from "lucide-react";
 import type { ReactElement } from "react";
-import { inputOf } from "../../state/lesson/lesson-state.ts";
+import { currentInput } from "../../state/lesson/lesson-state.ts";
 import { strings } from "../../strings.ts";
 import { useLessonState } from "../context.ts";
 import { LessonText } from "../LessonText.tsx";
@@ -28,14 +28,14 @@ export function Goal({ block, progress, index }: BlockProps<"select" | "wait" | 
 	const state = useLessonState((lessonState) => lessonState);
 	const { status } = progress;
 	const isAssignedSelection = state.isAssigned && block.kind === "select";
-	const selected = inputOf(state, progress).text;
+	const selected = currentInput(state, progress).text;
 	const feedback = status === "open" ? taskFeedback(progress) : "";
 	const Icon = icons[status];
 	return (
 		<div className={classes[status]}>
 			<Icon className="goal-sign" aria-hidden="true" />
 			<div className="goal-body">
-				<LessonText text={block.text} block={index} />
+				<LessonText text={block.text} blockIndex={index} />
 				{isAssignedSelection && selected !== "" && <p>{strings.assignment.selected(selectionName(selected))}</p>}
 				{isAssignedSelection && <SavedAnswer progress={progress} />}
 				{feedback !== "" && (
@@ -47,7 +47,7 @@ export function Goal({ block, progress, index }: BlockProps<"select" | "wait" | 
 					<div ref={scrollIntoView} className="goal-body" role="status">
 						<strong className={status === "skipped" ? "" : "tone-good"}>{labels.status[status]}</strong>
 						{status === "skipped" && block.kind !== "select" && !state.isAssigned && <p>{labels.solutionShown}</p>}
-						{"feedback" in block && <LessonText text={block.feedback} block={index + 1} />}
+						{"feedback" in block && <LessonText text={block.feedback} blockIndex={index + 1} />}
 					</div>
 				)}
 				{status === "open" && <Hints hints={block.hints} index={index} />}

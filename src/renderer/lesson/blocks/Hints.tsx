@@ -9,8 +9,8 @@ const labels = strings.lesson;
 
 export function Hints({ hints, index }: { readonly hints: readonly string[]; readonly index: number }): ReactElement {
 	const lesson = useLesson();
-	const shownCount = useLessonState((state) => state.hints);
-	const canShowSolution = useLessonState((state) => state.canShow);
+	const shownCount = useLessonState((state) => state.shownHintCount);
+	const canShowSolution = useLessonState((state) => state.canShowSolution);
 	return (
 		<div className="goal-body" aria-live="polite">
 			{hints.slice(0, shownCount).map((hint) => (
@@ -18,12 +18,12 @@ export function Hints({ hints, index }: { readonly hints: readonly string[]; rea
 					<Lightbulb aria-hidden="true" />
 					<div>
 						<strong className="hidden-visually">{labels.hint}</strong>
-						<LessonText text={hint} block={index} />
+						<LessonText text={hint} blockIndex={index} />
 					</div>
 				</div>
 			))}
 			{canShowSolution && (
-				<button type="button" className="button" onClick={() => void lesson.showMe()}>
+				<button type="button" className="button" onClick={() => void lesson.revealSolution()}>
 					{labels.showMe}
 				</button>
 			)}

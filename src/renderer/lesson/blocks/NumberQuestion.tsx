@@ -1,8 +1,8 @@
 /** A question with a numeric answer. The expected answer may be computed from the run. */
 import type { ReactElement } from "react";
 import { isRight } from "../../../shared/lesson/marking.ts";
-import { nounAfter } from "../../../shared/lesson/noun-after-number.ts";
-import { numberText, readTypedNumber } from "../../../shared/lesson/typed-number.ts";
+import { inflectNoun } from "../../../shared/lesson/noun-after-number.ts";
+import { formatNumberWithUnit, readTypedNumber } from "../../../shared/lesson/typed-number.ts";
 import { isRejected } from "../../state/lesson/lesson-state.ts";
 import { strings } from "../../strings.ts";
 import { useLessonState } from "../context.ts";
@@ -38,10 +38,10 @@ function NumberFeedback({ block, progress, index }: BlockProps<"number">): React
 			</Feedback>
 		);
 	}
-	const solution = labels.number(numberText({ ...expected, unit: nounAfter(String(expected.value), expected.unit, state.lesson) }));
+	const solution = labels.number(formatNumberWithUnit({ ...expected, unit: inflectNoun(String(expected.value), expected.unit, state.lesson) }));
 	return (
 		<Feedback tone={isRight(verdict) ? "right" : "neutral"} title={isRight(verdict) ? `${labels.right}. ${solution}` : solution}>
-			<LessonText text={block.feedback} block={index} />
+			<LessonText text={block.feedback} blockIndex={index} />
 		</Feedback>
 	);
 }

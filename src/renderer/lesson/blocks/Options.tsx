@@ -3,9 +3,9 @@
 import { CircleCheck, CircleX, MessagesSquare, Minus, Plus } from "lucide-react";
 import { type ReactElement, useId } from "react";
 import type { BlockOf } from "../../../shared/lesson/lesson.ts";
-import { plainLineOf } from "../../../shared/lesson/lesson-text.ts";
+import { stripMarkdown } from "../../../shared/lesson/lesson-text.ts";
 import { shuffledOptions } from "../../../shared/lesson/shuffle.ts";
-import { inputOf, isRejected, shuffleSalt } from "../../state/lesson/lesson-state.ts";
+import { currentInput, isRejected, shuffleSalt } from "../../state/lesson/lesson-state.ts";
 import { strings } from "../../strings.ts";
 import { useLesson, useLessonState } from "../context.ts";
 import { LessonText } from "../LessonText.tsx";
@@ -19,7 +19,7 @@ export function Options({ block: question, progress, index }: BlockProps<"predic
 	const lesson = useLesson();
 	const state = useLessonState((lessonState) => lessonState);
 	const { isAssigned } = state;
-	const answer = inputOf(state, progress);
+	const answer = currentInput(state, progress);
 	const isClassView = state.classPage !== null;
 	// A prediction is final as soon as its run plays.
 	const isClosed = progress.status !== "open" || (question.kind === "predict" && state.work.blocks.get(progress.key)?.attempts[0] !== undefined);
@@ -35,7 +35,7 @@ export function Options({ block: question, progress, index }: BlockProps<"predic
 	return (
 		<fieldset className={isShort && !isClosed && !isClassView ? "choices is-short" : "choices"}>
 			<legend>
-				<LessonText text={question.text} block={index} isLine />
+				<LessonText text={question.text} blockIndex={index} isInline />
 				{isMultiSelect && <small>{labels.several}</small>}
 			</legend>
 			{shuffledOptions(question.options, shuffleSalt(state, progress.key)).map((option) => {
@@ -48,11 +48,11 @@ export function Options({ block: question, progress, index }: BlockProps<"predic
 						<div key={option} className={`choice is-given ${isChosen ? "is-chosen" : ""} ${isMarked ? (isRight ? "is-right" : "is-wrong") : ""}`}>
 							{isMarked && (isRight ? <CircleCheck className="choice-sign" aria-hidden="true" /> : <CircleX className="choice-sign" aria-hidden="true" />)}
 							<div className="choice-body">
-								<LessonText text={text} block={index} isLine />
+								<LessonText text={text} blockIndex={index} isInline />
 								{(isMarked || isChosen) && (
 									<small className="choice-word">{isMarked ? (isRight ? (isChosen ? labels.right : labels.rightAnswer) : labels.wrong) : labels.chosen}</small>
 								)}
-								{isMarked && feedback !== "" && <LessonText text={feedback} block={index} />}
+								{isMarked && feedback !== "" && <LessonText text={feedback} blockIndex={index} />}
 							</div>
 							{isClassView && <VoteResults question={question} option={option} />}
 						</div>
@@ -62,7 +62,7 @@ export function Options({ block: question, progress, index }: BlockProps<"predic
 					<div key={option} className="choice-row">
 						<label className="choice">
 							<input type={isMultiSelect ? "checkbox" : "radio"} name={groupName} checked={isChosen} onChange={() => choose(option)} />
-							<LessonText text={text} block={index} isLine />
+							<LessonText text={text} blockIndex={index} isInline />
 						</label>
 						{isClassView && <HandCounts question={question} option={option} />}
 					</div>
@@ -72,7 +72,7 @@ export function Options({ block: question, progress, index }: BlockProps<"predic
 			{question.kind === "choice" && <SavedAnswer progress={progress} />}
 			{isRejected(state, progress) && (
 				<Feedback tone="wrong" title={labels.tryAgain}>
-					{mistakes.length === 0 ? labels.incomplete : mistakes.map(({ text, feedback }) => <LessonText key={text} text={feedback} block={index} />)}
+					{mistakes.length === 0 ? labels.incomplete : mistakes.map(({ text, feedback }) => <LessonText key={text} text={feedback} blockIndex={index} />)}
 				</Feedback>
 			)}
 		</fieldset>
@@ -91,14 +91,14 @@ function HandCounts({ question: { id, options }, option }: VoteProps): ReactElem
 	const isSecondVote = useLessonState(({ discussed }) => discussed.has(id));
 	const rounds = isSecondVote ? ([0, 1] as const) : ([0] as const);
 	const classLabels = strings.lesson.class;
-	const text = plainLineOf(options[option]?.text ?? "");
+	const text = stripMarkdown(options[option]?.text ?? "");
 	return (
 		<span className="hands">
 			{rounds.map((vote) => {
 				const count = countsByRound?.[vote]?.[option] ?? 0;
 				const isOpen = vote === rounds.length - 1;
-				const setCount = (next: number): void => lesson.classView.count(id, { vote, option, options: options.length, hands: next });
-				const label = classLabels.hands(text, vote === 0 ? classLabels.first : classLabels.second);
+				const setCount = (next: number): void => lesson.classView.recordVotes(id, { vote, option, options: options.length, hands: next });
+				const label = classLabels.voteCount(text, vote === 0 ? classLabels.first : classLabels.second);
 				if (!isOpen)
 					return (
 						<output key={vote} aria-label={label} className="number">

@@ -2,9 +2,9 @@
 
 import { ArrowDown, ArrowUp } from "lucide-react";
 import type { ReactElement } from "react";
-import { plainLineOf } from "../../../shared/lesson/lesson-text.ts";
+import { stripMarkdown } from "../../../shared/lesson/lesson-text.ts";
 import { isRight } from "../../../shared/lesson/marking.ts";
-import { inputOf, isRejected } from "../../state/lesson/lesson-state.ts";
+import { currentInput, isRejected } from "../../state/lesson/lesson-state.ts";
 import { strings } from "../../strings.ts";
 import { useLesson, useLessonState } from "../context.ts";
 import { LessonText } from "../LessonText.tsx";
@@ -18,7 +18,7 @@ export function OrderQuestion({ block, progress, index }: BlockProps<"order">): 
 	const { text, items, feedback } = block;
 	const lesson = useLesson();
 	const state = useLessonState((lessonState) => lessonState);
-	const order = inputOf(state, progress).chosen;
+	const order = currentInput(state, progress).chosen;
 	const isClosed = progress.status !== "open";
 	const isSolved = isRight(progress.verdict);
 	const swap = (slot: number, other: number): void => {
@@ -29,19 +29,19 @@ export function OrderQuestion({ block, progress, index }: BlockProps<"order">): 
 	return (
 		<fieldset className="question">
 			<legend>
-				<LessonText text={text} block={index} isLine />
+				<LessonText text={text} blockIndex={index} isInline />
 			</legend>
 			<ol className="order">
 				{order.map((item, slot) => (
 					<li key={item} className="order-item">
 						<span className="number">{slot + 1}</span>
-						<LessonText text={items[item] ?? ""} block={index} isLine />
+						<LessonText text={items[item] ?? ""} blockIndex={index} isInline />
 						{!isClosed && (
 							<span className="order-buttons">
 								<button
 									type="button"
 									className="button quiet icon"
-									aria-label={labels.up(plainLineOf(items[item] ?? ""))}
+									aria-label={labels.up(stripMarkdown(items[item] ?? ""))}
 									aria-disabled={slot === 0}
 									onClick={() => slot > 0 && swap(slot, slot - 1)}
 								>
@@ -50,7 +50,7 @@ export function OrderQuestion({ block, progress, index }: BlockProps<"order">): 
 								<button
 									type="button"
 									className="button quiet icon"
-									aria-label={labels.down(plainLineOf(items[item] ?? ""))}
+									aria-label={labels.down(stripMarkdown(items[item] ?? ""))}
 									aria-disabled={slot === items.length - 1}
 									onClick={() => slot < items.length - 1 && swap(slot, slot + 1)}
 								>
@@ -73,12 +73,12 @@ export function OrderQuestion({ block, progress, index }: BlockProps<"order">): 
 						<ol className="order-right">
 							{items.map((item) => (
 								<li key={item}>
-									<LessonText text={item} block={index} isLine />
+									<LessonText text={item} blockIndex={index} isInline />
 								</li>
 							))}
 						</ol>
 					)}
-					<LessonText text={feedback} block={index} />
+					<LessonText text={feedback} blockIndex={index} />
 				</Feedback>
 			)}
 		</fieldset>

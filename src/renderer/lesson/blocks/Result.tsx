@@ -24,7 +24,7 @@ export function Result({ block, index }: { readonly block: BlockOf<"result">; re
 						<Icon className="result-sign" aria-hidden="true" />
 						<dt>{labels.expected}</dt>
 						<dd>
-							<LessonText text={option.text} block={index} isLine />
+							<LessonText text={option.text} blockIndex={index} isInline />
 						</dd>
 					</div>
 				)}
@@ -32,12 +32,12 @@ export function Result({ block, index }: { readonly block: BlockOf<"result">; re
 					<CircleCheck className="result-sign" aria-hidden="true" />
 					<dt>{labels.happened}</dt>
 					<dd>
-						<LessonText text={block.happened} block={index} isLine />
+						<LessonText text={block.happened} blockIndex={index} isInline />
 					</dd>
 				</div>
 			</dl>
 			{hasClassVotes && question !== undefined && <Votes question={question} index={index} />}
-			{option !== undefined && option.feedback !== "" && <LessonText text={option.feedback} block={index} />}
+			{option !== undefined && option.feedback !== "" && <LessonText text={option.feedback} blockIndex={index} />}
 		</>
 	);
 }
@@ -48,7 +48,7 @@ function Votes({ question, index }: { readonly question: BlockOf<"predict">; rea
 		<ul className="votes" aria-label={strings.lesson.class.votes}>
 			{question.options.map(({ text }, option) => (
 				<li key={text}>
-					<LessonText text={text} block={index} isLine />
+					<LessonText text={text} blockIndex={index} isInline />
 					<VoteResults question={question} option={option} />
 				</li>
 			))}

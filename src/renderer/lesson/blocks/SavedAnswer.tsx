@@ -13,7 +13,13 @@ export function SavedAnswer({ progress }: { readonly progress: BlockProgress }):
 	if (!isAssigned || status === "open") return null;
 	return (
 		<p className="discussion" role="status">
-			{warning !== null ? <strong>{labels.warnings[warning]}</strong> : status !== "done" ? strings.lesson.status.skipped : saveError === null && labels.kept}
+			{warning !== null ? (
+				<strong>{labels.warnings[warning]}</strong>
+			) : status !== "done" ? (
+				strings.lesson.status.skipped
+			) : (
+				saveError === null && labels.answerSaved
+			)}
 			<button type="button" className="button" onClick={() => void lesson.reopen(progress)}>
 				{status === "done" ? labels.change : labels.answerNow}
 			</button>

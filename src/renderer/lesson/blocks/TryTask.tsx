@@ -1,7 +1,7 @@
 /** A task for which the student tries values of a parameter. Each value starts a run, and is listed with what the run showed. */
 import { CircleCheck, CircleDashed, CircleX } from "lucide-react";
 import type { ReactElement } from "react";
-import { nounAfter } from "../../../shared/lesson/noun-after-number.ts";
+import { inflectNoun } from "../../../shared/lesson/noun-after-number.ts";
 import { strings } from "../../strings.ts";
 import { useLessonState } from "../context.ts";
 import { LessonText } from "../LessonText.tsx";
@@ -21,16 +21,16 @@ export function TryTask(props: BlockProps<"try">): ReactElement {
 		<div className="question">
 			<NumberField {...props} />
 			{trials.length > 0 && (
-				<ul className="tried" aria-label={labels.tried} aria-live="polite">
+				<ul className="tried" aria-label={labels.trialsHeading} aria-live="polite">
 					{trials.map(({ value, outcome }, position) => {
 						const Icon = icons[outcome];
 						return (
 							<li key={value} ref={scrollIntoView} className={outcome === "solved" ? "is-right" : ""}>
 								<Icon className="choice-sign" aria-label={labels.trial[outcome]} />
 								<strong>
-									{value} {nounAfter(String(value), block.unit, lesson)}
+									{value} {inflectNoun(String(value), block.unit, lesson)}
 								</strong>
-								<LessonText text={values.trials.get(key)?.[position] || labels.trial[outcome]} block={index} isLine />
+								<LessonText text={values.trials.get(key)?.[position] || labels.trial[outcome]} blockIndex={index} isInline />
 							</li>
 						);
 					})}
@@ -41,7 +41,7 @@ export function TryTask(props: BlockProps<"try">): ReactElement {
 				<Hints hints={block.hints} index={index + 1} />
 			) : (
 				<Feedback tone={status === "skipped" ? "neutral" : "right"} title={labels.status[status]}>
-					<LessonText text={block.feedback} block={index + 1} />
+					<LessonText text={block.feedback} blockIndex={index + 1} />
 				</Feedback>
 			)}
 		</div>

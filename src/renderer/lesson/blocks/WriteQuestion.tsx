@@ -1,7 +1,7 @@
 /** A free-text question. It is not marked automatically; the student compares it with a model answer. */
 import { type ReactElement, useId } from "react";
 import { lessonLimits } from "../../../shared/lesson/lesson.ts";
-import { inputOf } from "../../state/lesson/lesson-state.ts";
+import { currentInput } from "../../state/lesson/lesson-state.ts";
 import { strings } from "../../strings.ts";
 import { useLesson, useLessonState } from "../context.ts";
 import { LessonText } from "../LessonText.tsx";
@@ -14,7 +14,7 @@ export function WriteQuestion({ block, progress, index }: BlockProps<"write">): 
 	const { text, start, model, criteria } = block;
 	const lesson = useLesson();
 	const state = useLessonState((lessonState) => lessonState);
-	const answer = inputOf(state, progress);
+	const answer = currentInput(state, progress);
 	const isClosed = progress.status !== "open";
 	const inputId = useId();
 	const toggleCriterion = (criterion: number): void => {
@@ -27,7 +27,7 @@ export function WriteQuestion({ block, progress, index }: BlockProps<"write">): 
 	return (
 		<div className="question">
 			<label htmlFor={inputId}>
-				<LessonText text={text} block={index} isLine />
+				<LessonText text={text} blockIndex={index} isInline />
 			</label>
 			<textarea
 				id={inputId}
@@ -44,7 +44,7 @@ export function WriteQuestion({ block, progress, index }: BlockProps<"write">): 
 				<>
 					<section className="model" aria-label={labels.model}>
 						<strong>{labels.model}</strong>
-						<LessonText text={model} block={index} />
+						<LessonText text={model} blockIndex={index} />
 					</section>
 					{criteria.length > 0 && (
 						<fieldset className="criteria">
@@ -52,7 +52,7 @@ export function WriteQuestion({ block, progress, index }: BlockProps<"write">): 
 							{criteria.map((criterion, criterionIndex) => (
 								<label key={criterion}>
 									<input type="checkbox" checked={answer.chosen.includes(criterionIndex)} onChange={() => toggleCriterion(criterionIndex)} />
-									<LessonText text={criterion} block={index} isLine />
+									<LessonText text={criterion} blockIndex={index} isInline />
 								</label>
 							))}
 						</fieldset>

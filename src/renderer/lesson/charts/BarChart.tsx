@@ -3,19 +3,19 @@
 import { type ReactElement, useEffect, useMemo, useRef, useState } from "react";
 import type { CallReply } from "../../../shared/contract/calls.ts";
 import type { BlockOf } from "../../../shared/lesson/lesson.ts";
-import { plainLineOf } from "../../../shared/lesson/lesson-text.ts";
+import { stripMarkdown } from "../../../shared/lesson/lesson-text.ts";
 import { formatThousands } from "../../../shared/units.ts";
-import { sansFont, widthOf } from "../../drawing/canvas.ts";
+import { measureTextWidth, sansFont } from "../../drawing/canvas.ts";
 import { timeText } from "../../parts/time-text.ts";
 import { LatestRequest } from "../../state/latest-request.ts";
 import type { RunController } from "../../state/run-controller.ts";
 import { isPlaying } from "../../state/run-state.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
-import { useUnits } from "../../views/drawing/use-units.ts";
+import { useDrawingSize } from "../../views/drawing/use-drawing-size.ts";
 import { labelMarks } from "../fault-marks.ts";
 import { useSharedAxisMax } from "./ChartScale.tsx";
-import { axisMax, type ChartSpan, spanOf, stack, withCommonUnit } from "./chart-bars.ts";
+import { axisMax, type ChartSpan, chooseChartSpan, stack, withCommonUnit } from "./chart-bars.ts";
 
 const labels = strings.lesson.chart;
 type Series = BlockOf<"show">["series"];
@@ -49,7 +49,7 @@ export function useChartData(run: RunController, series: Series): ChartData | nu
 	useEffect(() => {
 		const requests = new LatestRequest<number>({
 			async run(virtualUs, signal) {
-				const span = spanOf(virtualUs);
+				const span = chooseChartSpan(virtualUs);
 				const query = { fromUs: 0, toUs: span.toUs, points: span.points, expressions: series.map(({ expression }) => expression) };
 				const reply = await run.queryLog("log.chart", query, signal);
 				if (reply !== undefined) setData({ span, reply: { ...reply, series: [...withCommonUnit(reply.series, reply.stepUs)] } });
@@ -75,7 +75,7 @@ export function useChartData(run: RunController, series: Series): ChartData | nu
 
 export function BarChart({ run, series, heading }: { readonly run: RunController; readonly series: Series; readonly heading: string }): ReactElement {
 	const containerRef = useRef<HTMLDivElement>(null);
-	const size = useUnits(containerRef);
+	const size = useDrawingSize(containerRef);
 	const data = useChartData(run, series);
 	const seriesNames = series.map(({ label }) => label);
 	return (
@@ -86,7 +86,7 @@ export function BarChart({ run, series, heading }: { readonly run: RunController
 					viewBox={`0 0 ${size.width} ${size.height}`}
 					className="lesson-drawing"
 					role="img"
-					aria-label={labels.label(plainLineOf(heading), seriesNames.join(", "))}
+					aria-label={labels.label(stripMarkdown(heading), seriesNames.join(", "))}
 				>
 					<Bars run={run} data={data} width={size.width} height={size.height} unitName={seriesNames.length === 1 ? (seriesNames[0] ?? "") : ""} />
 				</svg>
@@ -116,12 +116,12 @@ function Bars({ run, data: { span, reply }, width, height, unitName }: BarsProps
 	const faultLabels = useMemo(() => {
 		const widthToUs = (labelWidth: number): number => (labelWidth / plotWidth) * span.toUs;
 		return labelMarks(marks, run.plan, (text, { fromUs }) => {
-			const widthUs = widthToUs(widthOf(text, markFont) + 2 * markGap);
+			const widthUs = widthToUs(measureTextWidth(text, markFont) + 2 * markGap);
 			return isNearEnd(fromUs, span) ? { fromUs: fromUs - widthUs, toUs: fromUs } : { fromUs, toUs: fromUs + widthUs };
 		});
 	}, [marks, run, span, plotWidth]);
 	// The unit label shares a row with the fault labels if it fits, and otherwise goes above them.
-	const unitWidth = widthOf(unitName, markFont) + markGap;
+	const unitWidth = measureTextWidth(unitName, markFont) + markGap;
 	const isLeftFree = faultLabels.every(({ fromUs }) => timeToX(fromUs) > margin.left + unitWidth);
 	const isRightFree = faultLabels.every(({ toUs }) => timeToX(toUs) < width - margin.right - unitWidth);
 	const marksTop = unitName === "" || isLeftFree || isRightFree ? 0 : lineHeight;
@@ -176,7 +176,7 @@ function Bars({ run, data: { span, reply }, width, height, unitName }: BarsProps
 						{timeText(point * span.stepUs, 2)}
 					</text>
 				))}
-			{faultLabels.map(({ text, signs: [first] }) => {
+			{faultLabels.map(({ text, markers: [first] }) => {
 				if (first === undefined || first.atUs > span.toUs) return null;
 				const { atUs, isHealed } = first;
 				const gap = isNearEnd(atUs, span) ? -markGap : markGap;

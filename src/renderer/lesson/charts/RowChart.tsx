@@ -16,16 +16,16 @@ type Series = BlockOf<"show">["series"];
 
 const barSeriesMax = 3;
 
-export const needsRows = ({ view, series }: Pick<BlockOf<"show">, "view" | "series">): boolean => view === "chart" && series.length > barSeriesMax;
+export const needsRowChart = ({ view, series }: Pick<BlockOf<"show">, "view" | "series">): boolean => view === "chart" && series.length > barSeriesMax;
 
 interface RowChartProps {
 	readonly run: RunController;
 	readonly series: Series;
 	/** Whether the student can select nodes. */
-	readonly isActive: boolean;
+	readonly isSelectable: boolean;
 }
 
-export function RowChart({ run, series, isActive }: RowChartProps): ReactElement {
+export function RowChart({ run, series, isSelectable }: RowChartProps): ReactElement {
 	const data = useChartData(run, series);
 	if (data === null) return <p className="soft">{strings.lesson.chart.none}</p>;
 	const { span, reply } = data;
@@ -35,7 +35,7 @@ export function RowChart({ run, series, isActive }: RowChartProps): ReactElement
 		<div className="row-chart" style={{ "--points": span.points } as CSSProperties}>
 			{series.map(({ label }, row) => (
 				<div key={label} className="row-chart-row">
-					<RowName run={run} label={label} isActive={isActive} />
+					<RowName run={run} label={label} isSelectable={isSelectable} />
 					<div className="row-chart-bars" aria-hidden="true">
 						{numbers[row]?.map((number, point) => (
 							// biome-ignore lint/suspicious/noArrayIndexKey: intervals are never reordered
@@ -58,10 +58,10 @@ export function RowChart({ run, series, isActive }: RowChartProps): ReactElement
 	);
 }
 
-function RowName({ run, label, isActive }: { readonly run: RunController; readonly label: string; readonly isActive: boolean }): ReactElement {
+function RowName({ run, label, isSelectable }: { readonly run: RunController; readonly label: string; readonly isSelectable: boolean }): ReactElement {
 	const node = planIndexOf(run.plan).nodeNames.indexOf(label);
 	const isSelected = useStore(run.store, ({ selection }) => selection?.kind === "node" && selection.node === node);
-	if (!isActive || node < 0) return <strong className="row-chart-name">{label}</strong>;
+	if (!isSelectable || node < 0) return <strong className="row-chart-name">{label}</strong>;
 	return (
 		<button type="button" className="button row-chart-name" aria-pressed={isSelected} onClick={() => void run.select({ kind: "node", node })}>
 			{label}

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { axisMax, spanOf, stack, withCommonUnit } from "./chart-bars.ts";
+import { axisMax, chooseChartSpan, stack, withCommonUnit } from "./chart-bars.ts";
 
 test("converts counts to rates when mixed with rates", () => {
 	const [rate, count] = [
@@ -11,9 +11,9 @@ test("converts counts to rates when mixed with rates", () => {
 });
 
 test("uses few bars with a round interval", () => {
-	expect(spanOf(10_000_000)).toEqual({ toUs: 10_000_000, points: 10, stepUs: 1_000_000 });
-	expect(spanOf(3_900_000)).toEqual({ toUs: 3_750_000, points: 15, stepUs: 250_000 });
-	expect(spanOf(24_000_000).points).toBe(12);
+	expect(chooseChartSpan(10_000_000)).toEqual({ toUs: 10_000_000, points: 10, stepUs: 1_000_000 });
+	expect(chooseChartSpan(3_900_000)).toEqual({ toUs: 3_750_000, points: 15, stepUs: 250_000 });
+	expect(chooseChartSpan(24_000_000).points).toBe(12);
 });
 
 test("rounds the axis maximum up", () => expect([487, 0.73, 12, 1_000].map(axisMax)).toEqual([500, 0.8, 20, 1_000]));

@@ -11,7 +11,7 @@ export interface ChartSpan {
 }
 
 /** From time 0 to the end of the last complete interval. */
-export function spanOf(reachedUs: number): ChartSpan {
+export function chooseChartSpan(reachedUs: number): ChartSpan {
 	const stepUs = stepsUs.find((step) => reachedUs / step <= barsMax) ?? reachedUs / barsMax;
 	const points = Math.max(1, Math.floor(reachedUs / stepUs));
 	return { toUs: points * stepUs, points, stepUs };

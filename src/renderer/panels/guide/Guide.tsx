@@ -10,7 +10,7 @@ import { Markdown } from "../../parts/Markdown.tsx";
 import { Scroll } from "../../parts/Scroll.tsx";
 import { strings } from "../../strings.ts";
 import { LabIntro } from "./LabIntro.tsx";
-import { type Mention, mentionOf } from "./mention.ts";
+import { type Mention, resolveMention } from "./mention.ts";
 import "./guide.css";
 
 const labels = strings.guide;
@@ -26,7 +26,9 @@ export function Guide(): ReactElement | null {
 	if (describeReply === null) return null;
 	if (describeReply === "none") return <p className="panel-body soft">{labels.none}</p>;
 	const variants = describeReply.lab.variants.map(({ id }) => id);
-	const renderCode = (text: string, isBlock: boolean): ReactNode => <GuideCode text={text} isBlock={isBlock} mention={mentionOf(text, { plan, variants })} />;
+	const renderCode = (text: string, isBlock: boolean): ReactNode => (
+		<GuideCode text={text} isBlock={isBlock} mention={resolveMention(text, { plan, variants })} />
+	);
 	return (
 		<Scroll label={labels.label}>
 			<div className="panel-body guide">

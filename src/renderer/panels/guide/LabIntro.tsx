@@ -33,7 +33,7 @@ export function LabIntro({ lab: { variants, checks } }: Pick<CallReply<"labs.des
 							<button type="button" className="button" onClick={() => app.openDialog({ kind: "newRun", lab: plan.labId, like, variant: id })}>
 								<Play aria-hidden="true" /> {title}
 							</button>
-							{breaks !== "" && <small className="soft">{strings.newRun.breaks(checks.find(({ id }) => id === breaks)?.shows ?? breaks)}</small>}
+							{breaks !== "" && <small className="soft">{strings.newRun.failsCheck(checks.find(({ id }) => id === breaks)?.shows ?? breaks)}</small>}
 						</li>
 					))}
 				</ul>

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import type { Plan } from "../../../shared/plan.ts";
-import { mentionOf } from "./mention.ts";
+import { resolveMention } from "./mention.ts";
 
 const plan = { labId: "front-door", nodes: [{ name: "crowd" }, { name: "web-3" }], checks: [{ id: "eased-in" }] } as unknown as Plan;
-const resolve = (code: string) => mentionOf(code, { plan, variants: ["no-retries", "crowd"] });
+const resolve = (code: string) => resolveMention(code, { plan, variants: ["no-retries", "crowd"] });
 const defaults = { parameters: {}, story: [] };
 
 test("flags, command lines and variant IDs refer to a new run", () => {

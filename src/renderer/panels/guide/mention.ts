@@ -15,7 +15,7 @@ export interface MentionContext {
 }
 
 /** @returns null if the code refers to nothing */
-export function mentionOf(code: string, { plan, variants }: MentionContext): Mention | null {
+export function resolveMention(code: string, { plan, variants }: MentionContext): Mention | null {
 	const text = code.trim();
 	const options = text.startsWith("--") ? readRunFlags(text) : readRunLine(text, plan.labId);
 	if (options !== null) return { kind: "run", options };

@@ -2,7 +2,7 @@
 import { MoreHorizontal } from "lucide-react";
 import { type ReactElement, useState } from "react";
 import { ActionGlyph } from "../../actions/ActionGlyph.tsx";
-import { ActionMenu, actionsOf, type MenuTarget, nameOf, performAction } from "../../actions/ActionMenu.tsx";
+import { ActionMenu, availableActions, type MenuAnchor, performAction, targetName } from "../../actions/ActionMenu.tsx";
 import { useApp, useRun, useRunState } from "../../parts/context.ts";
 import type { Point, Target } from "../../state/run-state.ts";
 import { strings } from "../../strings.ts";
@@ -17,16 +17,16 @@ function pointBelow(element: HTMLElement): Point {
 export function ActionButtons({ target }: { readonly target: Target }): ReactElement {
 	const app = useApp();
 	const run = useRun();
-	const [menu, setMenu] = useState<MenuTarget | null>(null);
+	const [menu, setMenu] = useState<MenuAnchor | null>(null);
 	// Re-render when the target's state, and thus its actions, change.
 	useRunState((state) =>
 		target.kind === "node" ? state.listed?.view.nodes[target.node]?.status : target.kind === "link" ? state.listed?.view.links[target.link] : null,
 	);
 	useRunState((state) => (target.kind === "node" ? state.listed?.view.nodes[target.node]?.factorMilli : null));
-	const menuLabel = strings.actions.menu(nameOf(run, target));
+	const menuLabel = strings.actions.menu(targetName(run, target));
 	return (
 		<div className="inspect-actions">
-			{actionsOf(run, target)
+			{availableActions(run, target)
 				.map((action) => action.items?.[0] ?? action)
 				.filter(({ id }) => id !== "inspect")
 				.slice(0, buttonsMax)

@@ -8,7 +8,7 @@ import { isAtEnd } from "../../state/run-state.ts";
 import { strings } from "../../strings.ts";
 import { CheckFinding } from "../CheckFinding.tsx";
 import { checkBadge } from "../check-badge.ts";
-import { Neighbours } from "./Neighbours.tsx";
+import { RelatedEvents } from "./RelatedEvents.tsx";
 
 const labels = strings.inspect;
 
@@ -50,8 +50,8 @@ export function CheckInspector({ id }: { readonly id: string }): ReactElement | 
 					</div>
 				)}
 				{first === undefined && hasFailed && <p className="soft">{labels.noEvent}</p>}
-				{first !== undefined && hasFailed && <Neighbours title={labels.failureCause} items={[first]} />}
-				{check.evidence.length > (hasFailed ? 1 : 0) && <Neighbours title={labels.evidence} items={hasFailed ? check.evidence.slice(1) : check.evidence} />}
+				{first !== undefined && hasFailed && <RelatedEvents title={labels.failureCause} items={[first]} />}
+				{check.evidence.length > (hasFailed ? 1 : 0) && <RelatedEvents title={labels.evidence} items={hasFailed ? check.evidence.slice(1) : check.evidence} />}
 			</div>
 		</Scroll>
 	);

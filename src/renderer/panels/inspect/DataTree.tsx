@@ -1,13 +1,13 @@
 /** Renders plain data as a tree and marks the differences from `before`. */
 import type { ReactElement } from "react";
 import { strings } from "../../strings.ts";
-import { type DataRow, dataRows, isContainer, leafText } from "./data-rows.ts";
+import { buildDataRows, type DataRow, formatLeaf, isContainer } from "./data-rows.ts";
 
 const labels = strings.inspect;
 
 export function DataTree({ value, before }: { readonly value: unknown; readonly before?: unknown }): ReactElement {
-	if (!isContainer(value)) return <p className="tree">{leafText(value)}</p>;
-	const { rows, hidden } = dataRows(value, before);
+	if (!isContainer(value)) return <p className="tree">{formatLeaf(value)}</p>;
+	const { rows, hidden } = buildDataRows(value, before);
 	if (rows.length === 0) return <p className="tree soft">{labels.emptyValue}</p>;
 	return <Rows rows={rows} hidden={hidden} />;
 }

@@ -2,10 +2,10 @@
 import type { ReactElement } from "react";
 import { strings } from "../../strings.ts";
 import { Badge } from "../../views/parts/Badge.tsx";
-import { flagIn, listIn, numberIn, textIn, textsIn } from "../../views/parts/values.ts";
+import { readBoolean, readList, readNumber, readString, readStrings } from "../../views/parts/values.ts";
 import { DataTree } from "./DataTree.tsx";
 
-type PlainValue = Parameters<typeof textIn>[0];
+type PlainValue = Parameters<typeof readString>[0];
 
 const labels = strings.inspect;
 const filesMax = 40;
@@ -26,8 +26,8 @@ export function Drives({ disks, before }: DrivesProps): ReactElement {
 	return (
 		<>
 			{drives.map((drive) => {
-				const index = numberIn(drive, "drive");
-				const previous = previousDrives?.find((other) => numberIn(other, "drive") === index);
+				const index = readNumber(drive, "drive");
+				const previous = previousDrives?.find((other) => readNumber(other, "drive") === index);
 				return <Drive key={index} drive={drive} index={index} previous={previousDrives === null ? null : previous} />;
 			})}
 		</>
@@ -36,14 +36,14 @@ export function Drives({ disks, before }: DrivesProps): ReactElement {
 
 /** @param previous the drive at the previous inspection; null for no diff */
 function Drive({ drive, index, previous }: { readonly drive: PlainValue; readonly index: number; readonly previous: PlainValue | null }): ReactElement {
-	const files = listIn(drive, "files");
-	const unsynced = textsIn(drive, "unsynced");
-	const hasFailed = flagIn(drive, "dead");
+	const files = readList(drive, "files");
+	const unsynced = readStrings(drive, "unsynced");
+	const hasFailed = readBoolean(drive, "dead");
 	return (
 		<section className="inspect-drive" aria-label={labels.drive(index)}>
 			<p className="inspect-drive-head">
 				<span className="label">{labels.drive(index)}</span>
-				{hasFailed && <Badge tone="bad" icon="cross" text={labels.driveDead} />}
+				{hasFailed && <Badge tone="bad" icon="cross" text={labels.driveFailed} />}
 				{unsynced.length > 0 ? (
 					<Badge tone="warning" icon="warning" text={labels.unsynced(unsynced.length)} />
 				) : (
@@ -51,9 +51,9 @@ function Drive({ drive, index, previous }: { readonly drive: PlainValue; readonl
 				)}
 			</p>
 			{files.slice(0, filesMax).map((file) => {
-				const path = textIn(file, "path");
-				const before = previous === null ? null : listIn(previous, "files").find((other) => textIn(other, "path") === path);
-				return <DriveFile key={path} path={path} records={listIn(file, "records")} before={before === null ? null : listIn(before, "records")} />;
+				const path = readString(file, "path");
+				const before = previous === null ? null : readList(previous, "files").find((other) => readString(other, "path") === path);
+				return <DriveFile key={path} path={path} records={readList(file, "records")} before={before === null ? null : readList(before, "records")} />;
 			})}
 			{files.length > filesMax && <p className="soft">{labels.more(files.length - filesMax)}</p>}
 			{unsynced.length > 0 && (

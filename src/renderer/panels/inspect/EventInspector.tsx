@@ -7,12 +7,12 @@ import { NameResolver } from "../../../shared/projection/named-fields.ts";
 import { useRun, useRunState } from "../../parts/context.ts";
 import { Scroll } from "../../parts/Scroll.tsx";
 import type { EventNeighbour } from "../../state/contract-types.ts";
-import { causalityMax } from "../../state/event-detail.ts";
+import { causalEventsMax } from "../../state/event-detail.ts";
 import { strings } from "../../strings.ts";
 import { DataTree } from "./DataTree.tsx";
 import { eventTitle } from "./event-title.ts";
 import { MessageCard, useMessageCard } from "./MessageCard.tsx";
-import { Neighbours } from "./Neighbours.tsx";
+import { RelatedEvents } from "./RelatedEvents.tsx";
 
 const labels = strings.inspect;
 
@@ -49,15 +49,15 @@ export function EventInspector(): ReactElement | null {
 				</div>
 				{causality !== null && (
 					<div className="inspect-actions">
-						<span className="chip accent">◀ {labels.past(causality.past.size, causality.past.size >= causalityMax)}</span>
-						<span className="chip warning">{labels.future(causality.future.size, causality.future.size >= causalityMax)} ▶</span>
+						<span className="chip accent">◀ {labels.past(causality.past.size, causality.past.size >= causalEventsMax)}</span>
+						<span className="chip warning">{labels.future(causality.future.size, causality.future.size >= causalEventsMax)} ▶</span>
 					</div>
 				)}
 				{card === null ? (
 					<>
-						{causes.length > 0 && <Neighbours title={labels.received} items={causes} />}
+						{causes.length > 0 && <RelatedEvents title={labels.received} items={causes} />}
 						<EventContents event={event} />
-						{effects.length > 0 && <Neighbours title={labels.sent} items={effects} />}
+						{effects.length > 0 && <RelatedEvents title={labels.sent} items={effects} />}
 					</>
 				) : (
 					<MessageCard event={event} card={card} neighbours={neighbours} />

@@ -5,7 +5,7 @@ import { shortDuration } from "../../../shared/drawing/time-scale.ts";
 import type { JitterModel, LinkModel } from "../../../shared/plan.ts";
 import { planIndexOf } from "../../../shared/plan-index.ts";
 import { formatBitsPerSecond, formatRatio } from "../../../shared/quantities.ts";
-import { nameOf } from "../../actions/ActionMenu.tsx";
+import { targetName } from "../../actions/ActionMenu.tsx";
 import { useRun, useRunState } from "../../parts/context.ts";
 import { LinkStateText } from "../../parts/Icons.tsx";
 import { Scroll } from "../../parts/Scroll.tsx";
@@ -63,7 +63,7 @@ export function LinkInspector({ link }: { readonly link: number }): ReactElement
 		<Scroll label={strings.side.inspect}>
 			<div className="panel-body">
 				<div className="inspect-head">
-					<h2>{nameOf(run, { kind: "link", link })}</h2>
+					<h2>{targetName(run, { kind: "link", link })}</h2>
 					<LinkStateText state={linkStateOf(view)} />
 				</div>
 				<ActionButtons target={{ kind: "link", link }} />

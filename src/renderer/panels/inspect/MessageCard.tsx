@@ -12,7 +12,7 @@ import type { EventDetail } from "../../state/run-state.ts";
 import { strings } from "../../strings.ts";
 import { DataTree } from "./DataTree.tsx";
 import { eventTitle } from "./event-title.ts";
-import { type NeighbourItem, Neighbours } from "./Neighbours.tsx";
+import { type RelatedEvent, RelatedEvents } from "./RelatedEvents.tsx";
 
 const labels = strings.inspect;
 /** Maximum number of the receiver's events to read after a delivery. */
@@ -67,7 +67,7 @@ export function MessageCard({
 }): ReactElement {
 	const run = useRun();
 	const { plan, bodies } = run;
-	const toItem = (other: PagedEvent): NeighbourItem => ({ index: other.index, atUs: other.atUs, text: eventText(other, plan, bodies) });
+	const toItem = (other: PagedEvent): RelatedEvent => ({ index: other.index, atUs: other.atUs, text: eventText(other, plan, bodies) });
 	const body = sent === null ? null : decodeEventBody(sent, plan, bodies);
 	const replies = neighbours.filter(({ relation }) => relation === "reply" || relation === "loss");
 	const outgoing = after.filter(({ kind }) => kind === "messageSent");
@@ -82,15 +82,15 @@ export function MessageCard({
 				<div>{body === null ? <p className="soft">{labels.noBody}</p> : <DataTree value={body} />}</div>
 			</section>
 			{counterparts.length > 0 && (
-				<Neighbours
+				<RelatedEvents
 					title={event.kind === "messageSent" ? labels.goToDelivery : labels.goToSending}
 					items={counterparts.map((other) => ({ ...toItem(other), text: eventTitle(other, plan) }))}
 				/>
 			)}
 			{delivered === null && replies.length === 0 && <p className="soft">{labels.notArrived}</p>}
-			{localEvents.length > 0 && <Neighbours title={labels.processed} items={localEvents.map(toItem)} />}
-			{outgoing.length > 0 && <Neighbours title={labels.sent} items={outgoing.map(toItem)} />}
-			{replies.length > 0 && <Neighbours title={labels.result} items={replies} />}
+			{localEvents.length > 0 && <RelatedEvents title={labels.processed} items={localEvents.map(toItem)} />}
+			{outgoing.length > 0 && <RelatedEvents title={labels.sent} items={outgoing.map(toItem)} />}
+			{replies.length > 0 && <RelatedEvents title={labels.result} items={replies} />}
 		</>
 	);
 }

@@ -4,7 +4,7 @@ import { type PagedEvent, readEventPage } from "../../../shared/contract/event-p
 import { isCopy } from "../../../shared/drawing/flights.ts";
 import { shortDuration } from "../../../shared/drawing/time-scale.ts";
 import { decodeEventBody, formatTime } from "../../../shared/projection/event-text.ts";
-import { nameOf } from "../../actions/ActionMenu.tsx";
+import { targetName } from "../../actions/ActionMenu.tsx";
 import { useRun, useRunState } from "../../parts/context.ts";
 import { Scroll } from "../../parts/Scroll.tsx";
 import type { FlightView } from "../../state/contract-types.ts";
@@ -28,9 +28,9 @@ async function findSendEvent(run: RunController, { from, sequence, enteredUs }: 
 /** @param nowUs null if the message is no longer in flight, which omits the relative times */
 function timeItems({ enteredUs, arrivesUs, fate, lostUs }: FlightView, nowUs: number | null): readonly KeyValueItem[] {
 	const formatPastTime = (atUs: number): string =>
-		nowUs === null || nowUs < atUs ? formatTime(atUs) : labels.since(formatTime(atUs), shortDuration(nowUs - atUs));
+		nowUs === null || nowUs < atUs ? formatTime(atUs) : labels.pastTime(formatTime(atUs), shortDuration(nowUs - atUs));
 	const formatFutureTime = (atUs: number): string =>
-		nowUs === null || nowUs > atUs ? formatTime(atUs) : labels.till(formatTime(atUs), shortDuration(atUs - nowUs));
+		nowUs === null || nowUs > atUs ? formatTime(atUs) : labels.futureTime(formatTime(atUs), shortDuration(atUs - nowUs));
 	const entered = { key: labels.entered, value: formatPastTime(enteredUs) };
 	if (lostUs !== null) return [entered, { key: labels.lostAt, value: formatPastTime(lostUs) }];
 	return [entered, { key: fate === "lost" ? labels.lostAt : labels.arrives, value: arrivesUs < 0 ? labels.unknown : formatFutureTime(arrivesUs) }];
@@ -56,7 +56,7 @@ export function MessageInspector({ picked }: { readonly picked: FlightView }): R
 		<Scroll label={strings.side.inspect}>
 			<div className="panel-body">
 				<div className="inspect-head">
-					<h2>{nameOf(run, { kind: "message", flight })}</h2>
+					<h2>{targetName(run, { kind: "message", flight })}</h2>
 					<span className="chip">{stateLabel}</span>
 					{isCopy(flight) && <span className="chip warning">{strings.topology.copy}</span>}
 				</div>

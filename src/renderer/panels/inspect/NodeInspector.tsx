@@ -15,7 +15,7 @@ import { KeyValue, type KeyValueItem } from "../../views/parts/KeyValue.tsx";
 import { ActionButtons } from "./ActionButtons.tsx";
 import { DataTree } from "./DataTree.tsx";
 import { Drives } from "./Drives.tsx";
-import { countChanges, dataRows } from "./data-rows.ts";
+import { buildDataRows, countChanges } from "./data-rows.ts";
 
 const labels = strings.inspect;
 const refreshIntervalMs = 500;
@@ -76,7 +76,7 @@ function useInspection(node: number): { readonly inspections: InspectionPair | n
 export function NodeInspector({ node }: { readonly node: number }): ReactElement | null {
 	const view = useRunState((state) => state.listed?.view.nodes[node]);
 	const isLeader = useRunState((state) => state.nodeRoles.leaders.has(node));
-	const suspecterCount = useRunState((state) => state.nodeRoles.suspectedBy.get(node) ?? 0);
+	const suspecterCount = useRunState((state) => state.nodeRoles.suspicionCounts.get(node) ?? 0);
 	const clock = useRunState((state) => state.listed?.clocks[node]);
 	const playing = useRunState(isPlaying);
 	const { inspections, isFailed } = useInspection(node);
@@ -84,7 +84,7 @@ export function NodeInspector({ node }: { readonly node: number }): ReactElement
 	const localTime = clock === undefined ? "" : clockText(clock.wallUs).main;
 	const lastCrashText = `${formatDurationText(view.lastErrorUs)}, ${view.lastError === "command" ? labels.byCommand : view.lastError}`;
 	const summaryItems: readonly KeyValueItem[] = [
-		{ key: labels.wall, value: clock === undefined || clock.skewUs === 0 ? localTime : `${localTime} (${labels.skew(shortDuration(clock.skewUs))})` },
+		{ key: labels.nodeClock, value: clock === undefined || clock.skewUs === 0 ? localTime : `${localTime} (${labels.skew(shortDuration(clock.skewUs))})` },
 		{ key: labels.load, value: `${Math.round(view.utilisationRatio * 100)}%` },
 		{ key: labels.wait, value: shortDuration(view.cpuWaitUs) },
 		{ key: labels.messages, value: `${view.messagesIn} / ${view.messagesOut}` },
@@ -94,7 +94,7 @@ export function NodeInspector({ node }: { readonly node: number }): ReactElement
 	const services = inspections?.current.services;
 	// No diff during play, when nearly everything changes.
 	const before = playing ? undefined : inspections?.before;
-	const changeCount = before === undefined || services == null ? 0 : countChanges(dataRows(services, before.services ?? {}).rows);
+	const changeCount = before === undefined || services == null ? 0 : countChanges(buildDataRows(services, before.services ?? {}).rows);
 	return (
 		<Scroll label={strings.side.inspect}>
 			<div className="panel-body">

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { countChanges, type DataRow, dataRows } from "./data-rows.ts";
+import { buildDataRows, countChanges, type DataRow } from "./data-rows.ts";
 
 const render = (rows: readonly DataRow[]): readonly string[] =>
 	rows.flatMap(({ name, text, rows: children, change }) => [
@@ -9,7 +9,7 @@ const render = (rows: readonly DataRow[]): readonly string[] =>
 
 test("short values fit on one row and long ones get child rows", () => {
 	const value = { term: 3, voters: ["a", "b"], log: [{ index: 7, term: 3 }], empty: [], long: ["x".repeat(30), ["y".repeat(30)]], data: new Uint8Array(4096) };
-	expect(render(dataRows(value).rows)).toEqual([
+	expect(render(buildDataRows(value).rows)).toEqual([
 		"term=3",
 		"voters=a, b",
 		"log=[index 7 · term 3]",
@@ -24,7 +24,7 @@ test("short values fit on one row and long ones get child rows", () => {
 test("marks changed, added and removed entries at the deepest level", () => {
 	const before = { role: "follower", vote: "a", deep: { kept: "k".repeat(30), other: "o".repeat(30) } };
 	const now = { role: "leader", deep: { kept: "k".repeat(30), other: "p".repeat(30) }, term: 1 };
-	const { rows } = dataRows(now, before);
+	const { rows } = buildDataRows(now, before);
 	expect(render(rows)).toEqual([
 		"role=leader changed",
 		"deep=",
@@ -34,14 +34,14 @@ test("marks changed, added and removed entries at the deepest level", () => {
 		"vote=a gone",
 	]);
 	expect(countChanges(rows)).toBe(4);
-	expect(countChanges(dataRows(now, now).rows)).toBe(0);
-	expect(countChanges(dataRows(now).rows)).toBe(0);
+	expect(countChanges(buildDataRows(now, now).rows)).toBe(0);
+	expect(countChanges(buildDataRows(now).rows)).toBe(0);
 });
 
 test("limits length and depth, and counts the omitted entries", () => {
-	const { rows, hidden } = dataRows(Array.from({ length: 500 }, (_, i) => i + 1e9));
+	const { rows, hidden } = buildDataRows(Array.from({ length: 500 }, (_, i) => i + 1e9));
 	expect([rows.length, hidden]).toEqual([60, 440]);
 	let deep: object = { end: "z".repeat(50) };
 	for (let i = 0; i < 100; i++) deep = { deep };
-	expect(render(dataRows(deep).rows).length).toBeLessThan(10);
+	expect(render(buildDataRows(deep).rows).length).toBeLessThan(10);
 });

@@ -31,14 +31,14 @@ export function isContainer(value: unknown): value is object {
 	return typeof value === "object" && value !== null && !(value instanceof Uint8Array);
 }
 
-export function leafText(value: unknown): string {
+export function formatLeaf(value: unknown): string {
 	if (value instanceof Uint8Array) return `${value.length.toLocaleString("en")} bytes`;
 	return typeof value === "string" ? value : String(JSON.stringify(value));
 }
 
 /** Formats a value on one line; null if it is too long or too deep. */
 function formatInline(value: unknown, depth = 0): string | null {
-	if (!isContainer(value)) return leafText(value);
+	if (!isContainer(value)) return formatLeaf(value);
 	const entries = Object.entries(value);
 	if (entries.length === 0) return Array.isArray(value) ? "[]" : "{}";
 	if (depth > 1) return null;
@@ -59,7 +59,7 @@ function formatInline(value: unknown, depth = 0): string | null {
 const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 
 /** @param before the earlier value to diff against; undefined for no diff */
-export function dataRows(value: object, before?: unknown, depth = 0): DataRows {
+export function buildDataRows(value: object, before?: unknown, depth = 0): DataRows {
 	const isDiffed = before !== undefined;
 	const previousByName = isContainer(before) ? (before as { readonly [name: string]: unknown }) : {};
 	const entries = Object.entries(value);
@@ -85,7 +85,7 @@ function buildRow(name: string, item: unknown, { previous, isCompared: isDiffed,
 	const change = isDiffed && !isSame(item, previous) ? "changed" : null;
 	if (line !== null || !isContainer(item)) return { name, text: line, rows: [], hidden: 0, change, isIndex };
 	if (depth >= depthMax) return { name, text: "…", rows: [], hidden: 0, change, isIndex };
-	const { rows, hidden } = dataRows(item, isDiffed ? (previous ?? {}) : undefined, depth + 1);
+	const { rows, hidden } = buildDataRows(item, isDiffed ? (previous ?? {}) : undefined, depth + 1);
 	return { name, text: null, rows, hidden, change: null, isIndex };
 }
 

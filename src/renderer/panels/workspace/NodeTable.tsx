@@ -14,7 +14,7 @@ export function NodeTable({ filter, onMenu }: TableProps): ReactElement {
 	const nodes = useRunState((state) => state.listed?.view.nodes);
 	const selection = useRunState((state) => state.selection);
 	const picked = useRunState((state) => state.picked);
-	const { leaders, suspectedBy } = useRunState((state) => state.nodeRoles);
+	const { leaders, suspicionCounts } = useRunState((state) => state.nodeRoles);
 	const columns = [
 		{ title: strings.actions.pick, isHidden: true },
 		{ title: labels.node },
@@ -41,7 +41,7 @@ export function NodeTable({ filter, onMenu }: TableProps): ReactElement {
 						isSelected={selection?.kind === "node" && selection.node === index}
 						isPicked={picked.has(index)}
 						isLeader={leaders.has(index)}
-						suspectedBy={suspectedBy.get(index) ?? 0}
+						suspectedBy={suspicionCounts.get(index) ?? 0}
 						onMenu={onMenu}
 					/>
 				);

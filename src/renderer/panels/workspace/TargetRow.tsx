@@ -1,7 +1,7 @@
 /** Row shared by the node, link and message tables: a name button, custom cells and a menu button. */
 import type { FocusEvent, KeyboardEvent, ReactElement, ReactNode } from "react";
 import { type CausalCone, type ConeSide, coneSideOfMessage } from "../../../shared/projection/causal-cone.ts";
-import { nameOf } from "../../actions/ActionMenu.tsx";
+import { targetName } from "../../actions/ActionMenu.tsx";
 import { ConeSign } from "../../parts/ConeSign.tsx";
 import { useRun, useRunState } from "../../parts/context.ts";
 import type { Target } from "../../state/run-state.ts";
@@ -44,7 +44,7 @@ export function TargetRow({ rowIndex, target, name, isSelected, leadingCell, chi
 	const onFocus = ({ relatedTarget }: FocusEvent): void => {
 		if (relatedTarget instanceof Element && relatedTarget.closest(".workspace") !== null) select();
 	};
-	const menu = rowMenu(target, target.kind === "link" ? name : nameOf(run, target), onMenu);
+	const menu = rowMenu(target, target.kind === "link" ? name : targetName(run, target), onMenu);
 	const onKey = (event: KeyboardEvent<HTMLElement>): void => (event.key === "Enter" ? run.inspect(target) : menu.onKeyDown(event));
 	const side = useRunState(({ causality }) => findConeSide(causality?.cone, target));
 	return (

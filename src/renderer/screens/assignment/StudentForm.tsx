@@ -5,7 +5,7 @@ import type { Assignment } from "../../../shared/assignment/assignment.ts";
 import { useApp } from "../../parts/context.ts";
 import { ContinueOffer } from "../../parts/LearnerList.tsx";
 import { ProgressFileButton } from "../../parts/ProgressFileButton.tsx";
-import { hasWork, isSameName, knownStudents, type LearnerChoice } from "../../state/learner-names.ts";
+import { findKnownStudents, hasWork, isSameName, type LearnerChoice } from "../../state/learner-names.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 
@@ -37,7 +37,7 @@ export function StudentForm({ assignment }: { readonly assignment: Assignment })
 	const submit = async (): Promise<void> => {
 		await app.attempt(learners.load());
 		if (hasWork(learners.current, assignment.id, student)) return learners.beginAssignedWork(assignment.id, student);
-		const matches = knownStudents(learners.store.get().all, assignment.id, student).filter(({ work }) => work !== undefined || !isCurrentName());
+		const matches = findKnownStudents(learners.store.get().all, assignment.id, student).filter(({ work }) => work !== undefined || !isCurrentName());
 		if (matches.length > 0) setResumeChoices(matches);
 		else begin();
 	};

@@ -2,7 +2,7 @@
 import { ArrowRight, TriangleAlert } from "lucide-react";
 import { type ReactElement, useEffect, useId, useRef } from "react";
 import type { Mark } from "../../../shared/marking/attempts.ts";
-import { labelOf } from "../../../shared/marking/class-results.ts";
+import { studentLabel } from "../../../shared/marking/class-results.ts";
 import { type MarkValue, markingLimits } from "../../../shared/marking/records.ts";
 import { useApp } from "../../parts/context.ts";
 import { isFocusLost } from "../../parts/focus.ts";
@@ -43,15 +43,15 @@ export function AnswerPanel({ marking, state }: AnswerPanelProps): ReactElement 
 	const isReadable = attempt?.result != null && (attempt.result.isMarked || !attempt.result.flags.some(({ kind }) => kind === "incomplete"));
 	const partners = attempt?.group.flatMap((member) => (member.student.id === student.id ? [] : member.student.name)) ?? [];
 	const openRun = async (): Promise<void> => {
-		const run = attempt && (await app.attempt(marking.runOf(attempt, mark)));
+		const run = attempt && (await app.attempt(marking.importRun(attempt, mark)));
 		if (run === undefined) return;
 		await app.openSession(run.session, run.branch);
 		if (run.atUs !== null) app.state.current?.seek(run.atUs);
 	};
 	return (
-		<section className="marking-one" aria-label={labelOf(result)}>
+		<section className="marking-one" aria-label={studentLabel(result)}>
 			<header>
-				<h2 id={studentElementId}>{labelOf(result)}</h2>
+				<h2 id={studentElementId}>{studentLabel(result)}</h2>
 				{isReadable && (
 					<button type="button" className="button" onClick={() => void openRun()}>
 						{labels.openRun}
@@ -60,7 +60,7 @@ export function AnswerPanel({ marking, state }: AnswerPanelProps): ReactElement 
 				<div className="marking-actions">
 					<PointsInput
 						key={student.id}
-						label={labels.ownTotal}
+						label={labels.overrideTotal}
 						given={result.isOverridden ? result.points : null}
 						pointsMax={markingLimits.points}
 						change={(points) => marking.decide({ kind: "total", student, points })}
@@ -81,14 +81,14 @@ export function AnswerPanel({ marking, state }: AnswerPanelProps): ReactElement 
 					)}
 				</div>
 			</header>
-			<Scroll key={selectionKey} label={labelOf(result)} className="marking-words scroll">
+			<Scroll key={selectionKey} label={studentLabel(result)} className="marking-words scroll">
 				{notes.map((reason) => (
 					<p key={reason} className="marking-flag">
 						<TriangleAlert aria-hidden="true" /> {reason}
 					</p>
 				))}
 				{partners.length > 0 && <p className="soft">{labels.partners(partners)}</p>}
-				{mark !== undefined && <Answer mark={mark} number={open.question + 1} of={results.questions.length} answerId={answerId} />}
+				{mark !== undefined && <Answer mark={mark} number={open.question + 1} questionCount={results.questions.length} answerId={answerId} />}
 				<p className="soft">{attempt?.files[0] ?? labels.noSubmission}</p>
 			</Scroll>
 			{attempt !== undefined && mark !== undefined && (
@@ -101,7 +101,7 @@ export function AnswerPanel({ marking, state }: AnswerPanelProps): ReactElement 
 				>
 					<MarkFields key={selectionKey} mark={mark} describedBy={`${studentElementId} ${answerId}`} change={(fields) => marking.edit(attempt, mark, fields)} />
 					{nextUnmarked(results, open) === null ? (
-						<p className="soft">{mark.points === null ? labels.last : isSaved ? labels.saved : labels.unsaved}</p>
+						<p className="soft">{mark.points === null ? labels.lastAnswer : isSaved ? labels.saved : labels.unsaved}</p>
 					) : (
 						<button type="submit" className="button go">
 							{mark.points === null ? labels.skip : labels.next} <ArrowRight aria-hidden="true" />
@@ -116,15 +116,15 @@ export function AnswerPanel({ marking, state }: AnswerPanelProps): ReactElement 
 interface AnswerProps {
 	readonly mark: Mark;
 	readonly number: number;
-	readonly of: number;
+	readonly questionCount: number;
 	readonly answerId: string;
 }
 
-function Answer({ mark: { kind, asked, answer, expected, criteria }, number, of, answerId }: AnswerProps): ReactElement {
+function Answer({ mark: { kind, asked, answer, expected, criteria }, number, questionCount, answerId }: AnswerProps): ReactElement {
 	const hasOptions = kind === "choice" || kind === "order";
 	return (
 		<>
-			<p className="soft">{labels.task(number, of)}</p>
+			<p className="soft">{labels.questionPosition(number, questionCount)}</p>
 			<div className="marking-asked">
 				<PlainText text={asked} />
 			</div>

@@ -2,7 +2,14 @@
 import { Check, CircleDot, Minus, TriangleAlert, X } from "lucide-react";
 import { memo, type ReactElement, useEffect, useRef } from "react";
 import type { QuestionMark } from "../../../shared/assignment/points.ts";
-import { type ClassResults, fileStatuses, labelOf, type QuestionSummary, type StudentResult, statusCounts } from "../../../shared/marking/class-results.ts";
+import {
+	type ClassResults,
+	fileStatuses,
+	formatStatusCounts,
+	type QuestionSummary,
+	type StudentResult,
+	studentLabel,
+} from "../../../shared/marking/class-results.ts";
 import { useApp } from "../../parts/context.ts";
 import type { Marking, MarkingState } from "../../state/marking.ts";
 import { strings } from "../../strings.ts";
@@ -37,7 +44,7 @@ export function MarkTable({ marking, state }: MarkTableProps): ReactElement {
 				<div>
 					<h2 id="marking-title">{title}</h2>
 					<p className="soft" role="status">
-						{labels.counts(students.length, results.toMark)} {labels.reconciliation.files(statusCounts(files, fileStatuses))}{" "}
+						{labels.counts(students.length, results.toMark)} {labels.reconciliation.files(formatStatusCounts(files, fileStatuses))}{" "}
 						{changes.length > 0 && labels.correction.changed(changes.length)}
 					</p>
 					{[...results.warnings, ...(suspiciousQuestionNumbers.length === 0 ? [] : [labels.checkQuestions(suspiciousQuestionNumbers)])].map((warning) => (
@@ -76,7 +83,7 @@ export function MarkTable({ marking, state }: MarkTableProps): ReactElement {
 							<MemoisedStudentRow
 								key={result.student.id}
 								result={result}
-								columns={questions.length}
+								questionCount={questions.length}
 								pointsMax={results.pointsMax}
 								openQuestion={open?.student === result.student.id ? open.question : null}
 								marking={marking}
@@ -95,7 +102,7 @@ function Summary({ results: { students, questions } }: { readonly results: Class
 	return (
 		<tfoot>
 			<tr>
-				<th scope="row">{labels.rightShare}</th>
+				<th scope="row">{labels.correctAnswerRatio}</th>
 				<td />
 				{questions.map(({ name, kind, rightRatio }) => (
 					<td key={name}>
@@ -119,7 +126,7 @@ function Summary({ results: { students, questions } }: { readonly results: Class
 
 interface RowProps {
 	readonly result: StudentResult;
-	readonly columns: number;
+	readonly questionCount: number;
 	readonly pointsMax: number;
 	readonly openQuestion: number | null;
 	readonly marking: Marking;
@@ -140,7 +147,7 @@ function Status({ result: { status, notes, attempts } }: Pick<RowProps, "result"
 		);
 	return (
 		<td className={status === "unreadable" ? "tone-bad" : "tone-warning"}>
-			<TriangleAlert aria-hidden="true" /> {status === "marked" ? labels.look : status}
+			<TriangleAlert aria-hidden="true" /> {status === "marked" ? labels.needsReview : status}
 		</td>
 	);
 }
@@ -151,7 +158,7 @@ function NameFlag({ result: { status, notes } }: Pick<RowProps, "result">): Reac
 	return <TriangleAlert className={status === "unreadable" ? "tone-bad" : "tone-warning"} aria-hidden="true" />;
 }
 
-function StudentRow({ result, columns, pointsMax, openQuestion, marking }: RowProps): ReactElement {
+function StudentRow({ result, questionCount, pointsMax, openQuestion, marking }: RowProps): ReactElement {
 	const {
 		student,
 		distinction,
@@ -165,7 +172,7 @@ function StudentRow({ result, columns, pointsMax, openQuestion, marking }: RowPr
 		if (openQuestion !== null)
 			(row.current?.querySelectorAll(".marking-cell")[openQuestion] ?? row.current)?.scrollIntoView({ block: "nearest", inline: "nearest" });
 	}, [openQuestion]);
-	const emptyColumns = columns - (best?.marks.length ?? 0);
+	const emptyColumns = questionCount - (best?.marks.length ?? 0);
 	return (
 		<tr ref={row} aria-current={openQuestion === null ? undefined : "true"}>
 			<th scope="row">
@@ -180,7 +187,7 @@ function StudentRow({ result, columns, pointsMax, openQuestion, marking }: RowPr
 					<button
 						type="button"
 						className="marking-cell"
-						aria-label={labels.cell(labelOf(result), index + 1, labels.state[mark.state], mark.points)}
+						aria-label={labels.cell(studentLabel(result), index + 1, labels.state[mark.state], mark.points)}
 						onClick={() => select(index)}
 					>
 						<Points mark={mark} />
@@ -193,7 +200,7 @@ function StudentRow({ result, columns, pointsMax, openQuestion, marking }: RowPr
 				</td>
 			)}
 			<td className="marking-sum">
-				{points === null ? "–" : labels.of(String(points), String(pointsMax))}
+				{points === null ? "–" : labels.pointsOutOf(String(points), String(pointsMax))}
 				{isOverridden && <small>{labels.overridden}</small>}
 			</td>
 		</tr>

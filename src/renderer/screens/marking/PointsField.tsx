@@ -55,13 +55,13 @@ export function PointsField({ points, describedBy, ...input }: PointsFieldProps)
 	const values = pointsMax > buttonsMax ? [] : Array.from({ length: Math.ceil(pointsMax) + 1 }, (_, value) => Math.min(value, pointsMax));
 	return (
 		<fieldset className="marking-points" aria-describedby={describedBy}>
-			<legend>{labels.pointsOf(pointsMax)}</legend>
+			<legend>{labels.pointsLegend(pointsMax)}</legend>
 			{values.map((value) => (
 				<label key={value} className="choice">
 					<input type="radio" name={name} checked={points === value} onChange={() => change(value)} /> {value}
 				</label>
 			))}
-			<PointsInput label={labels.ownPoints} {...input} />
+			<PointsInput label={labels.overridePoints} {...input} />
 		</fieldset>
 	);
 }

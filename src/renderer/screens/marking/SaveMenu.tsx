@@ -51,7 +51,7 @@ export function SaveMenu({ marking, assignment }: { readonly marking: Marking; r
 						</Menu.Item>
 					))}
 					<Menu.Item className="menu-item" onSelect={remove}>
-						{isRemoving ? labels.removeSurely : labels.remove}
+						{isRemoving ? labels.confirmRemove : labels.remove}
 					</Menu.Item>
 				</Menu.Content>
 			</Menu.Portal>

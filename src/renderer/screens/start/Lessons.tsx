@@ -132,7 +132,7 @@ function PathItem({ lesson, position, isDone, isCurrent }: PathItemProps): React
 				<b>{position}</b>
 				<span className="stop-title">{lesson.title}</span>
 				<small>
-					{isDone && <Check aria-hidden="true" />} {isDone ? labels.isDone : isCurrent ? labels.isHere : labels.minutes(lesson.minutes)}
+					{isDone && <Check aria-hidden="true" />} {isDone ? labels.isDone : isCurrent ? labels.currentLesson : labels.minutes(lesson.minutes)}
 				</small>
 				<span className="stop-summary">{lesson.summary}</span>
 			</button>

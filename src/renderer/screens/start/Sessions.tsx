@@ -5,7 +5,7 @@ import { OpenFileButton } from "../../parts/OpenFileButton.tsx";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { LibraryUsage } from "./LibraryUsage.tsx";
-import { Session } from "./Session.tsx";
+import { SessionRow } from "./SessionRow.tsx";
 
 const labels = strings.start;
 const pageSize = 30;
@@ -45,7 +45,7 @@ export function Sessions(): ReactElement {
 			/>
 			<ul className="sessions" aria-label={labels.sessions} onKeyDown={moveFocus}>
 				{matches.slice(0, visibleCount).map((session) => (
-					<Session key={session.session} view={session} />
+					<SessionRow key={session.session} view={session} />
 				))}
 			</ul>
 			{matches.length > visibleCount && (

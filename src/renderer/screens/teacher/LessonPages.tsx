@@ -8,7 +8,7 @@ import { lessonPath } from "../../state/lesson-path.ts";
 import { useStore } from "../../state/store.ts";
 import { userLanguage } from "../../state/user-language.ts";
 import { strings } from "../../strings.ts";
-import { PaperPage } from "./PaperPage.tsx";
+import { PrintPreview } from "./PrintPreview.tsx";
 
 const labels = strings.teacher;
 
@@ -62,7 +62,7 @@ export function LessonPages(): ReactElement {
 					) : (
 						<>
 							<PageBar ticket={preview.exported.ticket} exportAs={(format) => exportLesson(preview.lesson.id, format)} />
-							<PaperPage html={preview.exported.page} />
+							<PrintPreview html={preview.exported.page} />
 						</>
 					)}
 				</section>

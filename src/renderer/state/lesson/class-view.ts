@@ -27,7 +27,7 @@ export class ClassView {
 		this.#store.set({ discussed: new Set([...this.#store.get().discussed, question]) });
 	}
 
-	count(block: string, voteCount: VoteCount): void {
+	recordVotes(block: string, voteCount: VoteCount): void {
 		const votes = withVoteCount(this.#store.get().work.votes.get(block), voteCount);
 		const chosen = mostChosen(votes[voteCount.vote]);
 		this.#append([

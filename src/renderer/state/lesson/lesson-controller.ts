@@ -6,8 +6,8 @@ import type { ActionLog, AnswerInput, LessonAction, LessonLogStore } from "../..
 import { deriveProgress } from "../../../shared/lesson/engine.ts";
 import { foldLog } from "../../../shared/lesson/lesson-work.ts";
 import { firstSelection } from "../../../shared/lesson/marking.ts";
-import { type BlockProgress, isTaskBlock, type LessonCase, type LessonProgress, openBlockOf, stepAt } from "../../../shared/lesson/progress.ts";
-import { readSelected, selectionText } from "../../../shared/lesson/selection.ts";
+import { type BlockProgress, findOpenBlock, isTaskBlock, type LessonCase, type LessonProgress, stepAt } from "../../../shared/lesson/progress.ts";
+import { formatSelected, parseSelected } from "../../../shared/lesson/selection.ts";
 import { nextActions, restartActions, turnActions } from "../../../shared/lesson/student-actions.ts";
 import { strings } from "../../strings.ts";
 import type { RunView } from "../contract-types.ts";
@@ -16,8 +16,8 @@ import type { RunHost } from "../run-host.ts";
 import { Store } from "../store.ts";
 import { ActionJournal, flushJournals } from "./action-journal.ts";
 import { ClassView } from "./class-view.ts";
-import { HintClock } from "./hint-clock.ts";
-import { inputOf, type LessonState, mainAction } from "./lesson-state.ts";
+import { HintTimer } from "./hint-timer.ts";
+import { currentInput, type LessonState, mainAction } from "./lesson-state.ts";
 import { type Animation, RunPlayer } from "./run-player.ts";
 import { SimulationClient } from "./simulation-client.ts";
 import { shownPoint, stepValues } from "./step-view.ts";
@@ -45,7 +45,7 @@ export class LessonController {
 	readonly #host: RunHost;
 	readonly #journal: ActionJournal;
 	readonly #simulation: SimulationClient;
-	readonly #hintTimer: HintClock;
+	readonly #hintTimer: HintTimer;
 	/** Runs forked by "Explore with all tools", keyed by their serialised `RunPoint`. */
 	readonly #exploredRuns = new Map<string, RunView>();
 	#queue: Promise<void> = Promise.resolve();
@@ -63,7 +63,10 @@ export class LessonController {
 		this.store = new Store(state);
 		this.player = new RunPlayer(this.store, host);
 		this.classView = new ClassView(this.store, (actions) => void journal.append(actions));
-		this.#hintTimer = new HintClock({ onHint: (hints) => this.store.set({ hints }), onCanShow: () => this.store.set({ canShow: !state.isAssigned }) });
+		this.#hintTimer = new HintTimer({
+			onHint: (shownHintCount) => this.store.set({ shownHintCount }),
+			onSolutionAvailable: () => this.store.set({ canShowSolution: !state.isAssigned }),
+		});
 		journal.onChange = () => this.store.set({ work: foldLog(journal.log), saveError: journal.error });
 		void this.#enqueue(() => this.#apply([]));
 	}
@@ -87,8 +90,8 @@ export class LessonController {
 			run: null,
 			compared: null,
 			activity: "starting",
-			hints: 0,
-			canShow: false,
+			shownHintCount: 0,
+			canShowSolution: false,
 			pace: "normal",
 			classPage: null,
 			discussed: new Set(),
@@ -124,11 +127,11 @@ export class LessonController {
 	}
 
 	/** Presses the step's main button. */
-	async act(): Promise<void> {
+	async performMainAction(): Promise<void> {
 		const { state } = this;
 		if (state.activity !== "idle") return;
 		const action = mainAction(state);
-		const submit = (target: BlockProgress): LessonAction => ({ kind: "answer", block: target.key, ...inputOf(state, target) });
+		const submit = (target: BlockProgress): LessonAction => ({ kind: "answer", block: target.key, ...currentInput(state, target) });
 		if (action.kind === "next") await this.#perform(nextActions(state, state.step));
 		if (action.kind === "submit") await this.#perform([submit(action.target)], action.target);
 		if (action.kind !== "run") return;
@@ -150,7 +153,7 @@ export class LessonController {
 
 	/** Stores input that is not submitted yet. */
 	edit(target: BlockProgress, changes: Partial<AnswerInput>): Promise<void> {
-		return this.#journal.append([{ kind: "draft", block: target.key, ...inputOf(this.state, target), ...changes }]);
+		return this.#journal.append([{ kind: "draft", block: target.key, ...currentInput(this.state, target), ...changes }]);
 	}
 
 	submit({ key }: BlockProgress, input: AnswerInput): Promise<void> {
@@ -169,12 +172,12 @@ export class LessonController {
 		return this.#onOpenBlock(({ key }) => this.#apply([{ kind: "skip", block: key }]));
 	}
 
-	showMe(): Promise<void> {
+	revealSolution(): Promise<void> {
 		return this.#onOpenBlock(async (target) => {
 			await this.#apply([{ kind: "reveal", block: target.key }], target);
 			const controller = this.state.run?.controller;
 			if (target.block.kind === "select" && controller !== undefined)
-				await controller.select(readSelected(await this.#simulation.run(firstSelection(target.block, target.before)), controller.plan));
+				await controller.select(parseSelected(await this.#simulation.run(firstSelection(target.block, target.before)), controller.plan));
 		});
 	}
 
@@ -222,9 +225,9 @@ export class LessonController {
 	 * block.
 	 */
 	#onOpenBlock(handle: (target: BlockProgress) => Promise<void>): Promise<void> {
-		const key = openBlockOf(this.state.step)?.key;
+		const key = findOpenBlock(this.state.step)?.key;
 		return this.#enqueue(async () => {
-			const target = openBlockOf(this.state.step);
+			const target = findOpenBlock(this.state.step);
 			if (target !== undefined && target.key === key) await handle(target);
 		});
 	}
@@ -275,7 +278,7 @@ export class LessonController {
 
 	async #updateView(): Promise<void> {
 		const { step, progress, lesson } = this.state;
-		const open = openBlockOf(step);
+		const open = findOpenBlock(step);
 		this.#offerHints(open);
 		this.#unwatchSelection();
 		// A comparison remains visible during the following step, unless that step has a task.
@@ -290,7 +293,7 @@ export class LessonController {
 		if (this.#isClosed || this.#hintedBlockKey === open?.key) return;
 		this.#hintedBlockKey = open?.key ?? "";
 		this.#hintTimer.stop();
-		this.store.set({ hints: 0, canShow: false });
+		this.store.set({ shownHintCount: 0, canShowSolution: false });
 		if (isTaskBlock(open?.block)) this.#hintTimer.start(open.block.hints.length);
 	}
 
@@ -298,14 +301,14 @@ export class LessonController {
 	#watchSelection(target: BlockProgress): void {
 		const controller = this.state.run?.controller;
 		if (controller === undefined) return;
-		if (inputOf(this.state, target).text === "") void controller.select(null);
+		if (currentInput(this.state, target).text === "") void controller.select(null);
 		let last = controller.state.selection;
 		this.#unwatchSelection = controller.store.subscribe(() => {
 			const { selection } = controller.state;
 			if (selection === last) return;
 			last = selection;
 			if (selection?.kind !== "node" && selection?.kind !== "link" && selection?.kind !== "event") return;
-			const input = { chosen: [], text: selectionText(selection, controller.plan) };
+			const input = { chosen: [], text: formatSelected(selection, controller.plan) };
 			void (this.state.isAssigned ? this.edit(target, input) : this.submit(target, input));
 		});
 	}

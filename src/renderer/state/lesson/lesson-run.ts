@@ -2,7 +2,7 @@
  * A temporary run that displays a `RunPoint` of the lesson engine: a lab setup, seed, commands and time. It does not affect
  * progress, and a reload rebuilds it from the action log.
  */
-import { leadsTo, type RunPoint } from "../../../shared/lesson/simulation.ts";
+import { canContinueTo, type RunPoint } from "../../../shared/lesson/simulation.ts";
 import type { Speed } from "../../maths/speed-scale.ts";
 import { ignoreRejection } from "../ignore-rejection.ts";
 import { RunController } from "../run-controller.ts";
@@ -56,7 +56,7 @@ export class LessonRun {
 	}
 
 	canReach(point: RunPoint): boolean {
-		return this.controller.canAdvance && leadsTo(this.#target, point);
+		return this.controller.canAdvance && canContinueTo(this.#target, point);
 	}
 
 	/** Sends the commands of a reachable `RunPoint` that were not sent yet. @returns those that the cluster rejected immediately */

@@ -2,7 +2,7 @@
  * Moves the displayed run to a `RunPoint` (a lab setup, seed, commands and time), instantly or animated, and implements play, seek
  * and speed. Never affects the lesson's progress.
  */
-import { leadsTo, type RunPoint } from "../../../shared/lesson/simulation.ts";
+import { canContinueTo, type RunPoint } from "../../../shared/lesson/simulation.ts";
 import type { Speed } from "../../maths/speed-scale.ts";
 import { strings } from "../../strings.ts";
 import { ignoreRejection } from "../ignore-rejection.ts";
@@ -10,7 +10,7 @@ import type { RunHost } from "../run-host.ts";
 import { isPlaying } from "../run-state.ts";
 import type { Store } from "../store.ts";
 import { LessonRun } from "./lesson-run.ts";
-import { isLocked, type LessonState, type Pace } from "./lesson-state.ts";
+import { isPlaybackLocked, type LessonState, type Pace } from "./lesson-state.ts";
 
 /** Target wall-clock duration of an animation: a scripted run `segment`, or one `turn` of a task. Longer ones are sped up to fit. */
 const targetDurationMs = { segment: 6_000, turn: 2_500 } as const;
@@ -46,7 +46,7 @@ export class RunPlayer {
 	async show(slot: Slot, point: RunPoint | null, { maySeek = false }: { readonly maySeek?: boolean } = {}): Promise<void> {
 		if (this.#isClosed) return;
 		let run = this.#store.get()[slot];
-		if (maySeek && point !== null && run !== null && point.atUs < run.point.atUs && leadsTo(point, run.point)) {
+		if (maySeek && point !== null && run !== null && point.atUs < run.point.atUs && canContinueTo(point, run.point)) {
 			// The cursor includes the events at its time, whereas a `RunPoint` excludes them.
 			run.controller.seek(point.atUs - 1);
 			return;
@@ -66,7 +66,7 @@ export class RunPlayer {
 
 	/** @param hasQueuedInput if it returns true, the animation runs at full speed */
 	async play({ slot, kind, from, to }: Animation, hasQueuedInput: () => boolean): Promise<void> {
-		const start = from !== null && leadsTo(from, to) ? from : { ...to, commands: [], atUs: 0 };
+		const start = from !== null && canContinueTo(from, to) ? from : { ...to, commands: [], atUs: 0 };
 		if (slot === "run") await this.show("compared", null);
 		await this.show(slot, start);
 		const run = this.#store.get()[slot];
@@ -89,7 +89,7 @@ export class RunPlayer {
 		if (run === null) return;
 		const { controller } = run;
 		if (state.activity === "running") await this.#host.attempt(isPlaying(controller.state) ? controller.pause() : run.resume(this.#speed));
-		if (state.activity !== "idle" || isLocked(state)) return;
+		if (state.activity !== "idle" || isPlaybackLocked(state)) return;
 		if (controller.state.cursorUs === null) controller.seek(run.segmentFromUs);
 		this.#fitSpeed(run.point.atUs - run.segmentFromUs, "segment");
 		await Promise.all([controller.setSpeed(this.#speed), controller.togglePlay()]);
@@ -98,7 +98,7 @@ export class RunPlayer {
 	seek(atUs: number): void {
 		const state = this.#store.get();
 		const { run, activity } = state;
-		if (run === null || isLocked(state) || activity !== "idle") return;
+		if (run === null || isPlaybackLocked(state) || activity !== "idle") return;
 		if (atUs >= run.point.atUs) run.toPresent();
 		else run.controller.seek(atUs);
 	}

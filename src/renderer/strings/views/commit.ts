@@ -8,10 +8,10 @@ export const commitStrings = {
 	blocked: (count: number, coordinator: string, duration: string) => `${plural(count, "vote")} blocked for ${duration}: ${coordinator} is down`,
 	notAtomic: (numbers: readonly number[]) => `Not atomic: some nodes committed ${numbers.map((number) => `T${number}`).join(", ")}, others aborted`,
 	allAtomic: "All transactions are atomic so far",
-	counts: (committed: number, aborted: number) => `${committed} committed, ${aborted} aborted`,
+	outcomeCounts: (committed: number, aborted: number) => `${committed} committed, ${aborted} aborted`,
 	transactions: "Transactions, latest first",
-	transaction: "No.",
-	number: (number: number) => `T${number}`,
+	transactionColumn: "No.",
+	transactionId: (number: number) => `T${number}`,
 	states: {
 		none: "–",
 		asking: "asks for votes",
@@ -22,7 +22,7 @@ export const commitStrings = {
 		abort: "aborted",
 	},
 	inDoubt: (state: string, duration: string) => `${state}, no decision for ${duration}`,
-	blockedNow: "blocked",
+	blockedState: "blocked",
 	messages: (number: number) => `Messages of T${number}`,
 	formulas: { "two-phase": "4 (N − 1)", "three-phase": "6 (N − 1)", paxos: "N (F+3) − 2 + N − 1" } as { readonly [protocol: string]: string },
 } as const;

@@ -2,6 +2,6 @@
 
 export const lessonDeadlockStrings = {
 	label: "Who waits for whom",
-	waits: (holder: string) => `waits for ${holder}`,
-	works: "not waiting",
+	waitsFor: (holder: string) => `waits for ${holder}`,
+	notWaiting: "not waiting",
 } as const;

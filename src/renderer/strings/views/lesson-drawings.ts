@@ -2,7 +2,7 @@
 import { formatThousands } from "../../../shared/units.ts";
 
 export const lessonElectionStrings = {
-	leads: "“I am the leader”",
+	leader: "“I am the leader”",
 	follows: (leader: string) => `follows ${leader}`,
 	electing: "in an election",
 } as const;
@@ -11,7 +11,7 @@ export const lessonMembershipStrings = {
 	consideredCrashed: (observerCount: number) => `“crashed”, ${observerCount === 1 ? "says 1 node" : `say ${observerCount} nodes`}`,
 } as const;
 
-export const lessonGossipStrings = { knows: "knows it" } as const;
+export const lessonGossipStrings = { informed: "knows it" } as const;
 
 export const lessonClockStrings = {
 	exact: "exact",
@@ -19,13 +19,13 @@ export const lessonClockStrings = {
 	behind: (ms: number) => `${ms} ms behind`,
 } as const;
 
-export const lessonBankStrings = { holds: (coins: number) => `${formatThousands(coins)} ${coins === 1 ? "coin" : "coins"}` } as const;
+export const lessonBankStrings = { balance: (coins: number) => `${formatThousands(coins)} ${coins === 1 ? "coin" : "coins"}` } as const;
 
 export const lessonChatStrings = {
 	label: "What each node has read, in its order",
-	nothing: "No messages yet",
-	own: "wrote",
+	noMessages: "No messages yet",
+	ownMessage: "wrote",
 	early: "too early",
 } as const;
 
-export const lessonMutexStrings = { inside: "using it", waits: "waiting" } as const;
+export const lessonMutexStrings = { inside: "using it", waiting: "waiting" } as const;

@@ -3,9 +3,9 @@ import { plural } from "../words.ts";
 
 export const lessonFilesStrings = {
 	label: "Where the copies are",
-	copy: "has a copy",
+	hasReplica: "has a copy",
 	region: (name: string) => name.slice(0, 1).toUpperCase() + name.slice(1),
-	copies: (count: number) => (count === 0 ? "no copy" : plural(count, "copy", "copies")),
+	replicaCount: (count: number) => (count === 0 ? "no copy" : plural(count, "copy", "copies")),
 	destroy: (region: string) => `Destroy ${region}`,
 	open: (file: string) => `Open ${file}`,
 	saveAgain: "Save it again",

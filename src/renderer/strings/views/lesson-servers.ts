@@ -3,7 +3,8 @@ import { formatCount } from "../../../shared/units.ts";
 
 export const lessonServersStrings = {
 	title: "Web servers",
-	working: (upCount: number, total: number) => (upCount === total ? formatCount(total, "server") : `${upCount} of ${formatCount(total, "server")} running`),
-	load: (percent: number) => `on average ${percent}% busy`,
-	busy: (percent: number) => `${percent}% busy`,
+	runningCount: (upCount: number, total: number) =>
+		upCount === total ? formatCount(total, "server") : `${upCount} of ${formatCount(total, "server")} running`,
+	meanLoad: (percent: number) => `on average ${percent}% busy`,
+	serverLoad: (percent: number) => `${percent}% busy`,
 } as const;

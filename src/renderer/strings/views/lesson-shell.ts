@@ -1,10 +1,10 @@
 /** UI strings for the shell lesson drawing. */
 export const lessonShellStrings = {
 	terminal: (laptop: string) => `Command line of ${laptop}`,
-	lines: "Commands and answers",
-	has: (file: string) => `has ${file}`,
+	historyLabel: "Commands and answers",
+	storesFile: (file: string) => `has ${file}`,
 	prompt: "$",
-	nothingTyped: "No commands yet",
-	after: (time: string) => `answer after ${time}`,
+	emptyHistory: "No commands yet",
+	responseTime: (time: string) => `answer after ${time}`,
 	waiting: (time: string) => `waiting… ${time}`,
 } as const;

@@ -3,8 +3,8 @@ import { drawingLabels } from "../../../shared/drawing/labels.ts";
 import { plural } from "../words.ts";
 
 export const viewStrings = {
-	waiting: "No data yet",
-	waitingHint: "Play or step the run. Programs publish data while they run.",
+	noData: "No data yet",
+	noDataHint: "Play or step the run. Programs publish data while they run.",
 	status: drawingLabels.nodeStates,
 	node: "Node",
 	/** Summarises which facts in the view are in the selected event's causal past or future (its cone). */
@@ -14,9 +14,9 @@ export const viewStrings = {
 		future: (count: number) => plural(count, "effect"),
 		none: "This view shows no cause or effect of the selected event.",
 		noneTruncated: "This view shows no near cause or effect of the selected event.",
-		rest: "no sign: concurrent",
+		unmarked: "no sign: concurrent",
 		/** The selected event has more causes or effects than were loaded. */
-		restTruncated: "no sign: concurrent or far away",
+		unmarkedTruncated: "no sign: concurrent or far away",
 	},
 } as const;
 
@@ -25,10 +25,10 @@ export const comparisonStrings = {
 	measured: "measured",
 	expected: "expected:",
 	none: "none yet",
-	noNumber: "no fixed number",
+	noPrediction: "no fixed number",
 	range: (min: string, max: string) => `${min} to ${max}`,
 	within: "as expected",
-	beyond: "more than expected",
+	above: "more than expected",
 	below: "fewer than expected",
 	worstCase: (count: string) => `The line shows the maximum, ${count}.`,
 } as const;

@@ -33,7 +33,7 @@ function Phone({ receiver: { name, status, deliveries } }: { readonly receiver: 
 		<li className="chat-phone">
 			<strong className="chat-name">{name}</strong>
 			{status === "down" && <span className="tone-bad">{strings.nodeStates[status]}</span>}
-			{deliveries.length === 0 && <p className="soft">{labels.nothing}</p>}
+			{deliveries.length === 0 && <p className="soft">{labels.noMessages}</p>}
 			<ol>
 				{deliveries.slice(-messagesMax).map((delivery) => (
 					<Message key={delivery.id} delivery={delivery} />
@@ -43,12 +43,12 @@ function Phone({ receiver: { name, status, deliveries } }: { readonly receiver: 
 	);
 }
 
-function Message({ delivery: { sender, text, isOwn, tooEarlyFor } }: { readonly delivery: Delivery }): ReactElement {
+function Message({ delivery: { sender, text, isOwn, missingCause } }: { readonly delivery: Delivery }): ReactElement {
 	return (
-		<li className={`chat-message ${isOwn ? "is-own" : ""} ${tooEarlyFor === null ? "" : "is-early"}`}>
-			<span className="chat-by">{isOwn ? labels.own : sender}</span>
+		<li className={`chat-message ${isOwn ? "is-own" : ""} ${missingCause === null ? "" : "is-early"}`}>
+			<span className="chat-by">{isOwn ? labels.ownMessage : sender}</span>
 			{text}
-			{tooEarlyFor !== null && <strong className="chat-early">{labels.early}</strong>}
+			{missingCause !== null && <strong className="chat-early">{labels.early}</strong>}
 		</li>
 	);
 }

@@ -21,11 +21,11 @@ const hueCount = 6;
 
 function BroadcastView(props: ViewProps): ReactElement {
 	const model = readBroadcast(props);
-	if (model.posted === 0) return <EmptyView />;
+	if (model.postCount === 0) return <EmptyView />;
 	return (
 		<div className="view">
 			<StatusSummary model={model} />
-			<Section title={labels.order}>
+			<Section title={labels.deliveryOrder}>
 				<div className="broadcast-columns">
 					{model.receivers.slice(0, receiversMax).map((receiver) => (
 						<Column key={receiver.node} receiver={receiver} />
@@ -34,8 +34,8 @@ function BroadcastView(props: ViewProps): ReactElement {
 				<Legend items={legend} />
 			</Section>
 			<FormulaComparison
-				title={labels.cost}
-				measured={model.delivered / model.posted}
+				title={labels.deliveriesPerMessage}
+				measured={model.deliveryCount / model.postCount}
 				formula={labels.formula}
 				expected={Math.max(0, model.receivers.length - 1)}
 			/>
@@ -43,16 +43,16 @@ function BroadcastView(props: ViewProps): ReactElement {
 	);
 }
 
-function StatusSummary({ model: { receivers, delivered, expectedDeliveries } }: { readonly model: BroadcastModel }): ReactElement {
-	const violationCount = receivers.reduce((sum, receiver) => sum + receiver.tooEarly, 0);
+function StatusSummary({ model: { receivers, deliveryCount, expectedDeliveries } }: { readonly model: BroadcastModel }): ReactElement {
+	const violationCount = receivers.reduce((sum, receiver) => sum + receiver.violationCount, 0);
 	return (
 		<StatusLine>
 			{violationCount > 0 ? (
 				<Badge tone="bad" icon="warning" text={labels.tooEarly(violationCount)} />
 			) : (
-				<Badge tone="good" icon="check" text={labels.inOrder} />
+				<Badge tone="good" icon="check" text={labels.allInCausalOrder} />
 			)}
-			<span className="soft">{labels.counts(delivered, expectedDeliveries)}</span>
+			<span className="soft">{labels.deliveryCount(deliveryCount, expectedDeliveries)}</span>
 		</StatusLine>
 	);
 }
@@ -65,7 +65,7 @@ const Column = memoRow(function Column({ receiver: { name, status, deliveries } 
 			<h4>
 				{name} {status !== "up" && <StatusBadge status={status} />}
 			</h4>
-			<p className="soft">{deliveries.length === 0 ? labels.nothing : hiddenCount > 0 ? labels.earlier(hiddenCount) : " "}</p>
+			<p className="soft">{deliveries.length === 0 ? labels.noMessages : hiddenCount > 0 ? labels.earlier(hiddenCount) : " "}</p>
 			<ol>
 				{visible.map((delivery) => (
 					<li key={delivery.id}>
@@ -78,27 +78,30 @@ const Column = memoRow(function Column({ receiver: { name, status, deliveries } 
 });
 
 function Message({ delivery }: { readonly delivery: Delivery }): ReactElement {
-	const { sender, senderIndex, isOwn, isAnswer, tooEarlyFor, index } = delivery;
+	const { sender, senderIndex, isOwn, isAnswer, missingCause, eventIndex } = delivery;
 	return (
-		<FactLink by={index} className={`broadcast-message hue-${senderIndex % hueCount} ${isOwn ? "is-own" : ""} ${tooEarlyFor === null ? "" : "is-early"}`}>
+		<FactLink
+			sourceEvents={eventIndex}
+			className={`broadcast-message hue-${senderIndex % hueCount} ${isOwn ? "is-own" : ""} ${missingCause === null ? "" : "is-early"}`}
+		>
 			<span>{shortText(delivery)}</span>
-			{isAnswer && <span className="broadcast-by">{labels.by(sender)}</span>}
-			{isOwn && <span className="hidden-visually">{labels.own}</span>}
-			{tooEarlyFor !== null && <span className="broadcast-early">⚠ {labels.early(shortText(tooEarlyFor))}</span>}
+			{isAnswer && <span className="broadcast-by">{labels.sentBy(sender)}</span>}
+			{isOwn && <span className="hidden-visually">{labels.ownSuffix}</span>}
+			{missingCause !== null && <span className="broadcast-early">⚠ {labels.deliveredBefore(shortText(missingCause))}</span>}
 		</FactLink>
 	);
 }
 
 /** Abbreviates `node-2 asks 3` to `? node-2 #3`, and its reply to `↳ node-2 #3`. */
 function shortText({ text, isAnswer }: Pick<Delivery, "text" | "isAnswer">): string {
-	return `${isAnswer ? labels.answer : labels.question} ${text.replace(/^re: /, "").replace(/ asks (\d+)$/, " #$1")}`;
+	return `${isAnswer ? labels.answerMarker : labels.questionMarker} ${text.replace(/^re: /, "").replace(/ asks (\d+)$/, " #$1")}`;
 }
 
 const legend: readonly LegendItem[] = [
-	{ id: "question", sign: <strong>{labels.question}</strong>, text: labels.legend.question },
-	{ id: "answer", sign: <strong>{labels.answer}</strong>, text: labels.legend.answer },
-	{ id: "own", sign: <span className="broadcast-message is-own hue-3">·</span>, text: labels.legend.own },
-	{ id: "early", sign: <span className="broadcast-message is-early">⚠</span>, text: labels.legend.early },
+	{ id: "question", symbol: <strong>{labels.questionMarker}</strong>, text: labels.legend.question },
+	{ id: "answer", symbol: <strong>{labels.answerMarker}</strong>, text: labels.legend.answer },
+	{ id: "own", symbol: <span className="broadcast-message is-own hue-3">·</span>, text: labels.legend.own },
+	{ id: "early", symbol: <span className="broadcast-message is-early">⚠</span>, text: labels.legend.early },
 ];
 
 export const view: ServiceView = {

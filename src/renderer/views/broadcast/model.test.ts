@@ -26,8 +26,8 @@ test("lists each member's delivered and own messages in local order", () => {
 
 test("a reply is too early only where its question has not been delivered", () => {
 	const { receivers } = readBroadcast(propsFor(facts));
-	expect(receivers.map(({ tooEarly }) => tooEarly)).toEqual([0, 0, 1]);
-	expect(receivers[2]?.deliveries.map(({ tooEarlyFor }) => tooEarlyFor?.text ?? null)).toEqual(["why", null]);
+	expect(receivers.map(({ violationCount }) => violationCount)).toEqual([0, 0, 1]);
+	expect(receivers[2]?.deliveries.map(({ missingCause }) => missingCause?.text ?? null)).toEqual(["why", null]);
 });
 
 test("concurrent posts may be delivered in any order", () => {
@@ -39,7 +39,7 @@ test("concurrent posts may be delivered in any order", () => {
 			["c", messageDelivered, delivered(0, 1)],
 		]),
 	);
-	expect(receivers[2]?.tooEarly).toBe(0);
+	expect(receivers[2]?.violationCount).toBe(0);
 });
 
 test("a message whose post fact was evicted is never reported missing", () => {
@@ -50,11 +50,11 @@ test("a message whose post fact was evicted is never reported missing", () => {
 			["b", messageDelivered, delivered(0, 1)],
 		]),
 	);
-	expect(receivers[1]?.tooEarly).toBe(0);
+	expect(receivers[1]?.violationCount).toBe(0);
 });
 
 test("expects one delivery per member except the sender", () => {
-	expect(readBroadcast(propsFor(facts))).toMatchObject({ posted: 2, delivered: 4, expectedDeliveries: 4 });
+	expect(readBroadcast(propsFor(facts))).toMatchObject({ postCount: 2, deliveryCount: 4, expectedDeliveries: 4 });
 });
 
 test("malformed fact values are ignored without throwing", () => {

@@ -1,8 +1,8 @@
 /** View model for broadcast: each member's delivery order and its causal-order violations. Pure. */
 import { messageDelivered, messagePosted } from "../../../os/broadcast/fact-names.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
-import { entriesOf, type Member, membersOf } from "../parts/members.ts";
-import { textIn } from "../parts/values.ts";
+import { listMembers, type Member, selectFacts } from "../parts/members.ts";
+import { readString } from "../parts/values.ts";
 import type { ViewProps } from "../view.ts";
 
 export const broadcastFacts = [messagePosted, messageDelivered];
@@ -19,37 +19,37 @@ export interface Delivery {
 	readonly isAnswer: boolean;
 	readonly isOwn: boolean;
 	/** A causal predecessor that this member had not yet received; null if none. */
-	readonly tooEarlyFor: Pick<Delivery, "sender" | "text" | "isAnswer"> | null;
-	readonly index: number;
+	readonly missingCause: Pick<Delivery, "sender" | "text" | "isAnswer"> | null;
+	readonly eventIndex: number;
 }
 
 export interface Receiver extends Member {
 	/** In delivery order, including the member's own posts. */
 	readonly deliveries: readonly Delivery[];
-	readonly tooEarly: number;
+	readonly violationCount: number;
 }
 
 export interface BroadcastModel {
 	readonly receivers: readonly Receiver[];
-	readonly posted: number;
+	readonly postCount: number;
 	/** Total over all posts, excluding delivery to the sender. */
-	readonly delivered: number;
+	readonly deliveryCount: number;
 	readonly expectedDeliveries: number;
 }
 
 const answerPrefix = "re: ";
 
 export function readBroadcast(props: ModelInput): BroadcastModel {
-	const members = membersOf(props, "broadcast");
+	const members = listMembers(props, "broadcast");
 	const memberIndexByNode = new Map(members.map(({ node }, memberIndex) => [node, memberIndex]));
-	const posted = entriesOf(props, messagePosted);
-	const delivered = entriesOf(props, messageDelivered);
+	const posted = selectFacts(props, messagePosted);
+	const delivered = selectFacts(props, messageDelivered);
 	const posts = new Map(posted.map((entry) => [entry.key, entry]));
 	const checked = checkCausalOrder(posted, delivered);
 	const describe = (key: string): Pick<Delivery, "sender" | "senderIndex" | "text" | "isAnswer"> => {
 		const post = posts.get(key);
 		const senderIndex = memberIndexByNode.get(post?.node ?? -1) ?? 0;
-		const text = textIn(post?.value, "text");
+		const text = readString(post?.value, "text");
 		return { sender: members[senderIndex]?.name ?? "", senderIndex, text, isAnswer: text.startsWith(answerPrefix) };
 	};
 	const receivers = members.map((member): Receiver => {
@@ -59,13 +59,13 @@ export function readBroadcast(props: ModelInput): BroadcastModel {
 				id: entry.key,
 				...describe(entry.key),
 				isOwn: posts.get(entry.key)?.node === entry.node,
-				tooEarlyFor: missing === null ? null : describe(missing),
-				index: entry.index,
+				missingCause: missing === null ? null : describe(missing),
+				eventIndex: entry.index,
 			}),
 		);
-		return { ...member, deliveries, tooEarly: deliveries.filter(({ tooEarlyFor }) => tooEarlyFor !== null).length };
+		return { ...member, deliveries, violationCount: deliveries.filter(({ missingCause }) => missingCause !== null).length };
 	});
-	return { receivers, posted: posted.length, delivered: delivered.length, expectedDeliveries: posted.length * Math.max(0, members.length - 1) };
+	return { receivers, postCount: posted.length, deliveryCount: delivered.length, expectedDeliveries: posted.length * Math.max(0, members.length - 1) };
 }
 
 interface CheckedDelivery {

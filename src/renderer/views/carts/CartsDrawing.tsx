@@ -11,7 +11,7 @@ import { cartFacts } from "./model.ts";
 import "../drawing/boxes.css";
 import "./carts-drawing.css";
 
-export function CartsDrawing({ run, isActive }: DrawingProps): ReactElement {
+export function CartsDrawing({ run, isInteractive }: DrawingProps): ReactElement {
 	const facts = useRunFacts(run, cartFacts);
 	const view = useStore(run.store, ({ shown }) => shown?.view);
 	const { plan } = run;
@@ -23,8 +23,8 @@ export function CartsDrawing({ run, isActive }: DrawingProps): ReactElement {
 			<div className="shop-servers">
 				{servers.map(({ carts, ...server }) => (
 					<article key={server.name} className={server.status === "up" ? "shop-box" : "shop-box is-down"}>
-						<NodeButton model={server} run={run} isActive={isActive} />
-						{carts.length === 0 ? <p className="soft">{labels.noCarts}</p> : <Carts carts={carts} run={run} isActive={isActive} />}
+						<NodeButton model={server} run={run} isInteractive={isInteractive} />
+						{carts.length === 0 ? <p className="soft">{labels.noCarts}</p> : <Carts carts={carts} run={run} isInteractive={isInteractive} />}
 					</article>
 				))}
 			</div>
@@ -33,10 +33,10 @@ export function CartsDrawing({ run, isActive }: DrawingProps): ReactElement {
 					<strong className="shop-title">{labels.database}</strong>
 					<div className="shop-nodes">
 						{database.nodes.map((node) => (
-							<NodeButton key={node.name} model={node} run={run} nodeRole="database" isActive={isActive} />
+							<NodeButton key={node.name} model={node} run={run} nodeRole="database" isInteractive={isInteractive} />
 						))}
 					</div>
-					<Carts carts={database.carts} run={run} isActive={isActive} />
+					<Carts carts={database.carts} run={run} isInteractive={isInteractive} />
 				</article>
 			)}
 			{hasSummary && (
@@ -61,26 +61,26 @@ export function CartsDrawing({ run, isActive }: DrawingProps): ReactElement {
 interface CartsProps {
 	readonly carts: readonly CartModel[];
 	readonly run: RunController;
-	readonly isActive: boolean;
+	readonly isInteractive: boolean;
 }
 
-function Carts({ carts, run, isActive }: CartsProps): ReactElement {
+function Carts({ carts, run, isInteractive }: CartsProps): ReactElement {
 	const selectedEvent = useStore(run.store, ({ selection }) => (selection?.kind === "event" ? selection.index : null));
 	return (
 		<ul className="shop-carts" aria-label={labels.carts}>
 			{carts.map((cart) => (
 				<li key={cart.number}>
-					{isActive && !cart.isGone ? (
+					{isInteractive && !cart.isLost ? (
 						<button
 							type="button"
 							className="shop-cart"
-							aria-pressed={selectedEvent === cart.index}
-							onClick={() => void run.select({ kind: "event", index: cart.index })}
+							aria-pressed={selectedEvent === cart.eventIndex}
+							onClick={() => void run.select({ kind: "event", index: cart.eventIndex })}
 						>
 							<CartRow cart={cart} />
 						</button>
 					) : (
-						<p className={cart.isGone ? "shop-cart is-gone" : "shop-cart"}>
+						<p className={cart.isLost ? "shop-cart is-gone" : "shop-cart"}>
 							<CartRow cart={cart} />
 						</p>
 					)}
@@ -90,15 +90,15 @@ function Carts({ carts, run, isActive }: CartsProps): ReactElement {
 	);
 }
 
-function CartRow({ cart: { number, items, lost, isGone } }: { readonly cart: CartModel }): ReactElement {
+function CartRow({ cart: { number, itemCount, lostCount, isLost } }: { readonly cart: CartModel }): ReactElement {
 	return (
 		<>
 			<span className="shop-cart-name">{labels.cart(number)}</span>
-			<span className="hidden-visually">{isGone ? labels.gone : labels.content(items, lost)}</span>
+			<span className="hidden-visually">{isLost ? labels.lostInCrash : labels.itemSummary(itemCount, lostCount)}</span>
 			<span className="shop-items" aria-hidden="true">
-				{Array.from({ length: items + lost }, (_, item) => (
+				{Array.from({ length: itemCount + lostCount }, (_, item) => (
 					// biome-ignore lint/suspicious/noArrayIndexKey: items are interchangeable
-					<i key={item} className={isGone || item >= items ? "shop-item is-lost" : "shop-item"} />
+					<i key={item} className={isLost || item >= itemCount ? "shop-item is-lost" : "shop-item"} />
 				))}
 			</span>
 		</>

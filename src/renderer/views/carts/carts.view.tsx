@@ -6,7 +6,7 @@
 import type { ReactElement } from "react";
 import { cartsStrings as labels } from "../../strings/views/carts.ts";
 import { CartsDrawing } from "./CartsDrawing.tsx";
-import { type CartRow, cartFacts, readCarts, type Shelf, type StoredCart } from "./model.ts";
+import { type CartRow, cartFacts, readCarts, type ServerStorage, type StoredCart } from "./model.ts";
 import "./carts.css";
 import { Badge, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
@@ -31,23 +31,23 @@ function CartsView(props: ViewProps): ReactElement {
 		<div className="view carts">
 			<StatusLine>
 				{rows.length === 0 ? (
-					<Badge tone="quiet" icon="empty" text={labels.noneYet} />
+					<Badge tone="quiet" icon="empty" text={labels.noCarts} />
 				) : rowsWithLoss.length === 0 ? (
 					<Badge tone="good" icon="check" text={labels.nothingLost(rows.length)} />
 				) : (
-					<Badge tone="bad" icon="cross" text={labels.lost(lostItems, rowsWithLoss.length)} />
+					<Badge tone="bad" icon="cross" text={labels.lossSummary(lostItems, rowsWithLoss.length)} />
 				)}
 			</StatusLine>
-			<Section title={labels.shelves} aside={<span className="soft">{labels.shelvesHint}</span>}>
+			<Section title={labels.storageTitle} aside={<span className="soft">{labels.storageHint}</span>}>
 				<ul className="carts-shelves">
 					{servers.map((storage) => (
-						<ServerCarts key={storage.node} shelf={storage} />
+						<ServerCarts key={storage.node} storage={storage} />
 					))}
 					{database !== null && <DatabaseCarts carts={database} />}
 				</ul>
 			</Section>
-			<Section title={labels.shoppers} aside={<Legend items={legend} />}>
-				{rows.length === 0 && <p className="soft">{labels.noneYet}</p>}
+			<Section title={labels.shoppersTitle} aside={<Legend items={legend} />}>
+				{rows.length === 0 && <p className="soft">{labels.noCarts}</p>}
 				<ul className="carts-rows">
 					{rows.slice(0, rowsMax).map((row) => (
 						<Shopper key={row.cart} row={row} />
@@ -58,24 +58,28 @@ function CartsView(props: ViewProps): ReactElement {
 	);
 }
 
-const ServerCarts = memoRow(function ServerCarts({ shelf: { name, status, where, carts, gone, index } }: { readonly shelf: Shelf }): ReactElement {
+const ServerCarts = memoRow(function ServerCarts({
+	storage: { name, status, location, carts, lostCarts, eventIndex },
+}: {
+	readonly storage: ServerStorage;
+}): ReactElement {
 	const isEmpty = carts.length === 0;
 	return (
 		<li className={`carts-shelf ${status === "up" ? "" : "is-down"}`}>
 			<p className="carts-shelf-head">
-				<FactLink by={index} className="view-link">
+				<FactLink sourceEvents={eventIndex} className="view-link">
 					<strong>{name}</strong>
 				</FactLink>
 				<StatusBadge status={status} />
-				<span className="soft">{where === "memory" ? (isEmpty ? labels.noneHere : labels.memory) : labels.stateless}</span>
+				<span className="soft">{location === "memory" ? (isEmpty ? labels.noCartsOnServer : labels.inMemory) : labels.stateless}</span>
 			</p>
 			<Chips carts={carts} />
-			{gone.length > 0 && (
+			{lostCarts.length > 0 && (
 				<p className="carts-gone">
-					<Badge tone="bad" icon="fire" text={labels.cartsLost(gone.length)} />
+					<Badge tone="bad" icon="fire" text={labels.cartsLost(lostCarts.length)} />
 				</p>
 			)}
-			<Chips carts={gone} modifier="is-gone" />
+			<Chips carts={lostCarts} modifier="is-gone" />
 		</li>
 	);
 });
@@ -96,9 +100,9 @@ function Chips({ carts, modifier = "" }: { readonly carts: readonly StoredCart[]
 	if (carts.length === 0) return null;
 	return (
 		<ul className={`carts-chips ${modifier}`}>
-			{carts.slice(0, rowsMax).map(({ cart, itemCount, index }) => (
+			{carts.slice(0, rowsMax).map(({ cart, itemCount, eventIndex }) => (
 				<li key={cart}>
-					<FactLink by={index} className="carts-chip number" title={labels.cartChip(cart, itemCount)}>
+					<FactLink sourceEvents={eventIndex} className="carts-chip number" title={labels.cartChip(cart, itemCount)}>
 						<span className="hidden-visually">{labels.cartChip(cart, itemCount)}</span>
 						<span aria-hidden="true">
 							{shortName(cart)}
@@ -117,15 +121,15 @@ function shortName(cart: string): string {
 }
 
 const Shopper = memoRow(function Shopper({ row }: { readonly row: CartRow }): ReactElement {
-	const { cart, items, lost, by, index } = row;
+	const { cart, items, lost, servedBy, eventIndex } = row;
 	const emptyCells = Math.max(0, cellsMin - items.length - lost.length);
 	return (
-		<li className={`carts-row ${lost.length > 0 ? "has-lost" : ""} ${highlightClass(useHighlight(index))}`}>
-			<FactLink by={index} className="view-link carts-name of-box" title={cart}>
+		<li className={`carts-row ${lost.length > 0 ? "has-lost" : ""} ${highlightClass(useHighlight(eventIndex))}`}>
+			<FactLink sourceEvents={eventIndex} className="view-link carts-name of-box" title={cart}>
 				{labels.cart(shortName(cart))}
 				<span className="hidden-visually">, {cart}</span>
 			</FactLink>
-			<ol className="carts-cells" aria-label={labels.cellsOf(cart)}>
+			<ol className="carts-cells" aria-label={labels.itemListLabel(cart)}>
 				{items.map((item) => (
 					<li key={item} className="carts-cell is-there" title={labels.cellPresent(item)}>
 						<span className="hidden-visually">{labels.cellPresent(item)}</span>
@@ -144,9 +148,9 @@ const Shopper = memoRow(function Shopper({ row }: { readonly row: CartRow }): Re
 			{lost.length > 0 ? (
 				<span className="carts-lost">{labels.lostItems(lost.join(", "))}</span>
 			) : (
-				<span className="soft number" title={labels.from(by)}>
+				<span className="soft number" title={labels.servedBy(servedBy)}>
 					{items.length}
-					<span className="hidden-visually"> {labels.itemsFrom(by)}</span>
+					<span className="hidden-visually"> {labels.itemsServedBy(servedBy)}</span>
 				</span>
 			)}
 		</li>
@@ -154,8 +158,8 @@ const Shopper = memoRow(function Shopper({ row }: { readonly row: CartRow }): Re
 });
 
 const legend: readonly LegendItem[] = [
-	{ id: "there", sign: <span className="carts-cell is-there" />, text: labels.legend.present },
-	{ id: "lost", sign: <span className="carts-cell is-lost">✕</span>, text: labels.legend.lost },
+	{ id: "there", symbol: <span className="carts-cell is-there" />, text: labels.legend.present },
+	{ id: "lost", symbol: <span className="carts-cell is-lost">✕</span>, text: labels.legend.lost },
 ];
 
 export const view: ServiceView = {

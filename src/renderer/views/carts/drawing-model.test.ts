@@ -40,8 +40,8 @@ describe("shop model", () => {
 		const model = buildShopModel({ plan, facts: [...storageFacts, before, after, answer], view: viewOf(["up", "down", "up", "up"]) });
 		expect(model).toMatchObject({ database: null, affectedCustomers: 1, lostItems: 2 });
 		expect(model.servers.map(({ name, status, carts }) => ({ name, status, carts }))).toEqual([
-			{ name: "web-1", status: "up", carts: [{ number: "4", items: 1, lost: 2, isGone: false, index: answer.index }] },
-			{ name: "web-2", status: "down", carts: [{ number: "4", items: 2, lost: 0, isGone: true, index: answer.index }] },
+			{ name: "web-1", status: "up", carts: [{ number: "4", itemCount: 1, lostCount: 2, isLost: false, eventIndex: answer.index }] },
+			{ name: "web-2", status: "down", carts: [{ number: "4", itemCount: 2, lostCount: 0, isLost: true, eventIndex: answer.index }] },
 		]);
 	});
 
@@ -49,6 +49,6 @@ describe("shop model", () => {
 		const facts = [fact(0, cartShelf, { where: "database" }), fact(1, cartKept, { items: ["lamp"] }, "shoppers-1")];
 		const { servers, database } = buildShopModel({ plan, facts, view: undefined });
 		expect(servers.flatMap(({ carts }) => carts)).toEqual([]);
-		expect(database).toMatchObject({ nodes: [{ name: "db", status: "up" }], carts: [{ number: "1", items: 1, lost: 0 }] });
+		expect(database).toMatchObject({ nodes: [{ name: "db", status: "up" }], carts: [{ number: "1", itemCount: 1, lostCount: 0 }] });
 	});
 });

@@ -7,13 +7,13 @@ import { readCarts } from "./model.ts";
 
 export interface CartModel {
 	readonly number: string;
-	readonly items: number;
+	readonly itemCount: number;
 	/** Number of confirmed items that later disappeared. */
-	readonly lost: number;
+	readonly lostCount: number;
 	/** The server lost this cart in a crash. */
-	readonly isGone: boolean;
+	readonly isLost: boolean;
 	/** The event that a click selects: the last response to the customer. */
-	readonly index: number;
+	readonly eventIndex: number;
 }
 
 export interface ShopModel {
@@ -43,18 +43,24 @@ export function buildShopModel({ plan, facts, view }: ShopInput): ShopModel {
 	});
 	const answers = new Map(rows.map((row) => [row.cart, row]));
 	const toCartModel = (
-		{ cart, itemCount, index }: { readonly cart: string; readonly itemCount: number; readonly index: number },
+		{ cart, itemCount, eventIndex }: { readonly cart: string; readonly itemCount: number; readonly eventIndex: number },
 		serverName: string | null,
 	): CartModel => {
 		const answer = answers.get(cart);
-		const isFromThisServer = answer !== undefined && (serverName === null || answer.by === serverName);
-		return { number: cartNumber(cart), items: itemCount, lost: isFromThisServer ? answer.lost.length : 0, isGone: false, index: answer?.index ?? index };
+		const isFromThisServer = answer !== undefined && (serverName === null || answer.servedBy === serverName);
+		return {
+			number: cartNumber(cart),
+			itemCount,
+			lostCount: isFromThisServer ? answer.lost.length : 0,
+			isLost: false,
+			eventIndex: answer?.eventIndex ?? eventIndex,
+		};
 	};
 	const rowsWithLoss = rows.filter(({ lost }) => lost.length > 0);
 	return {
 		servers: webServers.map((server) => {
 			const storage = servers.find(({ node }) => node === server.node);
-			const lostCarts = (storage?.gone ?? []).map((cart): CartModel => ({ ...toCartModel(cart, server.name), lost: 0, isGone: true }));
+			const lostCarts = (storage?.lostCarts ?? []).map((cart): CartModel => ({ ...toCartModel(cart, server.name), lostCount: 0, isLost: true }));
 			return { ...server, carts: [...(storage?.carts ?? []).map((cart) => toCartModel(cart, server.name)), ...lostCarts] };
 		}),
 		database: database === null ? null : { nodes: nodesRunning("store", plan, view), carts: database.map((cart) => toCartModel(cart, null)) },

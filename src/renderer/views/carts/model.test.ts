@@ -27,9 +27,9 @@ test("a server's memory holds the carts stored since its last start, and none wh
 	const started = fact(0, cartShelf, { where: "memory" });
 	const late = fact(0, cartKept, { items: ["lamp", "kite"] }, "s-2");
 	expect(read([early, started, late]).servers).toMatchObject([
-		{ name: "web-1", carts: [{ cart: "s-2", itemCount: 2 }], gone: [{ cart: "s-1", itemCount: 1 }] },
+		{ name: "web-1", carts: [{ cart: "s-2", itemCount: 2 }], lostCarts: [{ cart: "s-1", itemCount: 1 }] },
 	]);
-	expect(read([early, started, late], 0).servers).toMatchObject([{ carts: [], gone: [{ cart: "s-1" }, { cart: "s-2" }] }]);
+	expect(read([early, started, late], 0).servers).toMatchObject([{ carts: [], lostCarts: [{ cart: "s-1" }, { cart: "s-2" }] }]);
 	expect(read([started]).database).toBeNull();
 });
 
@@ -42,16 +42,16 @@ test("in database mode the last write wins and servers hold no carts", () => {
 	] as const;
 	const { servers, database } = read([...storageFacts, ...latest]);
 	expect(database).toEqual([
-		{ cart: "s-2", itemCount: 0, index: latest[2].index },
-		{ cart: "s-10", itemCount: 2, index: latest[1].index },
+		{ cart: "s-2", itemCount: 0, eventIndex: latest[2].index },
+		{ cart: "s-10", itemCount: 2, eventIndex: latest[1].index },
 	]);
-	expect(servers.map(({ carts, gone }) => [...carts, ...gone])).toEqual([[], []]);
+	expect(servers.map(({ carts, lostCarts }) => [...carts, ...lostCarts])).toEqual([[], []]);
 });
 
 test("reads a shopper's items and losses, skipping malformed values", () => {
 	const rows = read([fact(2, cartAnswered, { items: ["kite", 7], lost: ["lamp"], by: "web-2" }, "s-1"), fact(2, cartAnswered, "nonsense", "s-2")]).rows;
 	expect(rows).toMatchObject([
-		{ cart: "s-1", items: ["kite"], lost: ["lamp"], by: "web-2" },
-		{ cart: "s-2", items: [], lost: [], by: "" },
+		{ cart: "s-1", items: ["kite"], lost: ["lamp"], servedBy: "web-2" },
+		{ cart: "s-2", items: [], lost: [], servedBy: "" },
 	]);
 });

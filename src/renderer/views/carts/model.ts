@@ -1,8 +1,8 @@
 /** View model for shopping carts: what shoppers see and what servers store. In-memory carts are lost on restart. Pure. */
 import { cartAnswered, cartKept, cartShelf } from "../../../os/carts/fact-names.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
-import { entriesOf } from "../parts/members.ts";
-import { type TypedEntry, textIn, textsIn } from "../parts/values.ts";
+import { selectFacts } from "../parts/members.ts";
+import { readString, readStrings, type TypedEntry } from "../parts/values.ts";
 import type { ViewProps } from "../view.ts";
 
 export const cartFacts = [cartAnswered, cartKept, cartShelf];
@@ -13,33 +13,33 @@ export interface CartRow {
 	/** Items confirmed to the shopper that later disappeared. */
 	readonly lost: readonly string[];
 	/** The server that answered last. */
-	readonly by: string;
-	readonly index: number;
+	readonly servedBy: string;
+	readonly eventIndex: number;
 }
 
 export interface StoredCart {
 	readonly cart: string;
 	readonly itemCount: number;
 	/** Index of the source event. */
-	readonly index: number;
+	readonly eventIndex: number;
 }
 
 /** The carts that one server stores. */
-export interface Shelf {
+export interface ServerStorage {
 	readonly node: number;
 	readonly name: string;
 	readonly status: ReturnType<ViewProps["statusOf"]>;
-	readonly where: "memory" | "database";
+	readonly location: "memory" | "database";
 	/** Index of the event that published `location`. */
-	readonly index: number;
+	readonly eventIndex: number;
 	readonly carts: readonly StoredCart[];
 	/** Carts lost in a crash or restart. */
-	readonly gone: readonly StoredCart[];
+	readonly lostCarts: readonly StoredCart[];
 }
 
 export interface CartsModel {
 	readonly rows: readonly CartRow[];
-	readonly servers: readonly Shelf[];
+	readonly servers: readonly ServerStorage[];
 	/** Carts in the shared database; null if no server uses it. */
 	readonly database: readonly StoredCart[] | null;
 }
@@ -49,34 +49,34 @@ type StoredEntry = TypedEntry<typeof cartKept>;
 
 export function readCarts(props: ModelInput): CartsModel {
 	const { plan, statusOf } = props;
-	const storageFacts = entriesOf(props, cartShelf);
-	const stored = entriesOf(props, cartKept);
+	const storageFacts = selectFacts(props, cartShelf);
+	const stored = selectFacts(props, cartKept);
 	const servers = storageFacts
 		.map((storageFact) => readServerStorage(storageFact, stored, { name: plan.nodes[storageFact.node]?.name ?? "", status: statusOf(storageFact.node) }))
 		.sort((a, b) => a.node - b.node);
 	return {
-		rows: readCartRows(entriesOf(props, cartAnswered)),
+		rows: readCartRows(selectFacts(props, cartAnswered)),
 		servers,
-		database: servers.some(({ where }) => where === "database") ? latestCarts(stored) : null,
+		database: servers.some(({ location }) => location === "database") ? latestCarts(stored) : null,
 	};
 }
 
 function readServerStorage(
 	storageFact: TypedEntry<typeof cartShelf>,
 	stored: readonly StoredEntry[],
-	{ name, status }: { readonly name: string; readonly status: Shelf["status"] },
-): Shelf {
-	const where = textIn(storageFact.value, "where") === "memory" ? "memory" : "database";
-	const storedHere = where === "memory" ? stored.filter(({ node }) => node === storageFact.node) : [];
+	{ name, status }: { readonly name: string; readonly status: ServerStorage["status"] },
+): ServerStorage {
+	const location = readString(storageFact.value, "where") === "memory" ? "memory" : "database";
+	const storedHere = location === "memory" ? stored.filter(({ node }) => node === storageFact.node) : [];
 	const isInMemory = ({ index }: FactEntry): boolean => index > storageFact.index && (status === "up" || status === "paused");
 	return {
 		node: storageFact.node,
 		name,
 		status,
-		where,
-		index: storageFact.index,
+		location,
+		eventIndex: storageFact.index,
 		carts: storedHere.filter(isInMemory).map(toStoredCart).sort(byCart),
-		gone: storedHere
+		lostCarts: storedHere
 			.filter((entry) => !isInMemory(entry))
 			.map(toStoredCart)
 			.sort(byCart),
@@ -85,7 +85,15 @@ function readServerStorage(
 
 function readCartRows(answered: readonly TypedEntry<typeof cartAnswered>[]): readonly CartRow[] {
 	return answered
-		.map(({ key, value, index }): CartRow => ({ cart: key, items: textsIn(value, "items"), lost: textsIn(value, "lost"), by: textIn(value, "by"), index }))
+		.map(
+			({ key, value, index: eventIndex }): CartRow => ({
+				cart: key,
+				items: readStrings(value, "items"),
+				lost: readStrings(value, "lost"),
+				servedBy: readString(value, "by"),
+				eventIndex,
+			}),
+		)
 		.sort(byCart);
 }
 
@@ -94,8 +102,8 @@ function latestCarts(stored: readonly StoredEntry[]): readonly StoredCart[] {
 	return [...new Map(stored.map((entry) => [entry.key, toStoredCart(entry)])).values()].sort(byCart);
 }
 
-function toStoredCart({ key, value, index }: StoredEntry): StoredCart {
-	return { cart: key, itemCount: textsIn(value, "items").length, index };
+function toStoredCart({ key, value, index: eventIndex }: StoredEntry): StoredCart {
+	return { cart: key, itemCount: readStrings(value, "items").length, eventIndex };
 }
 
 /** Sorts `shoppers-2` before `shoppers-10`. */

@@ -10,7 +10,7 @@ import { CaptionedDrawing } from "../drawing/CaptionedDrawing.tsx";
 import { useRunFacts } from "../drawing/use-run-facts.ts";
 import type { DrawingProps } from "../view.ts";
 import { clockCaptions } from "./captions.ts";
-import { buildClocksModel, type ClockModel, clocksModelFacts, type WrittenText } from "./drawing-model.ts";
+import { buildClocksModel, type ClockModel, clocksModelFacts, type WriteModel } from "./drawing-model.ts";
 import { timeOfDay } from "./model.ts";
 import "./clocks-drawing.css";
 
@@ -24,7 +24,7 @@ export function ClocksDrawing(props: DrawingProps): ReactElement {
 
 function ClocksWithWrites({ run, hide }: DrawingProps): ReactElement {
 	const facts = useRunFacts(run, clocksModelFacts);
-	const { clocks, texts } = useMemo(() => {
+	const { clocks, writes } = useMemo(() => {
 		const { plan } = run;
 		const hidden = new Set(hide.flatMap((pattern) => planIndexOf(plan).nodesMatching(pattern)).map((node) => plan.nodes[node]?.name ?? ""));
 		return buildClocksModel({ plan, facts, isHidden: (name) => hidden.has(name) });
@@ -36,10 +36,10 @@ function ClocksWithWrites({ run, hide }: DrawingProps): ReactElement {
 					<NodeClock key={clock.node} clock={clock} run={run} />
 				))}
 			</ul>
-			<ol className="clocks-texts" aria-label={labels.texts}>
-				{texts.length === 0 && <li className="soft">{labels.none}</li>}
-				{texts.map((write) => (
-					<WriteRow key={write.index} {...write} />
+			<ol className="clocks-texts" aria-label={labels.writesTitle}>
+				{writes.length === 0 && <li className="soft">{labels.noWrites}</li>}
+				{writes.map((write) => (
+					<WriteRow key={write.eventIndex} {...write} />
 				))}
 			</ol>
 		</div>
@@ -58,19 +58,21 @@ function NodeClock({ clock: { name, errorUs }, run }: { readonly clock: ClockMod
 				<Clock aria-hidden="true" /> {labels.clock(name)}
 			</span>
 			<strong className="clocks-time number">{timeOfDay(atUs + errorUs).slice(0, -2)}</strong>
-			<span className={errorUs === 0 ? "tone-good" : "tone-bad"}>{errorUs === 0 ? labels.right : errorUs > 0 ? labels.fast(error) : labels.slow(error)}</span>
+			<span className={errorUs === 0 ? "tone-good" : "tone-bad"}>
+				{errorUs === 0 ? labels.exact : errorUs > 0 ? labels.ahead(error) : labels.behind(error)}
+			</span>
 		</li>
 	);
 }
 
-function WriteRow({ text, by, stamp, isKept }: WrittenText): ReactElement {
+function WriteRow({ text, writer, timestamp, isKept }: WriteModel): ReactElement {
 	const Icon = isKept ? Check : X;
 	return (
 		<li className={isKept ? "clocks-text" : "clocks-text is-lost"}>
 			<span>
-				<strong className="clocks-words">{text}</strong> <span className="soft">{labels.by(by)}</span>
+				<strong className="clocks-words">{text}</strong> <span className="soft">{labels.writtenBy(writer)}</span>
 			</span>
-			<strong className="clocks-stamp number">{"time" in stamp ? labels.time(stamp.time) : labels.number(stamp.number)}</strong>
+			<strong className="clocks-stamp number">{"time" in timestamp ? labels.wallTimestamp(timestamp.time) : labels.lamportTimestamp(timestamp.number)}</strong>
 			<strong className={isKept ? "tone-good" : "tone-bad"}>
 				<Icon strokeWidth={3} aria-hidden="true" /> {isKept ? labels.kept : labels.discarded}
 			</strong>

@@ -15,6 +15,6 @@ export const clockCaptions: CaptionSource = {
 			const ms = Math.round(Math.abs(errorUs) / 1_000);
 			return [[node, { text: errorUs > 0 ? labels.ahead(ms) : labels.behind(ms), tone: "bad" }]];
 		});
-		return { lines: new Map(lines) };
+		return { byNode: new Map(lines) };
 	},
 };

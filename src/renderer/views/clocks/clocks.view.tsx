@@ -18,17 +18,17 @@ import { Section } from "../parts/Section.tsx";
 import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
 import {
+	chooseDialPeriodUs,
 	clockFacts,
 	handDegrees,
 	isWithinBound,
 	type LogicalClock,
+	type NoteWrite,
 	readLogicalClocks,
-	readNotes,
+	readNoteWrites,
 	readSyncedClocks,
 	type SyncedClock,
 	timeOfDay,
-	turnUsFor,
-	type WrittenNote,
 } from "./model.ts";
 
 const writesMax = 6;
@@ -36,7 +36,7 @@ const facesMax = 8;
 
 function ClocksView(props: ViewProps): ReactElement {
 	const synced = readSyncedClocks(props);
-	const notes = readNotes(props);
+	const notes = readNoteWrites(props);
 	const logical = readLogicalClocks(props, notes);
 	if (synced.every(({ errorUs }) => errorUs === null) && notes.length === 0) return <EmptyView />;
 	return (
@@ -55,31 +55,31 @@ interface SyncedClocksProps {
 }
 
 function SyncedClocks({ clocks, atUs }: SyncedClocksProps): ReactElement {
-	const periodUs = turnUsFor(clocks.flatMap(({ wallErrorUs, errorUs }) => [wallErrorUs ?? 0, errorUs ?? 0]));
+	const periodUs = chooseDialPeriodUs(clocks.flatMap(({ wallErrorUs, errorUs }) => [wallErrorUs ?? 0, errorUs ?? 0]));
 	const outOfBound = clocks.filter((clock) => !isWithinBound(clock));
 	const isAnySynced = clocks.some(({ isServer, errorUs }) => !isServer && errorUs !== null);
 	return (
 		<>
 			<StatusLine>
-				{!isAnySynced && <Badge tone="quiet" icon="wait" text={labels.notSet} />}
+				{!isAnySynced && <Badge tone="quiet" icon="wait" text={labels.notSynchronised} />}
 				{isAnySynced && outOfBound.length === 0 && <Badge tone="good" icon="check" text={labels.allWithinBound} />}
 				{outOfBound.length > 0 && <Badge tone="bad" icon="cross" text={labels.outOfBoundNodes(outOfBound.map(({ name }) => name))} />}
 			</StatusLine>
-			<Section title={labels.faces} aside={<span className="soft">{labels.turn(shortDuration(periodUs))}</span>}>
+			<Section title={labels.clockFacesTitle} aside={<span className="soft">{labels.dialPeriod(shortDuration(periodUs))}</span>}>
 				<ul className="clocks-faces">
 					{clocks.slice(0, facesMax).map((clock) => (
-						<LabelledClock key={clock.node} name={clock.name} by={clock.index}>
-							<ClockFace atUs={atUs} turnUs={periodUs} wallErrorUs={clock.wallErrorUs} otherErrorUs={clock.isServer ? null : clock.errorUs} />
+						<LabelledClock key={clock.node} name={clock.name} sourceEvents={clock.eventIndex}>
+							<ClockFace atUs={atUs} periodUs={periodUs} wallErrorUs={clock.wallErrorUs} secondaryErrorUs={clock.isServer ? null : clock.errorUs} />
 							{clock.isAlive ? <Reading clock={clock} atUs={atUs} /> : <StatusBadge status={clock.status} />}
 						</LabelledClock>
 					))}
 				</ul>
 				<Legend items={buildLegend(labels.legend.set)} />
 			</Section>
-			<Section title={labels.bounds} aside={<span className="soft">{labels.boundFormula}</span>}>
+			<Section title={labels.boundsTitle} aside={<span className="soft">{labels.boundFormula}</span>}>
 				<Grid
-					label={labels.bounds}
-					head=""
+					label={labels.boundsTitle}
+					rowHeaderTitle=""
 					columns={[
 						{ id: "result", title: labels.columns.result },
 						{ id: "offset", title: labels.columns.error, isNumber: true },
@@ -93,8 +93,8 @@ function SyncedClocks({ clocks, atUs }: SyncedClocksProps): ReactElement {
 								id: clock.name,
 								title: clock.name,
 								cells: boundCells(clock),
-								...(isWithinBound(clock) ? {} : { look: "bad" as const }),
-								by: clock.index,
+								...(isWithinBound(clock) ? {} : { variant: "bad" as const }),
+								sourceEvents: clock.eventIndex,
 							}),
 						)}
 				/>
@@ -104,9 +104,9 @@ function SyncedClocks({ clocks, atUs }: SyncedClocksProps): ReactElement {
 }
 
 function boundCells(clock: SyncedClock): { readonly [column: string]: ReactElement | string } {
-	const { fromServerUs, boundUs, roundTripUs, minDelayUs } = clock;
+	const { serverOffsetUs, boundUs, roundTripUs, minDelayUs } = clock;
 	return {
-		offset: fromServerUs === null ? "" : shortDuration(Math.abs(fromServerUs)),
+		offset: serverOffsetUs === null ? "" : shortDuration(Math.abs(serverOffsetUs)),
 		bound: boundUs === null ? labels.unknown : `± ${shortDuration(boundUs)}`,
 		calculation: boundUs === null ? "" : labels.calculation(shortDuration(roundTripUs), shortDuration(minDelayUs)),
 		result:
@@ -122,7 +122,7 @@ function boundCells(clock: SyncedClock): { readonly [column: string]: ReactEleme
 
 function errorText(errorUs: number): string {
 	if (errorUs === 0) return labels.exact;
-	return errorUs > 0 ? labels.fast(shortDuration(errorUs)) : labels.slow(shortDuration(-errorUs));
+	return errorUs > 0 ? labels.ahead(shortDuration(errorUs)) : labels.behind(shortDuration(-errorUs));
 }
 
 function Reading({ clock: { errorUs, isServer }, atUs }: { readonly clock: SyncedClock; readonly atUs: number }): ReactElement {
@@ -139,13 +139,15 @@ function Reading({ clock: { errorUs, isServer }, atUs }: { readonly clock: Synce
 
 interface LogicalClocksProps {
 	readonly clocks: readonly LogicalClock[];
-	readonly notes: readonly WrittenNote[];
+	readonly notes: readonly NoteWrite[];
 	readonly atUs: number;
 }
 
 function LogicalClocks({ clocks, notes, atUs }: LogicalClocksProps): ReactElement {
 	const lostWrites = notes.filter(({ lostTo }) => lostTo.length > 0);
-	const periodUs = turnUsFor(clocks.flatMap(({ last }) => (last === null ? [] : [last.wallUs - last.atUs, last.hybridUs - last.atUs])));
+	const periodUs = chooseDialPeriodUs(
+		clocks.flatMap(({ lastWrite }) => (lastWrite === null ? [] : [lastWrite.wallUs - lastWrite.atUs, lastWrite.hybridUs - lastWrite.atUs])),
+	);
 	// The latest lost writes stay visible regardless of later writes.
 	const visibleWrites =
 		notes.length <= writesMax ? notes : notes.filter((note, position) => position >= notes.length - writesMax || lostWrites.slice(-3).includes(note));
@@ -158,29 +160,29 @@ function LogicalClocks({ clocks, notes, atUs }: LogicalClocksProps): ReactElemen
 					<Badge tone="good" icon="check" text={labels.nothingLost} />
 				)}
 			</StatusLine>
-			<Section title={labels.faces} aside={<span className="soft">{labels.turn(shortDuration(periodUs))}</span>}>
+			<Section title={labels.clockFacesTitle} aside={<span className="soft">{labels.dialPeriod(shortDuration(periodUs))}</span>}>
 				<ul className="clocks-faces">
-					{clocks.slice(0, facesMax).map(({ node, name, status, isAlive, last }) => (
-						<LabelledClock key={node} name={name} by={last?.index ?? -1}>
+					{clocks.slice(0, facesMax).map(({ node, name, status, isAlive, lastWrite }) => (
+						<LabelledClock key={node} name={name} sourceEvents={lastWrite?.eventIndex ?? -1}>
 							<ClockFace
 								atUs={atUs}
-								turnUs={periodUs}
-								wallErrorUs={last === null ? null : last.wallUs - last.atUs}
-								otherErrorUs={last === null ? null : last.hybridUs - last.atUs}
-								count={last?.lamport ?? 0}
+								periodUs={periodUs}
+								wallErrorUs={lastWrite === null ? null : lastWrite.wallUs - lastWrite.atUs}
+								secondaryErrorUs={lastWrite === null ? null : lastWrite.hybridUs - lastWrite.atUs}
+								lamportCount={lastWrite?.lamport ?? 0}
 							/>
 							{!isAlive && <StatusBadge status={status} />}
-							{isAlive && last === null && <span className="soft">{labels.noData}</span>}
-							{isAlive && last !== null && (
+							{isAlive && lastWrite === null && <span className="soft">{labels.noData}</span>}
+							{isAlive && lastWrite !== null && (
 								<>
-									<span className="number">{timeOfDay(atUs + last.wallUs - last.atUs)}</span>
-									<span className="soft">{errorText(last.wallUs - last.atUs)}</span>
+									<span className="number">{timeOfDay(atUs + lastWrite.wallUs - lastWrite.atUs)}</span>
+									<span className="soft">{errorText(lastWrite.wallUs - lastWrite.atUs)}</span>
 								</>
 							)}
 						</LabelledClock>
 					))}
 				</ul>
-				<Legend items={[...buildLegend(labels.legend.hybrid), { id: "count", sign: counterIcon, text: labels.legend.lamport }]} />
+				<Legend items={[...buildLegend(labels.legend.hybrid), { id: "count", symbol: counterIcon, text: labels.legend.lamport }]} />
 			</Section>
 			<Section
 				title={labels.writes}
@@ -189,7 +191,7 @@ function LogicalClocks({ clocks, notes, atUs }: LogicalClocksProps): ReactElemen
 				<div className="clocks-writes">
 					<Grid
 						label={labels.writes}
-						head={labels.write}
+						rowHeaderTitle={labels.write}
 						columns={[
 							{ id: "result", title: labels.writeColumns.result },
 							{ id: "true", title: labels.writeColumns.true, isNumber: true },
@@ -201,10 +203,10 @@ function LogicalClocks({ clocks, notes, atUs }: LogicalClocksProps): ReactElemen
 						rows={visibleWrites.toReversed().map(
 							(note): GridRow => ({
 								id: note.id,
-								title: note.text.startsWith(note.by) ? note.text : labels.writeOf(note.by, note.text),
+								title: note.text.startsWith(note.writer) ? note.text : labels.writeTitle(note.writer, note.text),
 								cells: writeCells(note),
-								by: [note.index, ...note.lostIndexes],
-								...(note.lostTo.length > 0 ? { look: "bad" as const } : {}),
+								sourceEvents: [note.eventIndex, ...note.discardEventIndexes],
+								...(note.lostTo.length > 0 ? { variant: "bad" as const } : {}),
 							}),
 						)}
 					/>
@@ -217,14 +219,14 @@ function LogicalClocks({ clocks, notes, atUs }: LogicalClocksProps): ReactElemen
 /** Omits the hour, which never changes, and the minutes while they are zero. */
 const shortTime = (timeUs: number): string => timeOfDay(timeUs).slice(3).replace(/^00:/, "");
 
-function writeCells({ atUs, wallUs, lamport, hybridUs, hybridCount, vector, lostTo }: WrittenNote): { readonly [column: string]: ReactElement | string } {
+function writeCells({ atUs, wallUs, lamport, hybridUs, hybridCount, vector, lostTo }: NoteWrite): { readonly [column: string]: ReactElement | string } {
 	return {
 		true: shortTime(atUs),
 		wall: shortTime(wallUs),
 		lamport: String(lamport),
 		hybrid: labels.hybridTime(shortTime(hybridUs), hybridCount),
 		vector: vector.join(" "),
-		result: lostTo.length === 0 ? <Badge tone="good" icon="check" text={labels.fine} /> : <Badge tone="bad" icon="cross" text={labels.lost(lostTo)} />,
+		result: lostTo.length === 0 ? <Badge tone="good" icon="check" text={labels.ok} /> : <Badge tone="bad" icon="cross" text={labels.lost(lostTo)} />,
 	};
 }
 
@@ -233,17 +235,17 @@ function writeCells({ atUs, wallUs, lamport, hybridUs, hybridCount, vector, lost
 /** A clock face (the first child) with the node's name and the remaining children below it. */
 function LabelledClock({
 	name,
-	by,
+	sourceEvents,
 	children: [face, ...reading],
 }: {
 	readonly name: string;
-	readonly by: SourceEvents;
+	readonly sourceEvents: SourceEvents;
 	readonly children: readonly ReactNode[];
 }): ReactElement {
 	return (
-		<li className={highlightClass(useHighlight(by))}>
+		<li className={highlightClass(useHighlight(sourceEvents))}>
 			{face}
-			<FactLink by={by} className="view-link of-box">
+			<FactLink sourceEvents={sourceEvents} className="view-link of-box">
 				<strong>{name}</strong>
 			</FactLink>
 			{reading}
@@ -253,18 +255,18 @@ function LabelledClock({
 
 interface ClockFaceProps {
 	readonly atUs: number;
-	readonly turnUs: number;
+	readonly periodUs: number;
 	readonly wallErrorUs: number | null;
 	/** Error of the second clock: corrected or hybrid. */
-	readonly otherErrorUs: number | null;
+	readonly secondaryErrorUs: number | null;
 	/** Lamport counter, shown in the centre. */
-	readonly count?: number;
+	readonly lamportCount?: number;
 }
 
 const ticks = Array.from({ length: 12 }, (_, tick) => tick * 30);
 
-function ClockFace({ atUs, turnUs, wallErrorUs, otherErrorUs, count }: ClockFaceProps): ReactElement {
-	const rotation = (errorUs: number): string => `rotate(${handDegrees(atUs + errorUs, turnUs)} 60 60)`;
+function ClockFace({ atUs, periodUs, wallErrorUs, secondaryErrorUs, lamportCount }: ClockFaceProps): ReactElement {
+	const rotation = (errorUs: number): string => `rotate(${handDegrees(atUs + errorUs, periodUs)} 60 60)`;
 	return (
 		<svg className="clocks-face" viewBox="0 0 120 120" aria-hidden="true">
 			<circle className="clocks-rim" cx="60" cy="60" r="56" />
@@ -273,14 +275,14 @@ function ClockFace({ atUs, turnUs, wallErrorUs, otherErrorUs, count }: ClockFace
 			))}
 			<path className="clocks-true" d="M60 60V6" transform={rotation(0)} />
 			{wallErrorUs !== null && <path className="clocks-wall" d="M60 60V20" transform={rotation(wallErrorUs)} />}
-			{otherErrorUs !== null && <path className="clocks-other" d="M60 60V14l-5 9h10l-5-9" transform={rotation(otherErrorUs)} />}
-			{count === undefined ? (
+			{secondaryErrorUs !== null && <path className="clocks-other" d="M60 60V14l-5 9h10l-5-9" transform={rotation(secondaryErrorUs)} />}
+			{lamportCount === undefined ? (
 				<circle className="clocks-hub" cx="60" cy="60" r="5" />
 			) : (
 				<>
 					<circle className="clocks-count" cx="60" cy="60" r="17" />
 					<text className="clocks-number" x="60" y="67" textAnchor="middle">
-						{count}
+						{lamportCount}
 					</text>
 				</>
 			)}
@@ -313,9 +315,9 @@ const counterIcon = (
 
 function buildLegend(secondClockLabel: string): readonly LegendItem[] {
 	return [
-		{ id: "true", sign: hands.true, text: labels.legend.true },
-		{ id: "wall", sign: hands.wall, text: labels.legend.wall },
-		{ id: "other", sign: hands.other, text: secondClockLabel },
+		{ id: "true", symbol: hands.true, text: labels.legend.true },
+		{ id: "wall", symbol: hands.wall, text: labels.legend.wall },
+		{ id: "other", symbol: hands.other, text: secondClockLabel },
 	];
 }
 

@@ -34,19 +34,19 @@ test("before the first write, clock errors come from the plan", () => {
 			{ node: 0, name: "A", errorUs: 0 },
 			{ node: 1, name: "B", errorUs: 2 * second },
 		],
-		texts: [],
+		writes: [],
 	});
 });
 
 test("lists writes in order with their timestamps and marks the discarded one", () => {
-	const { texts } = buildClocksModel({ plan: planWith("wall"), facts: [answer, question, discarded], isHidden });
-	expect(texts.map(({ text, by, stamp, isKept }) => [text, by, stamp, isKept])).toEqual([
+	const { writes } = buildClocksModel({ plan: planWith("wall"), facts: [answer, question, discarded], isHidden });
+	expect(writes.map(({ text, writer, timestamp, isKept }) => [text, writer, timestamp, isKept])).toEqual([
 		["question", "B", { time: "12:00:02.500" }, true],
 		["answer", "A", { time: "12:00:01.000" }, false],
 	]);
 });
 
 test("with Lamport clocks, writes are stamped with counters", () => {
-	const { texts } = buildClocksModel({ plan: planWith("lamport"), facts: [question, answer], isHidden });
-	expect(texts.map(({ stamp }) => stamp)).toEqual([{ number: 1 }, { number: 3 }]);
+	const { writes } = buildClocksModel({ plan: planWith("lamport"), facts: [question, answer], isHidden });
+	expect(writes.map(({ timestamp }) => timestamp)).toEqual([{ number: 1 }, { number: 3 }]);
 });

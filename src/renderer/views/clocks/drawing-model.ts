@@ -2,8 +2,8 @@
 import { noteKept, noteWritten } from "../../../os/logical-clocks/fact-names.ts";
 import type { Plan } from "../../../shared/plan.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
-import { entriesOf } from "../parts/members.ts";
-import { listIn, numberIn, textIn } from "../parts/values.ts";
+import { selectFacts } from "../parts/members.ts";
+import { readList, readNumber, readString } from "../parts/values.ts";
 import { timeOfDay } from "./model.ts";
 
 export const clocksModelFacts = [noteWritten, noteKept];
@@ -15,19 +15,19 @@ export interface ClockModel {
 	readonly errorUs: number;
 }
 
-export interface WrittenText {
-	readonly index: number;
+export interface WriteModel {
+	readonly eventIndex: number;
 	readonly text: string;
-	readonly by: string;
+	readonly writer: string;
 	/** The writer's wall time or Lamport counter; the highest wins. */
-	readonly stamp: { readonly time: string } | { readonly number: number };
+	readonly timestamp: { readonly time: string } | { readonly number: number };
 	readonly isKept: boolean;
 }
 
 export interface ClocksModel {
 	readonly clocks: readonly ClockModel[];
 	/** In event order. */
-	readonly texts: readonly WrittenText[];
+	readonly writes: readonly WriteModel[];
 }
 
 const service = "logical-clocks";
@@ -42,27 +42,27 @@ interface ClocksInput {
 export function buildClocksModel({ plan, facts, isHidden }: ClocksInput): ClocksModel {
 	const members = plan.nodes.flatMap(({ name, services }, node) => (services.some((used) => used.service === service) && !isHidden(name) ? [node] : []));
 	const props = { facts: facts.filter(({ node }) => members.includes(node)), nameOf: ({ name }: FactEntry) => plan.names[name] ?? "" };
-	const writes = entriesOf(props, noteWritten);
-	const discardedIds = new Set(entriesOf(props, noteKept).map(({ value }) => String(listIn(value, "loser"))));
+	const writes = selectFacts(props, noteWritten);
+	const discardedIds = new Set(selectFacts(props, noteKept).map(({ value }) => String(readList(value, "loser"))));
 	const config = plan.nodes.flatMap(({ services }) => services).find((used) => used.service === service)?.config;
-	const isLamport = textIn(config, "stamp") === "lamport";
+	const isLamport = readString(config, "stamp") === "lamport";
 	return {
 		clocks: members.map((node) => {
 			// Prefer the last write, which reflects clock changes since the start.
 			const lastWrite = writes.findLast((write) => write.node === node);
-			const errorUs = lastWrite === undefined ? (plan.nodes[node]?.clock.offsetUs ?? 0) : numberIn(lastWrite.value, "wallUs") - lastWrite.atUs;
+			const errorUs = lastWrite === undefined ? (plan.nodes[node]?.clock.offsetUs ?? 0) : readNumber(lastWrite.value, "wallUs") - lastWrite.atUs;
 			return { node, name: plan.nodes[node]?.name ?? "", errorUs };
 		}),
-		texts: [...writes]
+		writes: [...writes]
 			.sort((a, b) => a.index - b.index)
 			.slice(-writesMax)
 			.map(
-				({ node, index, value }): WrittenText => ({
-					index,
-					text: textIn(value, "text"),
-					by: plan.nodes[node]?.name ?? "",
-					stamp: isLamport ? { number: numberIn(value, "lamport") } : { time: timeOfDay(numberIn(value, "wallUs")) },
-					isKept: !discardedIds.has(String(listIn(value, "id"))),
+				({ node, index: eventIndex, value }): WriteModel => ({
+					eventIndex,
+					text: readString(value, "text"),
+					writer: plan.nodes[node]?.name ?? "",
+					timestamp: isLamport ? { number: readNumber(value, "lamport") } : { time: timeOfDay(readNumber(value, "wallUs")) },
+					isKept: !discardedIds.has(String(readList(value, "id"))),
 				}),
 			),
 	};

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { factTableBuilder } from "../../../../test/support/fact-table.ts";
 import { noteKept, noteWritten } from "../../../os/logical-clocks/fact-names.ts";
-import { clockFacts, handDegrees, isWithinBound, readLogicalClocks, readNotes, readSyncedClocks, timeOfDay, turnUsFor } from "./model.ts";
+import { chooseDialPeriodUs, clockFacts, handDegrees, isWithinBound, readLogicalClocks, readNoteWrites, readSyncedClocks, timeOfDay } from "./model.ts";
 
 const syncProps = factTableBuilder({ a: ["time-sync"], b: ["time-sync"], c: ["time-sync"] });
 const logicalProps = factTableBuilder({ a: ["logical-clocks"], b: ["logical-clocks"] });
@@ -13,15 +13,15 @@ test("clock errors are relative to simulation time; offsets are relative to the 
 		["b", "time.set", { timeUs: 2_000_700, boundUs: 500, correctionUs: -400_000, roundTripUs: 11_000, minDelayUs: 5_000 }, 2_000_000],
 	]);
 	const [a, b, c] = readSyncedClocks(props);
-	expect(a).toMatchObject({ isServer: true, errorUs: 300, fromServerUs: null });
-	expect(b).toMatchObject({ errorUs: 700, wallErrorUs: 400_700, fromServerUs: 400, boundUs: 500, roundTripUs: 11_000 });
-	expect(c).toMatchObject({ errorUs: null, boundUs: null, index: -1 });
+	expect(a).toMatchObject({ isServer: true, errorUs: 300, serverOffsetUs: null });
+	expect(b).toMatchObject({ errorUs: 700, wallErrorUs: 400_700, serverOffsetUs: 400, boundUs: 500, roundTripUs: 11_000 });
+	expect(c).toMatchObject({ errorUs: null, boundUs: null, eventIndex: -1 });
 });
 
 test("a bound tolerates rounding and drift, and a missing bound is never violated", () => {
-	expect([502, -502, 503, -503].map((fromServerUs) => isWithinBound({ fromServerUs, boundUs: 500, roundTripUs: 0 }))).toEqual([true, true, false, false]);
-	expect([532, 533].map((fromServerUs) => isWithinBound({ fromServerUs, boundUs: 500, roundTripUs: 60_000 }))).toEqual([true, false]);
-	expect(isWithinBound({ fromServerUs: 9_999, boundUs: null, roundTripUs: 0 })).toBe(true);
+	expect([502, -502, 503, -503].map((serverOffsetUs) => isWithinBound({ serverOffsetUs, boundUs: 500, roundTripUs: 0 }))).toEqual([true, true, false, false]);
+	expect([532, 533].map((serverOffsetUs) => isWithinBound({ serverOffsetUs, boundUs: 500, roundTripUs: 60_000 }))).toEqual([true, false]);
+	expect(isWithinBound({ serverOffsetUs: 9_999, boundUs: null, roundTripUs: 0 })).toBe(true);
 });
 
 const write = (sequence: number, id: readonly number[], vector: readonly number[], text: string) => ({
@@ -42,20 +42,20 @@ test("a write is lost if discarded for a causally earlier write, but not for a c
 		["a", noteKept, { key: "0 1", winner: [1, 1], loser: [0, 1] }, 900],
 		["a", noteKept, { key: "1 2", winner: [0, 1], loser: [1, 2] }, 990],
 	]);
-	const notes = readNotes(props);
+	const notes = readNoteWrites(props);
 	expect(notes.map(({ text, lostTo }) => [text, lostTo])).toEqual([
 		["question", []],
 		["answer", ["question"]],
 		["aside", []],
 	]);
-	expect(readLogicalClocks(props, notes).map(({ name, last }) => [name, last?.text])).toEqual([
+	expect(readLogicalClocks(props, notes).map(({ name, lastWrite }) => [name, lastWrite?.text])).toEqual([
 		["a", "answer"],
 		["b", "aside"],
 	]);
 });
 
 test("the dial period keeps the largest error below a third of a turn", () => {
-	expect([turnUsFor([]), turnUsFor([400_000, -3]), turnUsFor([-2_000_000])]).toEqual([10_000, 10_000_000, 10_000_000]);
+	expect([chooseDialPeriodUs([]), chooseDialPeriodUs([400_000, -3]), chooseDialPeriodUs([-2_000_000])]).toEqual([10_000, 10_000_000, 10_000_000]);
 	expect([handDegrees(2_500_000, 10_000_000), handDegrees(-2_500_000, 10_000_000)]).toEqual([90, 270]);
 });
 
@@ -67,6 +67,6 @@ test("malformed fact values are ignored without throwing", () => {
 	for (const value of [null, "x", [1], { id: 3, vector: "?", winner: [1], hybrid: [null] }]) {
 		const facts = clockFacts.map((name) => ["a", name, value, 1] as const);
 		expect(readSyncedClocks(syncProps(facts))).toHaveLength(3);
-		expect(readNotes(logicalProps(facts))).toEqual([]);
+		expect(readNoteWrites(logicalProps(facts))).toEqual([]);
 	}
 });

@@ -5,8 +5,8 @@
 import { noteKept, noteWritten, type WriteId } from "../../../os/logical-clocks/fact-names.ts";
 import { clockSet, timeServed } from "../../../os/time-sync/fact-names.ts";
 import type { PlainValue } from "../../../shared/codec.ts";
-import { entriesOf, latestByNode, type Member, membersOf } from "../parts/members.ts";
-import { listIn, numberIn, numbersIn, type TypedEntry, textIn } from "../parts/values.ts";
+import { latestByNode, listMembers, type Member, selectFacts } from "../parts/members.ts";
+import { readList, readNumber, readNumbers, readString, type TypedEntry } from "../parts/values.ts";
 import type { ViewProps } from "../view.ts";
 
 export const clockFacts = [clockSet, timeServed, noteWritten, noteKept];
@@ -21,53 +21,53 @@ export interface SyncedClock extends Member {
 	/** Error of the corrected clock. */
 	readonly errorUs: number | null;
 	/** Offset from the server's clock at the last synchronisation. */
-	readonly fromServerUs: number | null;
+	readonly serverOffsetUs: number | null;
 	/** Claimed bound on that offset; null if unknown. */
 	readonly boundUs: number | null;
 	readonly roundTripUs: number;
 	readonly minDelayUs: number;
 	/** Index of the source event, or -1. */
-	readonly index: number;
+	readonly eventIndex: number;
 }
 
 export function readSyncedClocks(props: ModelInput): readonly SyncedClock[] {
-	const synced = latestByNode(entriesOf(props, clockSet));
-	const served = latestByNode(entriesOf(props, timeServed));
-	const members = membersOf(props, "time-sync");
+	const synced = latestByNode(selectFacts(props, clockSet));
+	const served = latestByNode(selectFacts(props, timeServed));
+	const members = listMembers(props, "time-sync");
 	const reference = members[0] === undefined ? undefined : (served.get(members[0].node) ?? synced.get(members[0].node));
 	const serverErrorUs = reference === undefined ? null : clockErrorUs(reference);
 	return members.map((member, position): SyncedClock => {
 		const isServer = position === 0;
 		const entry = synced.get(member.node) ?? (isServer ? reference : undefined);
 		const errorUs = entry === undefined ? null : clockErrorUs(entry);
-		const boundUs = numberIn(entry?.value, "boundUs", -1);
+		const boundUs = readNumber(entry?.value, "boundUs", -1);
 		return {
 			...member,
 			isServer,
 			errorUs,
-			wallErrorUs: errorUs === null ? null : errorUs - numberIn(entry?.value, "correctionUs"),
-			fromServerUs: errorUs === null || serverErrorUs === null || isServer ? null : errorUs - serverErrorUs,
+			wallErrorUs: errorUs === null ? null : errorUs - readNumber(entry?.value, "correctionUs"),
+			serverOffsetUs: errorUs === null || serverErrorUs === null || isServer ? null : errorUs - serverErrorUs,
 			boundUs: boundUs < 0 ? null : boundUs,
-			roundTripUs: numberIn(entry?.value, "roundTripUs"),
-			minDelayUs: numberIn(entry?.value, "minDelayUs"),
-			index: entry?.index ?? -1,
+			roundTripUs: readNumber(entry?.value, "roundTripUs"),
+			minDelayUs: readNumber(entry?.value, "minDelayUs"),
+			eventIndex: entry?.index ?? -1,
 		};
 	});
 }
 
 function clockErrorUs({ value, atUs }: TypedEntry<typeof clockSet> | TypedEntry<typeof timeServed>): number {
-	return (typeof value === "number" ? value : numberIn(value, "timeUs", atUs)) - atUs;
+	return (typeof value === "number" ? value : readNumber(value, "timeUs", atUs)) - atUs;
 }
 
 /** Mirrors the invariant `time.boundKept`: allows for rounding to microseconds and 500 ppm of drift during the round trip. */
-export function isWithinBound({ fromServerUs, boundUs, roundTripUs }: Pick<SyncedClock, "fromServerUs" | "boundUs" | "roundTripUs">): boolean {
-	return fromServerUs === null || boundUs === null || Math.abs(fromServerUs) <= boundUs + 2 + Math.ceil(roundTripUs / 2_000);
+export function isWithinBound({ serverOffsetUs, boundUs, roundTripUs }: Pick<SyncedClock, "serverOffsetUs" | "boundUs" | "roundTripUs">): boolean {
+	return serverOffsetUs === null || boundUs === null || Math.abs(serverOffsetUs) <= boundUs + 2 + Math.ceil(roundTripUs / 2_000);
 }
 
 /** A write to the shared note. */
-export interface WrittenNote {
+export interface NoteWrite {
 	readonly id: string;
-	readonly by: string;
+	readonly writer: string;
 	readonly text: string;
 	readonly atUs: number;
 	readonly wallUs: number;
@@ -77,40 +77,40 @@ export interface WrittenNote {
 	readonly vector: readonly number[];
 	/** Texts of causally earlier writes that wrongly won over this one. */
 	readonly lostTo: readonly string[];
-	readonly index: number;
+	readonly eventIndex: number;
 	/** Indexes of the events that discarded this write. */
-	readonly lostIndexes: readonly number[];
+	readonly discardEventIndexes: readonly number[];
 }
 
 /** Oldest first, by simulation time. */
-export function readNotes(props: ModelInput): readonly WrittenNote[] {
-	const entries = entriesOf(props, noteWritten);
+export function readNoteWrites(props: ModelInput): readonly NoteWrite[] {
+	const entries = selectFacts(props, noteWritten);
 	const writes = new Map(entries.flatMap((entry) => (readWriteId(entry) === null ? [] : [[String(readWriteId(entry)), entry] as const])));
 	const winnersByLoser = new Map<string, Map<string, number>>();
-	for (const resolution of entriesOf(props, noteKept)) {
+	for (const resolution of selectFacts(props, noteKept)) {
 		const [winner, loser] = [
-			writes.get(String(toWriteId(listIn(resolution.value, "winner")))),
-			writes.get(String(toWriteId(listIn(resolution.value, "loser")))),
+			writes.get(String(toWriteId(readList(resolution.value, "winner")))),
+			writes.get(String(toWriteId(readList(resolution.value, "loser")))),
 		];
 		if (winner === undefined || loser === undefined || !happenedBefore(winner, loser)) continue;
 		const id = String(readWriteId(loser));
-		winnersByLoser.set(id, (winnersByLoser.get(id) ?? new Map()).set(textIn(winner.value, "text"), resolution.index));
+		winnersByLoser.set(id, (winnersByLoser.get(id) ?? new Map()).set(readString(winner.value, "text"), resolution.index));
 	}
-	return [...writes].map(([id, { node, value, atUs, index }]): WrittenNote => {
-		const [hybridUs = 0, hybridCount = 0] = numbersIn(value, "hybrid");
+	return [...writes].map(([id, { node, value, atUs, index: eventIndex }]): NoteWrite => {
+		const [hybridUs = 0, hybridCount = 0] = readNumbers(value, "hybrid");
 		return {
 			id,
-			by: props.plan.nodes[node]?.name ?? "",
-			text: textIn(value, "text"),
+			writer: props.plan.nodes[node]?.name ?? "",
+			text: readString(value, "text"),
 			atUs,
-			wallUs: numberIn(value, "wallUs"),
-			lamport: numberIn(value, "lamport"),
+			wallUs: readNumber(value, "wallUs"),
+			lamport: readNumber(value, "lamport"),
 			hybridUs,
 			hybridCount,
-			vector: numbersIn(value, "vector"),
+			vector: readNumbers(value, "vector"),
 			lostTo: [...(winnersByLoser.get(id)?.keys() ?? [])],
-			index,
-			lostIndexes: [...(winnersByLoser.get(id)?.values() ?? [])],
+			eventIndex,
+			discardEventIndexes: [...(winnersByLoser.get(id)?.values() ?? [])],
 		};
 	});
 }
@@ -118,7 +118,7 @@ export function readNotes(props: ModelInput): readonly WrittenNote[] {
 type NoteEntry = TypedEntry<typeof noteWritten>;
 
 function readWriteId({ value }: NoteEntry): WriteId | null {
-	return toWriteId(listIn(value, "id"));
+	return toWriteId(readList(value, "id"));
 }
 
 function toWriteId([writer, sequence]: readonly PlainValue[]): WriteId | null {
@@ -128,23 +128,25 @@ function toWriteId([writer, sequence]: readonly PlainValue[]): WriteId | null {
 /** Whether `a` happened before `b`, by vector clock. */
 function happenedBefore(a: NoteEntry, b: NoteEntry): boolean {
 	const [writer = 0, sequence = 0] = readWriteId(a) ?? [];
-	return String(readWriteId(a)) !== String(readWriteId(b)) && (numbersIn(b.value, "vector")[writer] ?? 0) >= sequence;
+	return String(readWriteId(a)) !== String(readWriteId(b)) && (readNumbers(b.value, "vector")[writer] ?? 0) >= sequence;
 }
 
 /** A writer's clocks as of its last write. */
 export interface LogicalClock extends Member {
 	/** Null before its first write. */
-	readonly last: WrittenNote | null;
+	readonly lastWrite: NoteWrite | null;
 }
 
-export function readLogicalClocks(props: ModelInput, notes: readonly WrittenNote[]): readonly LogicalClock[] {
-	return membersOf(props, "logical-clocks").map((member): LogicalClock => ({ ...member, last: notes.findLast(({ by }) => by === member.name) ?? null }));
+export function readLogicalClocks(props: ModelInput, notes: readonly NoteWrite[]): readonly LogicalClock[] {
+	return listMembers(props, "logical-clocks").map(
+		(member): LogicalClock => ({ ...member, lastWrite: notes.findLast(({ writer }) => writer === member.name) ?? null }),
+	);
 }
 
 const dialPeriodsUs = [10_000, 100_000, 1_000_000, 10_000_000, 60_000_000, 3_600_000_000] as const;
 
 /** Dial period: the shortest one that keeps the largest error within a third of a turn. */
-export function turnUsFor(errorsUs: readonly number[]): number {
+export function chooseDialPeriodUs(errorsUs: readonly number[]): number {
 	const largest = errorsUs.reduce((max, errorUs) => Math.max(max, Math.abs(errorUs)), 0);
 	return dialPeriodsUs.find((periodUs) => largest <= periodUs / 3) ?? 43_200_000_000;
 }

@@ -4,7 +4,7 @@ import { transactionBegun, transactionDecided, transactionVoted } from "../../..
 import type { Captions } from "../view.ts";
 import { commitCaptions } from "./captions.ts";
 
-const textsOf = ({ lines }: Captions): readonly string[] => [...lines.values()].map(({ text, tone }) => `${text} ${tone}`);
+const textsOf = ({ byNode }: Captions): readonly string[] => [...byNode.values()].map(({ text, tone }) => `${text} ${tone}`);
 
 test("shows each participant's vote or outcome, and how long it has waited for the decision", () => {
 	const propsFor = factTableBuilder({ coordinator: ["commit"], a: ["commit"], b: ["commit"], c: ["commit"] });

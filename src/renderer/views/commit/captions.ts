@@ -14,30 +14,30 @@ export const commitCaptions: CaptionSource = {
 		const { members, transactions } = readCommit(props);
 		const cells = transactions[0]?.cells ?? [];
 		const lines = members.flatMap(({ node }, memberIndex): readonly [number, Caption][] => {
-			const caption = memberIndex === 0 ? coordinatorCaption(cells[0]) : participantCaption(cells[memberIndex], labels.part(memberIndex - 1));
+			const caption = memberIndex === 0 ? coordinatorCaption(cells[0]) : participantCaption(cells[memberIndex], labels.bookingItem(memberIndex - 1));
 			return caption === null ? [] : [[node, caption]];
 		});
-		return { lines: new Map(lines) };
+		return { byNode: new Map(lines) };
 	},
 };
 
 function coordinatorCaption(cell: CommitCell | undefined): Caption | null {
 	if (cell?.state === "commit" || cell?.state === "abort") return { text: labels.decided[cell.state], tone: cell.state === "commit" ? "good" : "bad" };
-	return cell === undefined || cell.state === "none" ? null : { text: labels.asks, tone: "plain" };
+	return cell === undefined || cell.state === "none" ? null : { text: labels.voteRequest, tone: "plain" };
 }
 
 function participantCaption(cell: CommitCell | undefined, item: string): Caption {
 	switch (cell?.state) {
 		case "commit":
-			return { text: labels.done.commit(item), tone: "good" };
+			return { text: labels.outcome.commit(item), tone: "good" };
 		case "abort":
-			return { text: labels.done.abort(item), tone: "bad" };
+			return { text: labels.outcome.abort(item), tone: "bad" };
 		case "votedNo":
-			return { text: labels.no(item), tone: "plain" };
+			return { text: labels.votedNo(item), tone: "plain" };
 		case "votedYes":
 		case "precommitted":
-			if (cell.inDoubtUs !== null && cell.inDoubtUs >= longWaitUs) return { text: labels.waits(item, timeText(cell.inDoubtUs)), tone: "bad" };
-			return { text: labels.yes(item), tone: "plain" };
+			if (cell.inDoubtUs !== null && cell.inDoubtUs >= longWaitUs) return { text: labels.inDoubt(item, timeText(cell.inDoubtUs)), tone: "bad" };
+			return { text: labels.votedYes(item), tone: "plain" };
 		default:
 			return { text: item, tone: "plain" };
 	}

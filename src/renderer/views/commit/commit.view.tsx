@@ -13,7 +13,7 @@ import { memoRow } from "../parts/memo-row.ts";
 import { Section } from "../parts/Section.tsx";
 import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
-import { type CommitCell, type CommitModel, type CommitState, commitFacts, commitSummary, readCommit } from "./model.ts";
+import { type CommitCell, type CommitModel, type CommitState, commitFacts, readCommit, summariseCommit } from "./model.ts";
 
 const transactionsMax = 9;
 const membersMax = 12;
@@ -21,7 +21,7 @@ const membersMax = 12;
 function CommitView(props: ViewProps): ReactElement {
 	const model = readCommit(props);
 	if (model.transactions.length === 0) return <EmptyView />;
-	const lastCompleted = model.transactions.find(({ messages }) => messages !== null);
+	const lastCompleted = model.transactions.find(({ messageCount }) => messageCount !== null);
 	return (
 		<div className="view">
 			<StatusSummary model={model} />
@@ -33,10 +33,10 @@ function CommitView(props: ViewProps): ReactElement {
 			{lastCompleted !== undefined && (
 				<FormulaComparison
 					title={labels.messages(lastCompleted.number)}
-					by={lastCompleted.doneIndex}
-					measured={lastCompleted.messages}
+					sourceEvents={lastCompleted.doneEventIndex}
+					measured={lastCompleted.messageCount}
 					formula={labels.formulas[model.protocol] ?? ""}
-					expected={lastCompleted.expected}
+					expected={lastCompleted.expectedMessages}
 				/>
 			)}
 		</div>
@@ -44,13 +44,13 @@ function CommitView(props: ViewProps): ReactElement {
 }
 
 function StatusSummary({ model }: { readonly model: CommitModel }): ReactElement {
-	const { blocked, blockedUs, torn, committed, aborted } = commitSummary(model);
+	const { blockedCount, blockedUs, nonAtomic, committed, aborted } = summariseCommit(model);
 	return (
 		<StatusLine>
-			{torn.length > 0 && <Badge tone="bad" icon="warning" text={labels.notAtomic(torn)} />}
-			{blocked > 0 && <Badge tone="warning" icon="lock" text={labels.blocked(blocked, model.members[0]?.name ?? "", shortDuration(blockedUs))} />}
-			{torn.length === 0 && blocked === 0 && <Badge tone="good" icon="check" text={labels.allAtomic} />}
-			<span className="soft">{labels.counts(committed, aborted)}</span>
+			{nonAtomic.length > 0 && <Badge tone="bad" icon="warning" text={labels.notAtomic(nonAtomic)} />}
+			{blockedCount > 0 && <Badge tone="warning" icon="lock" text={labels.blocked(blockedCount, model.members[0]?.name ?? "", shortDuration(blockedUs))} />}
+			{nonAtomic.length === 0 && blockedCount === 0 && <Badge tone="good" icon="check" text={labels.allAtomic} />}
+			<span className="soft">{labels.outcomeCounts(committed, aborted)}</span>
 		</StatusLine>
 	);
 }
@@ -61,7 +61,7 @@ function Table({ model: { members, transactions } }: { readonly model: CommitMod
 		<table className="commit-table" aria-label={labels.transactions}>
 			<thead>
 				<tr>
-					<th scope="col">{labels.transaction}</th>
+					<th scope="col">{labels.transactionColumn}</th>
 					{visibleMembers.map(({ node, name, status }) => (
 						<th key={node} scope="col">
 							{name}
@@ -71,9 +71,9 @@ function Table({ model: { members, transactions } }: { readonly model: CommitMod
 				</tr>
 			</thead>
 			<tbody>
-				{transactions.slice(0, transactionsMax).map(({ number, cells, isTorn }) => (
-					<tr key={number} className={isTorn ? "is-torn" : ""}>
-						<th scope="row">{labels.number(number)}</th>
+				{transactions.slice(0, transactionsMax).map(({ number, cells, violatesAtomicity }) => (
+					<tr key={number} className={violatesAtomicity ? "is-torn" : ""}>
+						<th scope="row">{labels.transactionId(number)}</th>
 						{visibleMembers.map(({ node }, memberIndex) => (
 							<td key={node}>
 								<Cell {...toCellProps(cells[memberIndex])} />
@@ -96,26 +96,26 @@ const stateBadges: { readonly [state in CommitState]: Pick<BadgeProps, "tone" | 
 	abort: { tone: "bad", icon: "cross" },
 };
 
-interface CellProps extends Pick<CommitCell, "state" | "isBlocked" | "index"> {
+interface CellProps extends Pick<CommitCell, "state" | "isBlocked" | "eventIndex"> {
 	/** Time in doubt, preformatted so that the cell re-renders only when the text changes. Null if not in doubt. */
 	readonly inDoubtText: string | null;
 }
 
-const emptyCell: CellProps = { state: "none", isBlocked: false, index: -1, inDoubtText: null };
+const emptyCell: CellProps = { state: "none", isBlocked: false, eventIndex: -1, inDoubtText: null };
 
 function toCellProps(cell: CommitCell | undefined): CellProps {
 	if (cell === undefined) return emptyCell;
-	const { state, isBlocked, index, inDoubtUs } = cell;
-	return { state, isBlocked, index, inDoubtText: inDoubtUs === null ? null : shortDuration(inDoubtUs) };
+	const { state, isBlocked, eventIndex, inDoubtUs } = cell;
+	return { state, isBlocked, eventIndex, inDoubtText: inDoubtUs === null ? null : shortDuration(inDoubtUs) };
 }
 
-const Cell = memoRow(function Cell({ state, isBlocked, index, inDoubtText }: CellProps): ReactElement {
+const Cell = memoRow(function Cell({ state, isBlocked, eventIndex, inDoubtText }: CellProps): ReactElement {
 	if (state === "none") return <span className="commit-cell is-none">{labels.states.none}</span>;
-	const text = isBlocked ? labels.blockedNow : labels.states[state];
+	const text = isBlocked ? labels.blockedState : labels.states[state];
 	const badge = isBlocked ? { tone: "warning" as const, icon: "lock" as const } : stateBadges[state];
 	const hint = inDoubtText === null ? labels.states[state] : labels.inDoubt(labels.states[state], inDoubtText);
 	return (
-		<FactLink by={index} className={`commit-cell is-${state} ${isBlocked ? "is-blocked" : ""}`} title={hint}>
+		<FactLink sourceEvents={eventIndex} className={`commit-cell is-${state} ${isBlocked ? "is-blocked" : ""}`} title={hint}>
 			<Badge {...badge} text={text} />
 		</FactLink>
 	);

@@ -1,7 +1,7 @@
 /** View model for atomic commit: each member's state in each transaction. Pure. */
 import { transactionBegun, transactionDecided, transactionDone, transactionPrecommitted, transactionVoted } from "../../../os/commit/fact-names.ts";
-import { entriesOf, type Member, membersOf } from "../parts/members.ts";
-import { flagIn, numberIn, type TypedEntry, textIn } from "../parts/values.ts";
+import { listMembers, type Member, selectFacts } from "../parts/members.ts";
+import { readBoolean, readNumber, readString, type TypedEntry } from "../parts/values.ts";
 import type { ViewProps } from "../view.ts";
 
 export const commitFacts = [transactionBegun, transactionVoted, transactionPrecommitted, transactionDecided, transactionDone];
@@ -18,7 +18,7 @@ export interface CommitCell {
 	/** In doubt while the coordinator is down. */
 	readonly isBlocked: boolean;
 	/** Index of the source event, or -1. */
-	readonly index: number;
+	readonly eventIndex: number;
 }
 
 export interface Transaction {
@@ -26,12 +26,12 @@ export interface Transaction {
 	/** In the order of `members`. */
 	readonly cells: readonly CommitCell[];
 	/** Atomicity violation: one member committed and another aborted. */
-	readonly isTorn: boolean;
+	readonly violatesAtomicity: boolean;
 	/** Null until all members have acknowledged. */
-	readonly messages: number | null;
-	readonly expected: number;
+	readonly messageCount: number | null;
+	readonly expectedMessages: number;
 	/** Index of the event that published `messageCount`, or -1. */
-	readonly doneIndex: number;
+	readonly doneEventIndex: number;
 }
 
 export interface CommitModel {
@@ -44,9 +44,9 @@ export interface CommitModel {
 
 interface Row {
 	readonly cells: CommitCell[];
-	messages: number | null;
-	expected: number;
-	doneIndex: number;
+	messageCount: number | null;
+	expectedMessages: number;
+	doneEventIndex: number;
 	/** Time of the vote, by member index. */
 	readonly votedAtUs: Map<number, number>;
 }
@@ -56,39 +56,45 @@ interface Transition {
 	readonly node: number;
 	readonly transaction: number;
 	readonly atUs: number;
-	readonly index: number;
+	readonly eventIndex: number;
 }
 
 type TransitionEntry = TypedEntry<typeof transactionBegun | typeof transactionVoted | typeof transactionPrecommitted | typeof transactionDecided>;
 
-const emptyCell: CommitCell = { state: "none", inDoubtUs: null, isBlocked: false, index: -1 };
+const emptyCell: CommitCell = { state: "none", inDoubtUs: null, isBlocked: false, eventIndex: -1 };
 const decidedStates: ReadonlySet<CommitState> = new Set(["commit", "abort"]);
 const inDoubtStates: ReadonlySet<CommitState> = new Set(["votedYes", "precommitted"]);
 
 export function readCommit(props: ModelInput): CommitModel {
-	const members = membersOf(props, "commit");
+	const members = listMembers(props, "commit");
 	const memberIndexByNode = new Map(members.map(({ node }, memberIndex) => [node, memberIndex]));
 	const rows = new Map<number, Row>();
 	const getOrCreateRow = (number: number): Row => {
-		const row: Row = rows.get(number) ?? { cells: members.map(() => emptyCell), messages: null, expected: 0, doneIndex: -1, votedAtUs: new Map() };
+		const row: Row = rows.get(number) ?? {
+			cells: members.map(() => emptyCell),
+			messageCount: null,
+			expectedMessages: 0,
+			doneEventIndex: -1,
+			votedAtUs: new Map(),
+		};
 		rows.set(number, row);
 		return row;
 	};
-	for (const { state, node, transaction, atUs, index } of readTransitions(props)) {
+	for (const { state, node, transaction, atUs, eventIndex } of readTransitions(props)) {
 		const memberIndex = memberIndexByNode.get(node);
 		if (memberIndex === undefined || transaction < 0) continue;
 		const { cells, votedAtUs } = getOrCreateRow(transaction);
 		if (state === "votedYes" || state === "votedNo") votedAtUs.set(memberIndex, atUs);
 		// A decision is final.
-		if (!decidedStates.has(cells[memberIndex]?.state ?? "none")) cells[memberIndex] = { state, inDoubtUs: null, isBlocked: false, index };
+		if (!decidedStates.has(cells[memberIndex]?.state ?? "none")) cells[memberIndex] = { state, inDoubtUs: null, isBlocked: false, eventIndex };
 	}
-	for (const { node, value, index } of entriesOf(props, transactionDone)) {
-		const transaction = numberIn(value, "transaction", -1);
+	for (const { node, value, index } of selectFacts(props, transactionDone)) {
+		const transaction = readNumber(value, "transaction", -1);
 		if (!memberIndexByNode.has(node) || transaction < 0) continue;
 		const row = getOrCreateRow(transaction);
-		row.messages = numberIn(value, "messages");
-		row.expected = numberIn(value, "expected");
-		row.doneIndex = index;
+		row.messageCount = readNumber(value, "messages");
+		row.expectedMessages = readNumber(value, "expected");
+		row.doneEventIndex = index;
 	}
 	const isCoordinatorDown = members[0] !== undefined && !members[0].isAlive;
 	const transactions = [...rows].map(
@@ -96,28 +102,28 @@ export function readCommit(props: ModelInput): CommitModel {
 			...row,
 			number,
 			cells: cells.map((cell, memberIndex) => markInDoubt(cell, { sinceUs: votedAtUs.get(memberIndex), atUs: props.atUs, isCoordinatorDown })),
-			isTorn: cells.some(({ state }) => state === "commit") && cells.some(({ state }) => state === "abort"),
+			violatesAtomicity: cells.some(({ state }) => state === "commit") && cells.some(({ state }) => state === "abort"),
 		}),
 	);
-	const begun = entriesOf(props, transactionBegun).at(-1);
-	return { members, protocol: textIn(begun?.value, "protocol"), transactions: transactions.sort((a, b) => b.number - a.number) };
+	const begun = selectFacts(props, transactionBegun).at(-1);
+	return { members, protocol: readString(begun?.value, "protocol"), transactions: transactions.sort((a, b) => b.number - a.number) };
 }
 
 /** State transitions of all members, oldest first. */
 function readTransitions(props: ModelInput): readonly Transition[] {
-	const toTransition = (state: CommitState, { node, atUs, index, value }: TransitionEntry): Transition => ({
+	const toTransition = (state: CommitState, { node, atUs, index: eventIndex, value }: TransitionEntry): Transition => ({
 		state,
 		node,
 		atUs,
-		index,
-		transaction: numberIn(value, "transaction", -1),
+		eventIndex,
+		transaction: readNumber(value, "transaction", -1),
 	});
 	return [
-		...entriesOf(props, transactionBegun).map((entry) => toTransition("asking", entry)),
-		...entriesOf(props, transactionVoted).map((entry) => toTransition(flagIn(entry.value, "yes") ? "votedYes" : "votedNo", entry)),
-		...entriesOf(props, transactionPrecommitted).map((entry) => toTransition("precommitted", entry)),
-		...entriesOf(props, transactionDecided).map((entry) => toTransition(textIn(entry.value, "outcome") === "commit" ? "commit" : "abort", entry)),
-	].sort((a, b) => a.index - b.index);
+		...selectFacts(props, transactionBegun).map((entry) => toTransition("asking", entry)),
+		...selectFacts(props, transactionVoted).map((entry) => toTransition(readBoolean(entry.value, "yes") ? "votedYes" : "votedNo", entry)),
+		...selectFacts(props, transactionPrecommitted).map((entry) => toTransition("precommitted", entry)),
+		...selectFacts(props, transactionDecided).map((entry) => toTransition(readString(entry.value, "outcome") === "commit" ? "commit" : "abort", entry)),
+	].sort((a, b) => a.eventIndex - b.eventIndex);
 }
 
 function markInDoubt(
@@ -129,21 +135,21 @@ function markInDoubt(
 }
 
 /** Counts blocked members and transaction outcomes. */
-export function commitSummary({ transactions }: CommitModel): {
-	readonly blocked: number;
+export function summariseCommit({ transactions }: CommitModel): {
+	readonly blockedCount: number;
 	/** Longest blocking time. */
 	readonly blockedUs: number;
 	/** Numbers of the transactions that violate atomicity. */
-	readonly torn: readonly number[];
+	readonly nonAtomic: readonly number[];
 	readonly committed: number;
 	readonly aborted: number;
 } {
 	const cells = transactions.flatMap((transaction) => transaction.cells);
 	const countWithState = (state: CommitState): number => transactions.filter((transaction) => transaction.cells.some((cell) => cell.state === state)).length;
 	return {
-		blocked: cells.filter(({ isBlocked }) => isBlocked).length,
+		blockedCount: cells.filter(({ isBlocked }) => isBlocked).length,
 		blockedUs: Math.max(0, ...cells.map(({ isBlocked, inDoubtUs }) => (isBlocked ? (inDoubtUs ?? 0) : 0))),
-		torn: transactions.filter(({ isTorn }) => isTorn).map(({ number }) => number),
+		nonAtomic: transactions.filter(({ violatesAtomicity }) => violatesAtomicity).map(({ number }) => number),
 		committed: countWithState("commit"),
 		aborted: countWithState("abort"),
 	};

@@ -5,7 +5,7 @@ import { lessonCouplingStrings as labels } from "../../strings/views/lesson-coup
 import { MessageIcon } from "../drawing/ClusterDrawing.tsx";
 import { useRunFacts } from "../drawing/use-run-facts.ts";
 import type { DrawingProps } from "../view.ts";
-import { buildCouplingModel, type WorkTimes } from "./drawing-model.ts";
+import { buildCouplingModel, type WorkloadTimes } from "./drawing-model.ts";
 import { couplingFacts } from "./model.ts";
 import "./coupling-drawing.css";
 
@@ -22,27 +22,27 @@ export function CouplingDrawing({ run }: Pick<DrawingProps, "run">): ReactElemen
 					</li>
 				))}
 			</ul>
-			<dl className="coupling-works" aria-label={labels.times}>
+			<dl className="coupling-works" aria-label={labels.durationsTitle}>
 				{workloads.map((workload) => (
-					<Workload key={workload.work} {...workload} />
+					<Workload key={workload.workload} {...workload} />
 				))}
 			</dl>
 		</div>
 	);
 }
 
-function Workload({ work, rows, slowdown }: WorkTimes): ReactElement {
+function Workload({ workload, rows, slowdown }: WorkloadTimes): ReactElement {
 	return (
 		<div className="coupling-work">
 			<dt>
-				{labels.work[work]} {slowdown !== null && <span className="tone-bad">{labels.longer(slowdown)}</span>}
+				{labels.workloadNames[workload]} {slowdown !== null && <span className="tone-bad">{labels.slowdown(slowdown)}</span>}
 			</dt>
-			{rows.map(({ architecture, state, tookUs, ratio, touches }) => (
+			{rows.map(({ architecture, state, durationUs, ratio, accessCount }) => (
 				<dd key={architecture} className={`team-${architecture}`}>
 					<span>{labels.row[architecture]}</span>
 					<span className="coupling-bar" style={{ "--ratio": ratio } as CSSProperties} aria-hidden="true" />
-					<strong className="number">{state === "notBegun" ? labels.notBegun : state === "working" ? labels.running : shortTime(tookUs)}</strong>
-					<span className="soft">{state === "wrong" ? labels.wrong : architecture === "many" && state === "right" ? labels.messages(touches) : ""}</span>
+					<strong className="number">{state === "notBegun" ? labels.notStarted : state === "working" ? labels.running : shortTime(durationUs)}</strong>
+					<span className="soft">{state === "wrong" ? labels.wrong : architecture === "many" && state === "right" ? labels.messages(accessCount) : ""}</span>
 				</dd>
 			))}
 		</div>
@@ -97,7 +97,7 @@ function SeparateMemories({ workers }: { readonly workers: number }): ReactEleme
 					<rect className="coupling-memory" x={x - computerWidth * 0.36} y={64} width={computerWidth * 0.72} height={28} rx={5} />
 					{index > 0 && (
 						<g transform={`translate(${x - slotWidth / 2} 50) scale(${Math.min(1, slotWidth / 56)})`}>
-							<MessageIcon form="request" />
+							<MessageIcon kind="request" />
 						</g>
 					)}
 				</g>

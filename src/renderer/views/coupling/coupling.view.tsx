@@ -14,16 +14,16 @@ import { LogBars, type LogGroup, type LogRow } from "../parts/LogBars.tsx";
 import { Section } from "../parts/Section.tsx";
 import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
-import { CouplingOnThisComputer } from "./CouplingOnThisComputer.tsx";
-import { couplingFacts, type WorkCell, workCells, workloads, worlds } from "./model.ts";
+import { CouplingBenchmark } from "./CouplingBenchmark.tsx";
+import { couplingFacts, readWorkloadRuns, type WorkloadRun, workloads, worlds } from "./model.ts";
 
 /** Simulation time has microsecond resolution. */
 const scale = { fromNs: 1e3, toNs: 2e10 };
 
-type Cells = readonly (readonly [world: string, cell: WorkCell])[];
+type Cells = readonly (readonly [world: string, cell: WorkloadRun])[];
 
 function CouplingView({ facts, nameOf }: ViewProps): ReactElement {
-	const cells = worlds.flatMap((world) => workCells(facts, nameOf, world).map((cell) => [world, cell] as const));
+	const cells = worlds.flatMap((world) => readWorkloadRuns(facts, nameOf, world).map((cell) => [world, cell] as const));
 	return (
 		<div className="view">
 			{facts.length === 0 ? (
@@ -31,38 +31,38 @@ function CouplingView({ facts, nameOf }: ViewProps): ReactElement {
 			) : (
 				<>
 					<StatusSummary cells={cells.map(([, cell]) => cell)} />
-					<Section title={labels.inRun}>
-						<LogBars label={labels.inRun} scale={scale} axis={labels.axis} groups={workloads.map((workload) => buildGroup(workload, cells))} />
+					<Section title={labels.simulatedTitle}>
+						<LogBars label={labels.simulatedTitle} scale={scale} axisLabel={labels.axis} groups={workloads.map((workload) => buildGroup(workload, cells))} />
 					</Section>
 				</>
 			)}
-			<CouplingOnThisComputer />
+			<CouplingBenchmark />
 		</div>
 	);
 }
 
-function StatusSummary({ cells }: { readonly cells: readonly WorkCell[] }): ReactElement {
+function StatusSummary({ cells }: { readonly cells: readonly WorkloadRun[] }): ReactElement {
 	const wrongCount = cells.filter(({ state }) => state === "wrong").length;
 	const correctCount = cells.filter(({ state }) => state === "right").length;
 	return (
 		<StatusLine>
 			{wrongCount > 0 && <Badge tone="bad" icon="cross" text={labels.someWrong(wrongCount)} />}
-			{wrongCount === 0 && correctCount > 0 && <Badge tone="good" icon="check" text={labels.allRight(correctCount, cells.length)} />}
+			{wrongCount === 0 && correctCount > 0 && <Badge tone="good" icon="check" text={labels.allCorrect(correctCount, cells.length)} />}
 			{wrongCount + correctCount === 0 && <Badge tone="quiet" icon="wait" text={labels.noneYet} />}
 		</StatusLine>
 	);
 }
 
-const isDone = ({ state }: WorkCell): boolean => state === "right" || state === "wrong";
+const isDone = ({ state }: WorkloadRun): boolean => state === "right" || state === "wrong";
 
 function buildGroup(workload: string, cells: Cells): LogGroup {
-	const workloadCells = cells.filter(([, cell]) => cell.work === workload);
-	const [sharedMemoryUs, messagePassingUs] = workloadCells.map(([, cell]) => (isDone(cell) ? cell.tookUs : 0));
+	const workloadCells = cells.filter(([, cell]) => cell.workload === workload);
+	const [sharedMemoryUs, messagePassingUs] = workloadCells.map(([, cell]) => (isDone(cell) ? cell.durationUs : 0));
 	return {
 		id: workload,
-		head: (
+		heading: (
 			<>
-				{labels.work[workload] ?? workload}
+				{labels.workloadNames[workload] ?? workload}
 				{sharedMemoryUs !== undefined && messagePassingUs !== undefined && sharedMemoryUs > 0 && messagePassingUs > 0 && (
 					<span className="soft">
 						{messagePassingUs >= sharedMemoryUs ? labels.slower(messagePassingUs / sharedMemoryUs) : labels.faster(sharedMemoryUs / messagePassingUs)}
@@ -74,18 +74,18 @@ function buildGroup(workload: string, cells: Cells): LogGroup {
 	};
 }
 
-function buildRow(world: string, cell: WorkCell): LogRow {
+function buildRow(world: string, cell: WorkloadRun): LogRow {
 	return {
 		id: world,
-		name: labels.world[world] ?? world,
-		ns: isDone(cell) ? cell.tookUs * 1_000 : null,
+		name: labels.architectureNames[world] ?? world,
+		durationNs: isDone(cell) ? cell.durationUs * 1_000 : null,
 		tone: cell.state === "wrong" ? "bad" : world === "box" ? "accent" : "good",
 		isHatched: world !== "box",
-		by: cell.index,
+		sourceEvents: cell.eventIndex,
 		note: (
 			<>
-				{cell.state === "right" && <span className="soft">{labels.touches[world]?.(cell.touches)}</span>}
-				<FactLink by={cell.index} className="view-link">
+				{cell.state === "right" && <span className="soft">{labels.accessCounts[world]?.(cell.accessCount)}</span>}
+				<FactLink sourceEvents={cell.eventIndex} className="view-link">
 					<WorkloadBadge cell={cell} />
 				</FactLink>
 			</>
@@ -93,16 +93,16 @@ function buildRow(world: string, cell: WorkCell): LogRow {
 	};
 }
 
-function WorkloadBadge({ cell: { state, got, expected } }: { readonly cell: WorkCell }): ReactElement {
+function WorkloadBadge({ cell: { state, actual, expected } }: { readonly cell: WorkloadRun }): ReactElement {
 	switch (state) {
 		case "notBegun":
-			return <Badge tone="quiet" icon="empty" text={labels.notBegun} />;
+			return <Badge tone="quiet" icon="empty" text={labels.notStarted} />;
 		case "working":
-			return <Badge tone="accent" icon="working" text={labels.working} />;
+			return <Badge tone="accent" icon="working" text={labels.running} />;
 		case "right":
-			return <Badge tone="good" icon="check" text={labels.right} />;
+			return <Badge tone="good" icon="check" text={labels.correct} />;
 		case "wrong":
-			return <Badge tone="bad" icon="cross" text={labels.wrong(got, expected)} />;
+			return <Badge tone="bad" icon="cross" text={labels.wrong(actual, expected)} />;
 	}
 }
 

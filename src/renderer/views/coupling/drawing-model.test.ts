@@ -18,13 +18,13 @@ const result = (world: string, work: string, tookUs: number, got = 400): FactEnt
 test("shows the worker counts and the first workload before any has started", () => {
 	const { workers, workloads } = buildCouplingModel({ plan, facts: [] });
 	expect(workers).toEqual({ box: 4, many: 2 });
-	expect(workloads.map(({ work, rows }) => [work, rows.map(({ state }) => state)])).toEqual([["counter", ["notBegun", "notBegun"]]]);
+	expect(workloads.map(({ workload, rows }) => [workload, rows.map(({ state }) => state)])).toEqual([["counter", ["notBegun", "notBegun"]]]);
 });
 
 test("durations share one scale, which grows only for a longer workload", () => {
 	const facts = [result("box", "counter", 400), result("many", "counter", 60_000), entry(workBegun, "box", "sum")];
 	const { workloads } = buildCouplingModel({ plan, facts });
-	expect(workloads.map(({ work, slowdown }) => [work, slowdown])).toEqual([
+	expect(workloads.map(({ workload, slowdown }) => [workload, slowdown])).toEqual([
 		["counter", 150],
 		["sum", null],
 	]);

@@ -5,20 +5,20 @@ import { useStore } from "../../state/store.ts";
 import { lessonDeadlockStrings as labels } from "../../strings/views/lesson-deadlock.ts";
 import { layoutCluster, type PlacedNode } from "../drawing/cluster-layout.ts";
 import { NodeIcon } from "../drawing/NodeIcon.tsx";
+import { useDrawingSize } from "../drawing/use-drawing-size.ts";
 import { useRunFacts } from "../drawing/use-run-facts.ts";
-import { useUnits } from "../drawing/use-units.ts";
 import type { DrawingProps } from "../view.ts";
-import { deadlockFacts, waitersOf } from "./model.ts";
+import { deadlockFacts, readDeadlockMembers } from "./model.ts";
 import "./deadlock-drawing.css";
 
 export function DeadlockDrawing({ run }: DrawingProps): ReactElement {
 	const containerRef = useRef<HTMLDivElement>(null);
-	const size = useUnits(containerRef);
+	const size = useDrawingSize(containerRef);
 	const { plan } = run;
 	const facts = useRunFacts(run, deadlockFacts);
 	const nodes = useStore(run.store, ({ shown }) => shown?.view.nodes);
 	const members = useMemo(
-		() => waitersOf({ plan, facts, statusOf: (node) => nodes?.[node]?.status ?? "down", nameOf: ({ name }) => plan.names[name] ?? "" }),
+		() => readDeadlockMembers({ plan, facts, statusOf: (node) => nodes?.[node]?.status ?? "down", nameOf: ({ name }) => plan.names[name] ?? "" }),
 		[plan, facts, nodes],
 	);
 	const layout = useMemo(() => (size === null ? null : layoutCluster(plan, size, () => false, false, true)), [plan, size]);
@@ -34,7 +34,7 @@ export function DeadlockDrawing({ run }: DrawingProps): ReactElement {
 					})}
 					{members.map(({ name, waitsFor, isInCycle }, memberIndex) => {
 						const placement = placementOf(memberIndex);
-						const caption = isAtStart ? "" : waitsFor === null ? labels.works : labels.waits(members[waitsFor]?.name ?? "");
+						const caption = isAtStart ? "" : waitsFor === null ? labels.notWaiting : labels.waitsFor(members[waitsFor]?.name ?? "");
 						return placement === undefined ? null : <Member key={name} placement={placement} name={name} caption={caption} isInCycle={isInCycle} />;
 					})}
 				</svg>
@@ -69,13 +69,13 @@ interface MemberProps {
 	readonly isInCycle: boolean;
 }
 
-function Member({ placement: { x, y, radius, shape, label }, name, caption, isInCycle }: MemberProps): ReactElement {
+function Member({ placement: { x, y, radius, shape, labelSide }, name, caption, isInCycle }: MemberProps): ReactElement {
 	const labelAt = {
 		right: { x: x + radius + 18, y: y - 8, anchor: "start" },
 		left: { x: x - radius - 14, y: y - 8, anchor: "end" },
 		below: { x, y: y + radius + 26, anchor: "middle" },
 		above: { x, y: y - radius - 34, anchor: "middle" },
-	}[label] as Point & { readonly anchor: "start" | "end" | "middle" };
+	}[labelSide] as Point & { readonly anchor: "start" | "end" | "middle" };
 	return (
 		<g>
 			<NodeIcon x={x} y={y} radius={radius} shape={shape} nodeRole="member" state="up" />

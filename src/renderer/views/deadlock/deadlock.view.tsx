@@ -12,16 +12,16 @@ import { Grid } from "../parts/Grid.tsx";
 import { Section } from "../parts/Section.tsx";
 import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
-import { type DetectedCycle, deadlockFacts, detectedCycles, findCycles, type Waiter, waitersOf } from "./model.ts";
+import { type DeadlockMember, type DetectedCycle, deadlockFacts, findCycles, readDeadlockMembers, readDetectedCycles } from "./model.ts";
 
 const detectionsMax = 4;
 /** With more nodes, names would overlap. */
 const graphNodesMax = 16;
 
 function DeadlockView(props: ViewProps): ReactElement {
-	const members = waitersOf(props);
-	const detections = detectedCycles(props);
-	if (members.every(({ indexes }) => indexes.length === 0)) return <EmptyView />;
+	const members = readDeadlockMembers(props);
+	const detections = readDetectedCycles(props);
+	if (members.every(({ eventIndexes }) => eventIndexes.length === 0)) return <EmptyView />;
 	const cycles = findCycles(members.map(({ waitsFor }) => waitsFor));
 	const nameOf = (memberIndex: number): string => members[memberIndex]?.name ?? "";
 	return (
@@ -31,18 +31,18 @@ function DeadlockView(props: ViewProps): ReactElement {
 				{cycles.map((cycle) => (
 					<Badge key={cycle[0]} tone="bad" icon="lock" text={labels.cycle(cycle.map(nameOf))} />
 				))}
-				<span className="soft">{labels.waiting(members.filter(({ wants }) => wants !== null).length)}</span>
+				<span className="soft">{labels.waitingCount(members.filter(({ requestedResource }) => requestedResource !== null).length)}</span>
 			</StatusLine>
 			{members.length <= graphNodesMax && (
 				<Section title={labels.graph}>
-					<Graph waiters={members} />
+					<Graph members={members} />
 				</Section>
 			)}
-			<Section title={labels.members}>
-				<Members waiters={members} atUs={props.atUs} />
+			<Section title={labels.locksTitle}>
+				<Members members={members} atUs={props.atUs} />
 			</Section>
-			<Section title={labels.found} aside={<span className="soft">{labels.foundCount(detections.count)}</span>}>
-				{detections.cycles.length === 0 ? <p className="soft">{labels.nothingFound}</p> : <Detections cycles={detections.cycles.slice(0, detectionsMax)} />}
+			<Section title={labels.detectionsTitle} aside={<span className="soft">{labels.detectionCount(detections.count)}</span>}>
+				{detections.cycles.length === 0 ? <p className="soft">{labels.noDetections}</p> : <Detections cycles={detections.cycles.slice(0, detectionsMax)} />}
 			</Section>
 		</div>
 	);
@@ -62,20 +62,20 @@ function nodePosition(memberIndex: number, count: number): Point {
 	return { x: centre.x + radius.x * Math.cos(angle), y: centre.y + radius.y * Math.sin(angle) };
 }
 
-function Graph({ waiters }: { readonly waiters: readonly Waiter[] }): ReactElement {
-	const positions = waiters.map((_, memberIndex) => nodePosition(memberIndex, waiters.length));
-	const edges = waiters.flatMap(({ name, waitsFor, isInCycle }, memberIndex) => (waitsFor === null ? [] : [{ name, memberIndex, waitsFor, isInCycle }]));
-	const text = labels.graphText(edges.map(({ name, waitsFor }) => labels.edge(name, waiters[waitsFor]?.name ?? "")));
+function Graph({ members }: { readonly members: readonly DeadlockMember[] }): ReactElement {
+	const positions = members.map((_, memberIndex) => nodePosition(memberIndex, members.length));
+	const edges = members.flatMap(({ name, waitsFor, isInCycle }, memberIndex) => (waitsFor === null ? [] : [{ name, memberIndex, waitsFor, isInCycle }]));
+	const text = labels.graphText(edges.map(({ name, waitsFor }) => labels.edge(name, members[waitsFor]?.name ?? "")));
 	return (
 		// biome-ignore lint/a11y/useSemanticElements: fieldset is not available in SVG
 		<svg className="deadlock-graph" viewBox="0 0 440 216" role="group" aria-label={text}>
 			{edges.map(({ memberIndex, waitsFor, isInCycle }) => (
 				<Arrow key={memberIndex} from={positions[memberIndex] ?? centre} to={positions[waitsFor] ?? centre} isInCycle={isInCycle} />
 			))}
-			{waiters.map(({ node, name, isInCycle, isAlive, indexes }, memberIndex) => (
+			{members.map(({ node, name, isInCycle, isAlive, eventIndexes }, memberIndex) => (
 				<SvgFactLink
 					key={node}
-					by={indexes}
+					sourceEvents={eventIndexes}
 					label={name}
 					className={`deadlock-node ${isInCycle ? "is-ring" : ""} ${isAlive ? "" : "is-out"}`}
 					markerAt={{ x: -box.widthPx / 2, y: 5 - box.heightPx / 2 }}
@@ -115,63 +115,69 @@ function Arrow({ from, to, isInCycle }: { readonly from: Point; readonly to: Poi
 function Detections({ cycles }: { readonly cycles: readonly DetectedCycle[] }): ReactElement {
 	return (
 		<Grid
-			label={labels.found}
-			head={labels.by}
+			label={labels.detectionsTitle}
+			rowHeaderTitle={labels.detectedBy}
 			columns={[
-				{ id: "at", title: labels.foundColumns.at, isNumber: true },
-				{ id: "length", title: labels.foundColumns.length, isNumber: true },
-				{ id: "probes", title: labels.foundColumns.probes, isNumber: true },
-				{ id: "expected", title: labels.foundColumns.expected, isNumber: true },
+				{ id: "at", title: labels.detectionColumns.at, isNumber: true },
+				{ id: "length", title: labels.detectionColumns.length, isNumber: true },
+				{ id: "probes", title: labels.detectionColumns.probes, isNumber: true },
+				{ id: "expected", title: labels.detectionColumns.expected, isNumber: true },
 			]}
-			rows={cycles.map(({ by, length, probes, expected, atUs, index }) => ({
-				id: by,
-				title: by,
+			rows={cycles.map(({ detectedBy, length, probeCount, expectedProbes, atUs, eventIndex }) => ({
+				id: detectedBy,
+				title: detectedBy,
 				cells: {
 					at: shortDuration(atUs),
 					length: length === 0 ? labels.timeoutOnly : length,
-					probes: length === 0 ? "" : probes,
-					expected: length === 0 ? "" : expected,
+					probes: length === 0 ? "" : probeCount,
+					expected: length === 0 ? "" : expectedProbes,
 				},
-				by: index,
+				sourceEvents: eventIndex,
 			}))}
 		/>
 	);
 }
 
-function Members({ waiters, atUs }: { readonly waiters: readonly Waiter[]; readonly atUs: number }): ReactElement {
-	const nameOf = (memberIndex: number | null): string => (memberIndex === null ? "" : (waiters[memberIndex]?.name ?? ""));
+function Members({ members, atUs }: { readonly members: readonly DeadlockMember[]; readonly atUs: number }): ReactElement {
+	const nameOf = (memberIndex: number | null): string => (memberIndex === null ? "" : (members[memberIndex]?.name ?? ""));
 	return (
 		<Grid
-			label={labels.members}
-			head={labels.node}
+			label={labels.locksTitle}
+			rowHeaderTitle={labels.node}
 			columns={[
-				{ id: "holds", title: labels.columns.holds },
-				{ id: "wants", title: labels.columns.wants },
-				{ id: "held", title: labels.columns.held },
+				{ id: "holds", title: labels.columns.heldLocks },
+				{ id: "wants", title: labels.columns.requestedLock },
+				{ id: "held", title: labels.columns.holder },
 				{ id: "state", title: labels.columns.state },
 			]}
-			rows={waiters.map((member) => ({
+			rows={members.map((member) => ({
 				id: member.name,
 				title: member.name,
 				cells: {
-					holds: member.holds.map(nameOf).join(", "),
-					wants: nameOf(member.wants),
-					held: member.wants === null ? "" : member.waitsFor === null ? labels.free : nameOf(member.waitsFor),
-					state: <StateBadge waiter={member} waited={member.wants === null ? "" : shortDuration(Math.max(0, atUs - member.sinceUs))} />,
+					holds: member.heldResources.map(nameOf).join(", "),
+					wants: nameOf(member.requestedResource),
+					held: member.requestedResource === null ? "" : member.waitsFor === null ? labels.grantInFlight : nameOf(member.waitsFor),
+					state: <StateBadge member={member} waitText={member.requestedResource === null ? "" : shortDuration(Math.max(0, atUs - member.sinceUs))} />,
 				},
-				...(member.isInCycle ? { look: "bad" as const } : member.isAlive ? {} : { look: "dim" as const }),
-				by: member.indexes,
+				...(member.isInCycle ? { variant: "bad" as const } : member.isAlive ? {} : { variant: "dim" as const }),
+				sourceEvents: member.eventIndexes,
 			}))}
 		/>
 	);
 }
 
 /** @param waitText preformatted, so that the row re-renders only when the text changes */
-function StateBadge({ waiter: { status, wants, isInCycle }, waited }: { readonly waiter: Waiter; readonly waited: string }): ReactElement {
+function StateBadge({
+	member: { status, requestedResource, isInCycle },
+	waitText,
+}: {
+	readonly member: DeadlockMember;
+	readonly waitText: string;
+}): ReactElement {
 	if (status !== "up") return <StatusBadge status={status} />;
-	if (isInCycle) return <Badge tone="bad" icon="lock" text={labels.stuck(waited)} />;
-	if (wants !== null) return <Badge tone="warning" icon="wait" text={labels.waits(waited)} />;
-	return <Badge tone="good" icon="check" text={labels.runs} />;
+	if (isInCycle) return <Badge tone="bad" icon="lock" text={labels.deadlockedFor(waitText)} />;
+	if (requestedResource !== null) return <Badge tone="warning" icon="wait" text={labels.waitingFor(waitText)} />;
+	return <Badge tone="good" icon="check" text={labels.running} />;
 }
 
 export const view: ServiceView = {

@@ -1,7 +1,7 @@
 /** View model for deadlock: resource holders, the wait-for graph and its cycles. Each member owns one resource. Pure. */
 import { deadlockFound, resourceHeld, resourceWanted } from "../../../os/deadlock/fact-names.ts";
-import { entriesOf, latestByNode, type Member, membersOf } from "../parts/members.ts";
-import { numberIn } from "../parts/values.ts";
+import { latestByNode, listMembers, type Member, selectFacts } from "../parts/members.ts";
+import { readNumber } from "../parts/values.ts";
 import type { ViewProps } from "../view.ts";
 
 export const deadlockFacts = [resourceHeld, resourceWanted, deadlockFound];
@@ -9,42 +9,42 @@ export const deadlockFacts = [resourceHeld, resourceWanted, deadlockFound];
 type ModelInput = Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf">;
 
 /** A node in the wait-for graph, whether or not it is waiting. */
-export interface Waiter extends Member {
+export interface DeadlockMember extends Member {
 	/** Held resources, identified by their owner's member index. */
-	readonly holds: readonly number[];
+	readonly heldResources: readonly number[];
 	/** Requested resource; null if none. */
-	readonly wants: number | null;
+	readonly requestedResource: number | null;
 	/** Member index of that resource's holder; null while the grant is in flight. */
 	readonly waitsFor: number | null;
 	readonly isInCycle: boolean;
 	/** Simulation time of the request. */
 	readonly sinceUs: number;
 	/** Indexes of the events that published its request and the holder of its own resource. */
-	readonly indexes: readonly number[];
+	readonly eventIndexes: readonly number[];
 }
 
 /** In member order: members identify each other by this index. */
-export function waitersOf(props: ModelInput): readonly Waiter[] {
-	const members = membersOf(props, "deadlock");
-	const holderFacts = latestByNode(entriesOf(props, resourceHeld));
-	const requestFacts = latestByNode(entriesOf(props, resourceWanted));
+export function readDeadlockMembers(props: ModelInput): readonly DeadlockMember[] {
+	const members = listMembers(props, "deadlock");
+	const holderFacts = latestByNode(selectFacts(props, resourceHeld));
+	const requestFacts = latestByNode(selectFacts(props, resourceWanted));
 	const indexOrNull = (memberIndex: number): number | null => (members[memberIndex] === undefined ? null : memberIndex);
-	const holders = members.map(({ node }) => indexOrNull(numberIn(holderFacts.get(node)?.value, "holder", -1)));
+	const holders = members.map(({ node }) => indexOrNull(readNumber(holderFacts.get(node)?.value, "holder", -1)));
 	const edges = members.map(({ node }, memberIndex) => {
-		const requested = indexOrNull(numberIn(requestFacts.get(node)?.value, "resource", -1));
+		const requested = indexOrNull(readNumber(requestFacts.get(node)?.value, "resource", -1));
 		const holder = requested === null ? null : (holders[requested] ?? null);
 		return { requested, waitsFor: holder === memberIndex ? null : holder };
 	});
 	const inCycle = new Set(findCycles(edges.map(({ waitsFor }) => waitsFor)).flat());
 	return members.map(
-		(member, memberIndex): Waiter => ({
+		(member, memberIndex): DeadlockMember => ({
 			...member,
-			holds: holders.flatMap((holder, resource) => (holder === memberIndex ? [resource] : [])),
-			wants: edges[memberIndex]?.requested ?? null,
+			heldResources: holders.flatMap((holder, resource) => (holder === memberIndex ? [resource] : [])),
+			requestedResource: edges[memberIndex]?.requested ?? null,
 			waitsFor: edges[memberIndex]?.waitsFor ?? null,
 			isInCycle: inCycle.has(memberIndex),
 			sinceUs: requestFacts.get(member.node)?.atUs ?? 0,
-			indexes: [requestFacts.get(member.node), holderFacts.get(member.node)].flatMap((entry) => entry?.index ?? []),
+			eventIndexes: [requestFacts.get(member.node), holderFacts.get(member.node)].flatMap((entry) => entry?.index ?? []),
 		}),
 	);
 }
@@ -71,29 +71,29 @@ export function findCycles(waitsFor: readonly (number | null)[]): readonly (read
 }
 
 export interface DetectedCycle {
-	readonly by: string;
+	readonly detectedBy: string;
 	/** Cycle length; 0 if the deadlock was only suspected after a timeout. */
 	readonly length: number;
 	/** Probe messages sent to detect the cycle. */
-	readonly probes: number;
+	readonly probeCount: number;
 	/** The probe count that theory predicts. */
-	readonly expected: number;
+	readonly expectedProbes: number;
 	readonly atUs: number;
-	readonly index: number;
+	readonly eventIndex: number;
 }
 
 /** Each member's last detection, latest first, and the total number of detections. */
-export function detectedCycles(props: ModelInput): { readonly cycles: readonly DetectedCycle[]; readonly count: number } {
-	const entries = entriesOf(props, deadlockFound);
+export function readDetectedCycles(props: ModelInput): { readonly cycles: readonly DetectedCycle[]; readonly count: number } {
+	const entries = selectFacts(props, deadlockFound);
 	const cycles = entries.map(
-		({ node, value, atUs, index }): DetectedCycle => ({
-			by: props.plan.nodes[node]?.name ?? "",
-			length: numberIn(value, "length"),
-			probes: numberIn(value, "hops"),
-			expected: numberIn(value, "expected"),
+		({ node, value, atUs, index: eventIndex }): DetectedCycle => ({
+			detectedBy: props.plan.nodes[node]?.name ?? "",
+			length: readNumber(value, "length"),
+			probeCount: readNumber(value, "hops"),
+			expectedProbes: readNumber(value, "expected"),
 			atUs,
-			index,
+			eventIndex,
 		}),
 	);
-	return { cycles: cycles.toReversed(), count: entries.reduce((sum, { value }) => sum + numberIn(value, "count"), 0) };
+	return { cycles: cycles.toReversed(), count: entries.reduce((sum, { value }) => sum + readNumber(value, "count"), 0) };
 }

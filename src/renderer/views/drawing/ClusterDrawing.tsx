@@ -10,7 +10,7 @@ import { polylinePath } from "../../../shared/drawing/svg.ts";
 import { groupDashes, groupLetter, groupOutlines } from "../../../shared/drawing/topology/partition-shapes.ts";
 import { planIndexOf } from "../../../shared/plan-index.ts";
 import { formatThousands } from "../../../shared/units.ts";
-import { sansFont, widthOf } from "../../drawing/canvas.ts";
+import { measureTextWidth, sansFont } from "../../drawing/canvas.ts";
 import type { RunController } from "../../state/run-controller.ts";
 import { isPlaying, type Selection } from "../../state/run-state.ts";
 import { useStore } from "../../state/store.ts";
@@ -22,8 +22,8 @@ import { NodeIcon } from "./NodeIcon.tsx";
 import { ServersDrawing } from "./ServersDrawing.tsx";
 import { hasManyServers } from "./server-loads.ts";
 import type { LinkTraffic } from "./traffic.ts";
+import { useDrawingSize } from "./use-drawing-size.ts";
 import { useTraffic } from "./use-traffic.ts";
-import { useUnits } from "./use-units.ts";
 
 const labels = strings.lesson.drawing;
 const nameFont = `700 20px ${sansFont}`;
@@ -31,7 +31,7 @@ const captionFont = `700 17px ${sansFont}`;
 const labelWidths = { state: 66, bar: 160, rate: 130 };
 /** Load bars appear once any node reaches this utilisation. */
 const busyRatio = 0.1;
-const noCaptions: Captions = { lines: new Map() };
+const noCaptions: Captions = { byNode: new Map() };
 
 interface ClusterDrawingProps extends DrawingProps {
 	/** Text to show under the node names. */
@@ -42,9 +42,9 @@ export function ClusterDrawing(props: ClusterDrawingProps): ReactElement {
 	return hasManyServers(props.run.plan) ? <ServersDrawing run={props.run} /> : <NodesAndLinks {...props} />;
 }
 
-function NodesAndLinks({ run, highlight, hide, isActive, captions = noCaptions }: ClusterDrawingProps): ReactElement {
+function NodesAndLinks({ run, highlight, hide, isInteractive, captions = noCaptions }: ClusterDrawingProps): ReactElement {
 	const containerRef = useRef<HTMLDivElement>(null);
-	const size = useUnits(containerRef);
+	const size = useDrawingSize(containerRef);
 	const { plan } = run;
 	const displayed = useStore(run.store, (state) => state.shown);
 	const nodeRoles = useStore(run.store, (state) => state.nodeRoles);
@@ -62,10 +62,10 @@ function NodesAndLinks({ run, highlight, hide, isActive, captions = noCaptions }
 	const highlighted = useMemo(() => new Set(highlight.flatMap((pattern) => planIndexOf(plan).nodesMatching(pattern))), [plan, highlight]);
 	const names = planIndexOf(plan).vertexNames;
 	/** Label width, including the state, load bar, caption or rate. */
-	const labelWidth = ({ vertex, label }: PlacedNode): number => {
-		const nameWidth = widthOf(names[vertex] ?? "", nameFont);
-		const captionWidth = widthOf(captions.lines.get(vertex)?.text ?? "", captionFont);
-		return label === "right" || label === "left"
+	const labelWidth = ({ vertex, labelSide }: PlacedNode): number => {
+		const nameWidth = measureTextWidth(names[vertex] ?? "", nameFont);
+		const captionWidth = measureTextWidth(captions.byNode.get(vertex)?.text ?? "", captionFont);
+		return labelSide === "right" || labelSide === "left"
 			? Math.max(nameWidth + labelWidths.state, captionWidth, hasLoadBars ? labelWidths.bar : 0)
 			: Math.max(nameWidth, captionWidth, labelWidths.rate);
 	};
@@ -81,32 +81,32 @@ function NodesAndLinks({ run, highlight, hide, isActive, captions = noCaptions }
 	const getNodeState = (node: number): NodeState => {
 		const nodeView = displayed?.view.nodes[node];
 		if (nodeView === undefined || isAtStart) return "up";
-		return nodeStateOf(nodeView, { isLeader: (captions.leaders ?? nodeRoles.leaders).has(node), isSuspected: nodeRoles.suspectedBy.has(node) });
+		return nodeStateOf(nodeView, { isLeader: (captions.leaders ?? nodeRoles.leaders).has(node), isSuspected: nodeRoles.suspicionCounts.has(node) });
 	};
 	return (
 		<div ref={containerRef} className="lesson-figure">
 			{size !== null && layout !== null && (
 				// biome-ignore lint/a11y/useSemanticElements: SVG has no semantic group element
 				<svg viewBox={`0 0 ${size.width} ${size.height}`} className="lesson-drawing" role="group" aria-label={labels.label}>
-					{partition !== null && <Partition parts={partition} nodes={layout.nodes} labelWidth={labelWidth} />}
+					{partition !== null && <Partition groups={partition} nodes={layout.nodes} labelWidth={labelWidth} />}
 					{layout.links.map((placement) => {
 						const { a, b } = plan.links[placement.link] as (typeof plan.links)[number];
 						return (
 							<LinkLine
 								key={placement.link}
 								placement={placement}
-								ends={[names[a] ?? "", names[b] ?? ""]}
+								endNames={[names[a] ?? "", names[b] ?? ""]}
 								run={run}
 								isHighlighted={isLinkHighlighted(a, b)}
 								isSelected={selection?.kind === "link" && selection.link === placement.link}
-								isActive={isActive}
+								isInteractive={isInteractive}
 							/>
 						);
 					})}
 					{faultyLinks.length <= labelledLinksMax &&
 						faultyLinks.map(({ placement, stateText }) => <LinkLabel key={placement.link} placement={placement} stateText={stateText} />)}
 					{(layout.links.length <= animatedLinksMax ? layout.links : []).map((placement) => (
-						<LinkMessages key={placement.link} placement={placement} nodes={layout.nodes} plan={run.plan} traffic={traffic} isMoving={isAnimated} />
+						<LinkMessages key={placement.link} placement={placement} nodes={layout.nodes} plan={run.plan} traffic={traffic} isAnimated={isAnimated} />
 					))}
 					{layout.nodes.map((placement) => (
 						<ClusterNode
@@ -114,11 +114,11 @@ function NodesAndLinks({ run, highlight, hide, isActive, captions = noCaptions }
 							placement={placement}
 							run={run}
 							state={getNodeState(placement.vertex)}
-							hasBar={hasLoadBars && !isAtStart}
+							hasLoadBar={hasLoadBars && !isAtStart}
 							isHighlighted={highlighted.has(placement.vertex)}
 							isSelected={selection?.kind === "node" && selection.node === placement.vertex}
-							isActive={isActive}
-							caption={captions.lines.get(placement.vertex)}
+							isInteractive={isInteractive}
+							caption={captions.byNode.get(placement.vertex)}
 							isDimmed={captions.dimmed?.has(placement.vertex) ?? false}
 						/>
 					))}
@@ -129,13 +129,13 @@ function NodesAndLinks({ run, highlight, hide, isActive, captions = noCaptions }
 }
 
 interface PartitionProps {
-	readonly parts: readonly (readonly number[])[];
+	readonly groups: readonly (readonly number[])[];
 	readonly nodes: readonly PlacedNode[];
 	labelWidth(placement: PlacedNode): number;
 }
 
 /** An outline and a letter for each group of a partition. */
-function Partition({ parts, nodes, labelWidth }: PartitionProps): ReactElement {
+function Partition({ groups, nodes, labelWidth }: PartitionProps): ReactElement {
 	const [byVertex, labelBoxes]: [PlacedNode[], { readonly box: Box }[]] = [[], []];
 	for (const placement of nodes) {
 		byVertex[placement.vertex] = placement;
@@ -143,7 +143,7 @@ function Partition({ parts, nodes, labelWidth }: PartitionProps): ReactElement {
 	}
 	return (
 		<>
-			{groupOutlines(parts, byVertex, labelBoxes).map(({ groupIndex, corners, letterPosition }) => (
+			{groupOutlines(groups, byVertex, labelBoxes).map(({ groupIndex, corners, letterPosition }) => (
 				<g key={`${groupIndex} ${letterPosition.x} ${letterPosition.y}`} className="part">
 					<path className="part-boundary" d={polylinePath(corners, true)} strokeDasharray={groupDashes(groupIndex).join(" ")} />
 					<circle cx={letterPosition.x} cy={letterPosition.y} r={14} />
@@ -175,32 +175,32 @@ function selectableProps(run: RunController, selection: Selection, isSelected: b
 
 interface LinkLineProps {
 	readonly placement: PlacedLink;
-	readonly ends: readonly [string, string];
+	readonly endNames: readonly [string, string];
 	readonly run: RunController;
 	readonly isHighlighted: boolean;
 	readonly isSelected: boolean;
-	readonly isActive: boolean;
+	readonly isInteractive: boolean;
 }
 
 const linkStateLabels: { readonly [state in LinkState]?: string } = { cut: labels.cut, clogged: labels.held, oneWay: labels.oneWay };
 /** With more faulty links the labels would overlap, so only the crosses are drawn. */
 const labelledLinksMax = 3;
 
-function LinkLine({ placement: { link, from, to }, ends, run, isHighlighted, isSelected, isActive }: LinkLineProps): ReactElement {
+function LinkLine({ placement: { link, from, to }, endNames, run, isHighlighted, isSelected, isInteractive }: LinkLineProps): ReactElement {
 	const state = useStore(run.store, ({ shown }) => {
 		const linkView = shown?.view.links[link];
 		return linkView === undefined ? "up" : linkStateOf(linkView);
 	});
 	const linePath = `M${from.x} ${from.y}L${to.x} ${to.y}`;
 	const middle = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 };
-	const ariaLabel = labels.link(...ends, strings.linkStates[state]);
+	const ariaLabel = labels.link(...endNames, strings.linkStates[state]);
 	return (
-		<g className="spot" {...(isActive ? {} : { role: "img", "aria-label": ariaLabel })}>
+		<g className="spot" {...(isInteractive ? {} : { role: "img", "aria-label": ariaLabel })}>
 			{isHighlighted && <path className="link-halo" d={linePath} />}
 			<path className={`link is-${state}`} d={linePath} />
 			{isSelected && <path className="link-chosen" d={linePath} />}
 			{linkStateLabels[state] !== undefined && <path className="link-cross" d={`M${middle.x - 11} ${middle.y - 11}l22 22m0 -22l-22 22`} />}
-			{isActive && <path className="link-hit" d={linePath} {...selectableProps(run, { kind: "link", link }, isSelected, ariaLabel)} />}
+			{isInteractive && <path className="link-hit" d={linePath} {...selectableProps(run, { kind: "link", link }, isSelected, ariaLabel)} />}
 		</g>
 	);
 }
@@ -221,7 +221,7 @@ interface LinkMessagesProps {
 	readonly nodes: readonly PlacedNode[];
 	readonly plan: RunController["plan"];
 	readonly traffic: readonly LinkTraffic[];
-	readonly isMoving: boolean;
+	readonly isAnimated: boolean;
 }
 
 /** Above this message count, a link shows several icons per direction and kind. */
@@ -234,7 +234,7 @@ const animatedLinksMax = 20;
 const crossingSeconds = 1.8;
 
 /** Message icons on one link. Requests and replies are staggered so that they do not overlap. */
-function LinkMessages({ placement, nodes, plan, traffic, isMoving }: LinkMessagesProps): ReactElement {
+function LinkMessages({ placement, nodes, plan, traffic, isAnimated }: LinkMessagesProps): ReactElement {
 	const { a, b } = plan.links[placement.link] as (typeof plan.links)[number];
 	const radiusOf = (vertex: number): number => nodes.find((node) => node.vertex === vertex)?.radius ?? 0;
 	const length = Math.hypot(placement.to.x - placement.from.x, placement.to.y - placement.from.y) || 1;
@@ -243,32 +243,32 @@ function LinkMessages({ placement, nodes, plan, traffic, isMoving }: LinkMessage
 	const pointAt = (ratio: number): Point => pointAlong([placement.from, placement.to], startRatio + ratio * (endRatio - startRatio));
 	const icons = traffic
 		.filter(({ link }) => link === placement.link)
-		.flatMap(({ form, backward, count }) => {
+		.flatMap(({ kind, isBackward, count }) => {
 			const iconCount = count > heavyTrafficCount ? Math.min(3, Math.max(1, Math.floor((length * (endRatio - startRatio)) / iconSpacing))) : 1;
-			const stagger = form === "request" ? 0.3 : form === "answer" ? 0.72 : 0.86;
-			const [from, to] = backward ? [pointAt(1), pointAt(0)] : [pointAt(0), pointAt(1)];
+			const stagger = kind === "request" ? 0.3 : kind === "answer" ? 0.72 : 0.86;
+			const [from, to] = isBackward ? [pointAt(1), pointAt(0)] : [pointAt(0), pointAt(1)];
 			return Array.from({ length: iconCount }, (_, index) => {
 				const ratio = (index + stagger) / iconCount;
 				return {
-					key: `${form} ${backward} ${index}`,
-					form,
+					key: `${kind} ${isBackward} ${index}`,
+					form: kind,
 					ratio,
 					path: `M${from.x} ${from.y}L${to.x} ${to.y}`,
-					staticPosition: pointAt(form === "answer" || !backward ? ratio : 1 - ratio),
+					staticPosition: pointAt(kind === "answer" || !isBackward ? ratio : 1 - ratio),
 				};
 			});
 		});
 	return (
 		<>
 			{icons.map(({ key, form, ratio, path, staticPosition }) =>
-				isMoving && form !== "lost" ? (
+				isAnimated && form !== "lost" ? (
 					<g key={key}>
 						<animateMotion dur={`${crossingSeconds}s`} begin={`${-crossingSeconds * ratio}s`} repeatCount="indefinite" path={path} />
-						<MessageIcon form={form} />
+						<MessageIcon kind={form} />
 					</g>
 				) : (
 					<g key={`${key} still`} transform={`translate(${staticPosition.x} ${staticPosition.y})`}>
-						<MessageIcon form={form} />
+						<MessageIcon kind={form} />
 					</g>
 				),
 			)}
@@ -276,9 +276,9 @@ function LinkMessages({ placement, nodes, plan, traffic, isMoving }: LinkMessage
 	);
 }
 
-export function MessageIcon({ form }: { readonly form: LinkTraffic["form"] }): ReactElement {
-	if (form === "answer") return <circle className="sign-answer" r={6.5} />;
-	if (form === "lost") return <path className="sign-lost" d="M-7 -7l14 14m0 -14l-14 14" />;
+export function MessageIcon({ kind }: { readonly kind: LinkTraffic["kind"] }): ReactElement {
+	if (kind === "answer") return <circle className="sign-answer" r={6.5} />;
+	if (kind === "lost") return <path className="sign-lost" d="M-7 -7l14 14m0 -14l-14 14" />;
 	return (
 		<>
 			<rect className="sign-request" x={-10} y={-7} width={20} height={14} rx={2} />
@@ -291,21 +291,21 @@ interface ClusterNodeProps {
 	readonly placement: PlacedNode;
 	readonly run: RunController;
 	readonly state: NodeState;
-	readonly hasBar: boolean;
+	readonly hasLoadBar: boolean;
 	readonly isHighlighted: boolean;
 	readonly isSelected: boolean;
-	readonly isActive: boolean;
+	readonly isInteractive: boolean;
 	readonly caption: Caption | undefined;
 	readonly isDimmed: boolean;
 }
 
-function ClusterNode({ placement, run, state, hasBar, isHighlighted, isSelected, isActive, caption, isDimmed }: ClusterNodeProps): ReactElement {
-	const { vertex, x, y, radius, shape, label } = placement;
+function ClusterNode({ placement, run, state, hasLoadBar, isHighlighted, isSelected, isInteractive, caption, isDimmed }: ClusterNodeProps): ReactElement {
+	const { vertex, x, y, radius, shape, labelSide } = placement;
 	const node = run.plan.nodes[vertex];
 	const name = node?.name ?? run.plan.switches[vertex - run.plan.nodes.length]?.name ?? "";
 	const nodeView = useStore(run.store, ({ shown }) => shown?.view.nodes[vertex]);
-	const isServer = shape !== "circle" && shape !== "diamond" && label === "right";
-	const loadRatio = isServer && hasBar && state !== "down" && nodeView !== undefined ? nodeView.utilisationRatio : null;
+	const isServer = shape !== "circle" && shape !== "diamond" && labelSide === "right";
+	const loadRatio = isServer && hasLoadBar && state !== "down" && nodeView !== undefined ? nodeView.utilisationRatio : null;
 	const stateText = state === "up" || state === "leader" ? "" : strings.nodeStates[state];
 	const rateText =
 		shape === "circle" && nodeView !== undefined && nodeView.messagesOutPerSecond >= 10 ? labels.perSecond(formatThousands(nodeView.messagesOutPerSecond)) : "";
@@ -320,17 +320,17 @@ function ClusterNode({ placement, run, state, hasBar, isHighlighted, isSelected,
 		left: { x: x - radius - 14, y: y + (hasCaption ? -8 : 7), anchor: "end" },
 		below: { x, y: y + halfExtent + 26, anchor: "middle" },
 		above: { x, y: y - halfExtent - (stateText === "" && rateText === "" && !hasCaption ? 14 : 34), anchor: "middle" },
-	}[label] as Point & { readonly anchor: "start" | "end" | "middle" };
-	const isLabelBeside = label === "right" || label === "left";
+	}[labelSide] as Point & { readonly anchor: "start" | "end" | "middle" };
+	const isLabelBeside = labelSide === "right" || labelSide === "left";
 	const extraHitWidth = isLabelBeside ? labelHitWidth : 0;
 	const hitArea = {
-		x: x - halfExtent - 8 - (label === "left" ? extraHitWidth : 0),
-		y: y - halfExtent - 8 - (label === "above" ? labelHitHeight : 0),
+		x: x - halfExtent - 8 - (labelSide === "left" ? extraHitWidth : 0),
+		y: y - halfExtent - 8 - (labelSide === "above" ? labelHitHeight : 0),
 		width: 2 * halfExtent + 16 + extraHitWidth,
 		height: 2 * halfExtent + 16 + (isLabelBeside ? 0 : labelHitHeight),
 	};
 	return (
-		<g className="spot" {...(isActive ? {} : { role: "img", "aria-label": ariaLabel })}>
+		<g className="spot" {...(isInteractive ? {} : { role: "img", "aria-label": ariaLabel })}>
 			{(isHighlighted || isSelected) && (
 				<rect
 					className={isSelected ? "ring" : "halo"}
@@ -366,7 +366,7 @@ function ClusterNode({ placement, run, state, hasBar, isHighlighted, isSelected,
 			{loadRatio !== null && (
 				<LoadBar x={isSmall ? labelPosition.x + 72 : labelPosition.x} y={isSmall ? y - 7 : y + 9} width={isSmall ? 64 : 96} ratio={loadRatio} text={loadText} />
 			)}
-			{isActive && <rect className="spot-hit" {...hitArea} {...selectableProps(run, { kind: "node", node: vertex }, isSelected, ariaLabel)} />}
+			{isInteractive && <rect className="spot-hit" {...hitArea} {...selectableProps(run, { kind: "node", node: vertex }, isSelected, ariaLabel)} />}
 		</g>
 	);
 }

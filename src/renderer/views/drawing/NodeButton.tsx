@@ -11,10 +11,10 @@ interface NodeButtonProps {
 	readonly model: NodeModel;
 	readonly run: RunController;
 	readonly nodeRole?: string;
-	readonly isActive: boolean;
+	readonly isInteractive: boolean;
 }
 
-export function NodeButton({ model: { node, name, status }, run, nodeRole = "server", isActive }: NodeButtonProps): ReactElement {
+export function NodeButton({ model: { node, name, status }, run, nodeRole = "server", isInteractive }: NodeButtonProps): ReactElement {
 	const isSelected = useStore(run.store, ({ selection }) => selection?.kind === "node" && selection.node === node);
 	const content = (
 		<>
@@ -27,7 +27,7 @@ export function NodeButton({ model: { node, name, status }, run, nodeRole = "ser
 			</span>
 		</>
 	);
-	if (!isActive) return <p className="node-button">{content}</p>;
+	if (!isInteractive) return <p className="node-button">{content}</p>;
 	return (
 		<button type="button" className="node-button" aria-pressed={isSelected} onClick={() => void run.select({ kind: "node", node })}>
 			{content}

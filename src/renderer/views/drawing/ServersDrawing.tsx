@@ -4,15 +4,15 @@ import type { RunController } from "../../state/run-controller.ts";
 import { useStore } from "../../state/store.ts";
 import { lessonServersStrings as labels } from "../../strings/views/lesson-servers.ts";
 import { ServerGrid } from "../parts/ServerGrid.tsx";
-import { loadsOf } from "./server-loads.ts";
+import { computeServerLoads } from "./server-loads.ts";
 
 export function ServersDrawing({ run }: { readonly run: RunController }): ReactElement {
 	const nodes = useStore(run.store, ({ shown }) => shown?.view.nodes);
-	const { cells, up, loadPercent } = useMemo(() => loadsOf(run.plan, nodes ?? []), [run, nodes]);
+	const { cells, upCount, loadPercent } = useMemo(() => computeServerLoads(run.plan, nodes ?? []), [run, nodes]);
 	return (
 		<section className="view" aria-label={labels.title}>
 			<p className="lead" role="status">
-				<strong>{labels.working(up, cells.length)}</strong>, {labels.load(loadPercent)}
+				<strong>{labels.runningCount(upCount, cells.length)}</strong>, {labels.meanLoad(loadPercent)}
 			</p>
 			<ServerGrid label={labels.title} cells={cells} />
 		</section>

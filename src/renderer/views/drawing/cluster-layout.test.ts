@@ -17,13 +17,13 @@ test.each([[{ width: 880, height: 500 }], [{ width: 690, height: 520 }], [{ widt
 	(size) => {
 		const { nodes, links } = layoutCluster(plan, size, () => false, true);
 		expect(links).toHaveLength(6);
-		for (const { x, y, radius, label } of nodes) {
+		for (const { x, y, radius, labelSide } of nodes) {
 			expect(x - radius).toBeGreaterThanOrEqual(0);
-			expect(x + radius + (label === "right" ? (radius < smallRadius ? 202 : 162) : 0)).toBeLessThanOrEqual(size.width);
+			expect(x + radius + (labelSide === "right" ? (radius < smallRadius ? 202 : 162) : 0)).toBeLessThanOrEqual(size.width);
 			expect(y - radius).toBeGreaterThanOrEqual(0);
 			expect(y + radius).toBeLessThanOrEqual(size.height);
 		}
-		const servers = nodes.filter(({ label }) => label === "right");
+		const servers = nodes.filter(({ labelSide }) => labelSide === "right");
 		expect(servers).toHaveLength(5);
 		servers.slice(1).forEach(({ y, radius }, index) => {
 			expect(y - (servers[index]?.y ?? 0)).toBeGreaterThan(radius * 2);
@@ -41,7 +41,7 @@ test("a row of nodes with non-adjacent links is laid out on a circle, labels out
 	const row = { ...plan, nodes: [1, 2, 3, 4, 5].map((n) => node(`node-${n}`, "member", n / 6, 0.5)), links } as unknown as Plan;
 	const size = { width: 760, height: 400 };
 	const { nodes, links: drawn } = layoutCluster(row, size, () => false, false);
-	expect(nodes.map(({ label }) => label)).toEqual(["above", "right", "right", "left", "left"]);
+	expect(nodes.map(({ labelSide }) => labelSide)).toEqual(["above", "right", "right", "left", "left"]);
 	expect(drawn).toHaveLength(10);
 	for (const { x, y, radius } of nodes) {
 		expect(Math.min(x, size.width - x) - radius).toBeGreaterThan(150);

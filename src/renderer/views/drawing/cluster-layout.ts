@@ -18,7 +18,7 @@ export interface PlacedNode extends Point {
 	readonly vertex: number;
 	readonly radius: number;
 	readonly shape: NodeShape;
-	readonly label: LabelSide;
+	readonly labelSide: LabelSide;
 }
 
 export interface PlacedLink {
@@ -126,15 +126,15 @@ export function layoutCluster(plan: Plan, { width, height }: Size, isHidden: (na
 		const gap = Math.min(...neighbours.map((other) => Math.abs((ys[other] as number) - (ys[index] as number))), height);
 		const radius = Math.max(radii.min, Math.min(defaultRadius, neighbours.length === 0 ? radii.max : gap * radiusRatio));
 		const shape = shapeForRole(plan.nodes[vertex]?.role ?? "switch");
-		return { vertex, x: xs[index] as number, y: ys[index] as number, radius, shape, label: sides[index] as LabelSide };
+		return { vertex, x: xs[index] as number, y: ys[index] as number, radius, shape, labelSide: sides[index] as LabelSide };
 	});
 	return { nodes, links: linksBetween(plan, nodes) };
 }
 
 /** Bounding box of a node's two-line label. @param width width of the longer line */
-export function labelBox({ x, y, radius, shape, label }: PlacedNode, width: number): Box {
+export function labelBox({ x, y, radius, shape, labelSide }: PlacedNode, width: number): Box {
 	const halfExtent = radius * (shape === "diamond" ? 1.18 : 1);
-	switch (label) {
+	switch (labelSide) {
 		case "right":
 			return { left: x + radius, right: x + radius + 18 + width, top: y - 24, bottom: y + 24 };
 		case "left":
@@ -173,7 +173,7 @@ function layoutCircle(plan: Plan, vertices: readonly number[], { width, height }
 			const [right, down] = [Math.cos(angle), Math.sin(angle)];
 			const labelSide = right > 0.2 ? "right" : right < -0.2 ? "left" : down < 0 ? "above" : "below";
 			const shape = shapeForRole(plan.nodes[vertex]?.role ?? "switch");
-			return { vertex, x: width / 2 + right * semiAxes.x, y: (bottom + labelSpace.twoLines) / 2 + down * semiAxes.y, radius, shape, label: labelSide };
+			return { vertex, x: width / 2 + right * semiAxes.x, y: (bottom + labelSpace.twoLines) / 2 + down * semiAxes.y, radius, shape, labelSide };
 		});
 	};
 	const radiusMax = Math.max(radii.min, Math.min(radii.max, height / 9));
@@ -204,7 +204,7 @@ function layoutRows(plan: Plan, vertices: readonly number[], { width, height }: 
 	const nodes = vertices.map((vertex, index): PlacedNode => {
 		const [row, column] = [Math.floor(index / columns), index % columns];
 		const y = ((row + 0.5) * height) / rows - labelSpace.twoLines / 2;
-		return { vertex, x: ((column + 0.5) * width) / columns, y, radius, shape: shapeForRole(plan.nodes[vertex]?.role ?? ""), label: "below" };
+		return { vertex, x: ((column + 0.5) * width) / columns, y, radius, shape: shapeForRole(plan.nodes[vertex]?.role ?? ""), labelSide: "below" };
 	});
 	return { nodes, links: [] };
 }

@@ -1,18 +1,18 @@
 import { expect, test } from "vitest";
 import { labPlan } from "../../../../test/support/lab-run.ts";
-import { hasManyServers, loadsOf } from "./server-loads.ts";
+import { computeServerLoads, hasManyServers } from "./server-loads.ts";
 
 test("shows each web server's load and excludes crashed ones from the mean", () => {
 	const plan = labPlan("fifty-servers", { parameters: { servers: "3" } });
-	const loads = loadsOf(plan, [
+	const loads = computeServerLoads(plan, [
 		{ status: "up", utilisationRatio: 1 },
 		{ status: "up", utilisationRatio: 1 },
 		{ status: "up", utilisationRatio: 0.9 },
 		{ status: "down", utilisationRatio: 0.5 },
 		{ status: "up", utilisationRatio: 0.3 },
 	]);
-	expect([loads.up, loads.loadPercent]).toEqual([2, 60]);
-	expect(loads.cells.map(({ name, tone, fill, sign }) => [name, tone, fill, sign])).toEqual([
+	expect([loads.upCount, loads.loadPercent]).toEqual([2, 60]);
+	expect(loads.cells.map(({ name, tone, fillRatio, icon }) => [name, tone, fillRatio, icon])).toEqual([
 		["web-1", "bad", 0.9, null],
 		["web-2", "bad", 0, "down"],
 		["web-3", "good", 0.3, null],

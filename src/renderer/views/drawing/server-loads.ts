@@ -15,12 +15,12 @@ export const hasManyServers = ({ nodes }: Plan): boolean => nodes.filter(isWebSe
 
 export interface ServerLoads {
 	readonly cells: readonly ServerCell[];
-	readonly up: number;
+	readonly upCount: number;
 	/** Mean over the servers that are up or paused. */
 	readonly loadPercent: number;
 }
 
-export function loadsOf(plan: Plan, nodes: readonly Pick<NodeView, "status" | "utilisationRatio">[]): ServerLoads {
+export function computeServerLoads(plan: Plan, nodes: readonly Pick<NodeView, "status" | "utilisationRatio">[]): ServerLoads {
 	const servers = plan.nodes.flatMap((plannedNode, node) => {
 		const view = nodes[node];
 		return view !== undefined && isWebServer(plannedNode) ? [{ name: plannedNode.name, status: view.status, utilisationRatio: view.utilisationRatio }] : [];
@@ -28,11 +28,11 @@ export function loadsOf(plan: Plan, nodes: readonly Pick<NodeView, "status" | "u
 	const liveServers = servers.filter(({ status }) => status === "up" || status === "paused");
 	const meanLoad = liveServers.reduce((sum, { utilisationRatio }) => sum + utilisationRatio, 0) / Math.max(1, liveServers.length);
 	return {
-		up: liveServers.length,
+		upCount: liveServers.length,
 		loadPercent: Math.round(meanLoad * 100),
 		cells: servers.map(({ name, status, utilisationRatio: ratio }): ServerCell => {
-			if (status === "down" || status === "booting") return { name, tone: "bad", fill: 0, sign: "down", text: strings.nodeStates[status] };
-			return { name, tone: loadTone(ratio), fill: ratio, sign: null, text: labels.busy(Math.round(ratio * 100)) };
+			if (status === "down" || status === "booting") return { name, tone: "bad", fillRatio: 0, icon: "down", text: strings.nodeStates[status] };
+			return { name, tone: loadTone(ratio), fillRatio: ratio, icon: null, text: labels.serverLoad(Math.round(ratio * 100)) };
 		}),
 	};
 }

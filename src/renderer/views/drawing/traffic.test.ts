@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Plan } from "../../../shared/plan.ts";
-import { trafficOf } from "./traffic.ts";
+import { aggregateTraffic } from "./traffic.ts";
 
 const forward = { floorUs: 1 };
 const plan = {
@@ -16,10 +16,10 @@ const plan = {
 
 test("counts requests, replies and losses per link and direction along the route", () => {
 	const message = { from: 0, to: 1, name: 0, isReply: false, fate: "delivered" };
-	const traffic = trafficOf(plan, [message, message, { ...message, from: 1, to: 0, name: 1 }, { ...message, fate: "lost" }]);
-	expect(traffic).toContainEqual({ link: 0, backward: false, form: "request", count: 2 });
-	expect(traffic).toContainEqual({ link: 1, backward: true, form: "request", count: 2 });
-	expect(traffic).toContainEqual({ link: 1, backward: false, form: "answer", count: 1 });
-	expect(traffic).toContainEqual({ link: 0, backward: false, form: "lost", count: 1 });
+	const traffic = aggregateTraffic(plan, [message, message, { ...message, from: 1, to: 0, name: 1 }, { ...message, fate: "lost" }]);
+	expect(traffic).toContainEqual({ link: 0, isBackward: false, kind: "request", count: 2 });
+	expect(traffic).toContainEqual({ link: 1, isBackward: true, kind: "request", count: 2 });
+	expect(traffic).toContainEqual({ link: 1, isBackward: false, kind: "answer", count: 1 });
+	expect(traffic).toContainEqual({ link: 0, isBackward: false, kind: "lost", count: 1 });
 	expect(traffic).toHaveLength(6);
 });

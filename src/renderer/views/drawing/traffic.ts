@@ -16,15 +16,15 @@ export interface TrafficMessage {
 export interface LinkTraffic {
 	readonly link: number;
 	/** From end b to end a. */
-	readonly backward: boolean;
-	readonly form: "request" | "answer" | "lost";
+	readonly isBackward: boolean;
+	readonly kind: "request" | "answer" | "lost";
 	readonly count: number;
 }
 
 /** Recognises replies that programs send as plain messages. */
 const replyNamePattern = /respon|reply|ack|pong|answer|voted|result|granted/i;
 
-export function trafficOf(plan: Plan, messages: readonly TrafficMessage[]): readonly LinkTraffic[] {
+export function aggregateTraffic(plan: Plan, messages: readonly TrafficMessage[]): readonly LinkTraffic[] {
 	const routes = new Routes(
 		plan.nodes.length + plan.switches.length,
 		plan.links.map(({ a, b, forward }) => ({ a, b, costUs: forward.floorUs })),
@@ -40,7 +40,7 @@ export function trafficOf(plan: Plan, messages: readonly TrafficMessage[]): read
 			if (link === undefined) continue;
 			const isBackward = plan.links[link]?.b === previous;
 			const key = `${link} ${isBackward} ${kind}`;
-			counts.set(key, { link, backward: isBackward, form: kind, count: (counts.get(key)?.count ?? 0) + 1 });
+			counts.set(key, { link, isBackward, kind, count: (counts.get(key)?.count ?? 0) + 1 });
 		}
 	}
 	return [...counts.values()];

@@ -3,7 +3,7 @@ import { useEffect, useState } from "react";
 import { LatestRequest } from "../../state/latest-request.ts";
 import type { RunController } from "../../state/run-controller.ts";
 import { isPlaying, shownUs } from "../../state/run-state.ts";
-import { type LinkTraffic, trafficOf } from "./traffic.ts";
+import { aggregateTraffic, type LinkTraffic } from "./traffic.ts";
 
 const windowUs = 120_000;
 const messagesMax = 1_000;
@@ -17,7 +17,7 @@ export function useTraffic(run: RunController): readonly LinkTraffic[] {
 			async run(toUs, signal) {
 				const range = { fromUs: Math.max(0, toUs - windowUs), toUs };
 				const reply = await run.queryLog("log.messages", { ...range, nodes: null, limit: messagesMax }, signal);
-				if (reply !== undefined) setTraffic(trafficOf(run.plan, reply.messages));
+				if (reply !== undefined) setTraffic(aggregateTraffic(run.plan, reply.messages));
 			},
 			cooldownMs: () => (isPlaying(run.state) ? refreshIntervalMs : 0),
 		});

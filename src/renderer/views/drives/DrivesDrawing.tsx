@@ -12,12 +12,12 @@ import "./drives-drawing.css";
 
 const factNames = [stateSampled];
 
-export function DrivesDrawing({ run, isActive, acceptsCommands, command }: DrawingProps): ReactElement {
+export function DrivesDrawing({ run, isInteractive, acceptsCommands, command }: DrawingProps): ReactElement {
 	const facts = useRunFacts(run, factNames);
 	const view = useStore(run.store, ({ shown }) => shown?.view);
 	const { plan } = run;
-	const { regions, data } = useMemo(() => buildDriveRacks({ plan, facts, view }), [plan, facts, view]);
-	const canAct = acceptsCommands && isActive;
+	const { regions, health } = useMemo(() => buildDriveRacks({ plan, facts, view }), [plan, facts, view]);
+	const canAct = acceptsCommands && isInteractive;
 	return (
 		<section className="places" aria-label={labels.label}>
 			<div className="places-regions">
@@ -30,18 +30,18 @@ export function DrivesDrawing({ run, isActive, acceptsCommands, command }: Drawi
 					</article>
 				))}
 			</div>
-			{data !== null && (
+			{health !== null && (
 				<dl className="drive-data">
 					<div>
-						<dt>{labels.missing}</dt>
+						<dt>{labels.degradedBlocks}</dt>
 						<dd>
-							<strong>{data.missing.toLocaleString("en")}</strong> <span className="soft">{labels.of(data.blocks)}</span>
+							<strong>{health.missing.toLocaleString("en")}</strong> <span className="soft">{labels.ofTotal(health.blocks)}</span>
 						</dd>
 					</div>
 					<div>
-						<dt>{labels.lost}</dt>
+						<dt>{labels.lostBlocks}</dt>
 						<dd>
-							<strong className={data.lost > 0 ? "tone-bad" : ""}>{data.lost.toLocaleString("en")}</strong>
+							<strong className={health.lost > 0 ? "tone-bad" : ""}>{health.lost.toLocaleString("en")}</strong>
 						</dd>
 					</div>
 				</dl>
@@ -55,19 +55,19 @@ interface RackProps extends Pick<DrawingProps, "command"> {
 	readonly canAct: boolean;
 }
 
-function Rack({ rack: { region, name, nodes, drives, working }, canAct, command }: RackProps): ReactElement {
-	const isDown = working === 0;
+function Rack({ rack: { region, name, nodes, driveCount, liveNodes }, canAct, command }: RackProps): ReactElement {
+	const isDown = liveNodes === 0;
 	const destroy = (): void => command(...["crash", "wipe"].map((verb) => `${verb} ${nodes.join(" ")}`));
 	return (
 		<div className={isDown ? "drive-rack is-down" : "drive-rack"}>
 			{!canAct && <HardDrive className="drive-picture" strokeWidth={1.7} aria-hidden="true" />}
 			<span>
 				<strong>{labels.rack(name)}</strong>
-				<span className={isDown ? "tone-bad" : "soft"}>{isDown ? labels.destroyed : labels.drives(drives)}</span>
+				<span className={isDown ? "tone-bad" : "soft"}>{isDown ? labels.destroyed : labels.drives(driveCount)}</span>
 			</span>
 			{canAct && !isDown && (
-				<button type="button" className="button" aria-label={labels.destroy(`${labels.region(region)}, ${labels.rack(name)}`)} onClick={destroy}>
-					{labels.burn}
+				<button type="button" className="button" aria-label={labels.destroyLabel(`${labels.region(region)}, ${labels.rack(name)}`)} onClick={destroy}>
+					{labels.destroyButton}
 				</button>
 			)}
 		</div>

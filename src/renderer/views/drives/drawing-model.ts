@@ -4,23 +4,23 @@ import type { Plan } from "../../../shared/plan.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 import type { ProjectionSnapshot } from "../../../shared/projection/snapshot.ts";
 import { nodesRunning } from "../drawing/node-models.ts";
-import { entriesOf } from "../parts/members.ts";
-import { numberIn, textIn } from "../parts/values.ts";
+import { selectFacts } from "../parts/members.ts";
+import { readNumber, readString } from "../parts/values.ts";
 
 export interface RackModel {
 	readonly region: string;
 	readonly name: string;
 	readonly nodes: readonly string[];
 	/** Excludes spares. */
-	readonly drives: number;
+	readonly driveCount: number;
 	/** Number of nodes that are not down. */
-	readonly working: number;
+	readonly liveNodes: number;
 }
 
 export interface DriveRacks {
 	readonly regions: readonly { readonly name: string; readonly racks: readonly RackModel[] }[];
 	/** From the coordinator's latest sample; null before the first. */
-	readonly data: { readonly blocks: number; readonly missing: number; readonly lost: number } | null;
+	readonly health: { readonly blocks: number; readonly missing: number; readonly lost: number } | null;
 }
 
 interface DriveRacksInput {
@@ -34,19 +34,19 @@ export function buildDriveRacks({ plan, facts, view }: DriveRacksInput): DriveRa
 	for (const { node, name, status } of nodesRunning("drives", plan, view)) {
 		const { region, services, disk } = plan.nodes[node] as Plan["nodes"][number];
 		const config = services.find(({ service }) => service === "drives")?.config;
-		const location = { region: plan.regions[region] ?? "", name: textIn(config, "rack", name) };
+		const location = { region: plan.regions[region] ?? "", name: readString(config, "rack", name) };
 		const key = `${location.region} ${location.name}`;
-		const rack: RackModel = racks.get(key) ?? { ...location, nodes: [], drives: 0, working: 0 };
+		const rack: RackModel = racks.get(key) ?? { ...location, nodes: [], driveCount: 0, liveNodes: 0 };
 		racks.set(key, {
 			...rack,
 			nodes: [...rack.nodes, name],
-			drives: rack.drives + disk.drives - numberIn(config, "spares"),
-			working: rack.working + (status === "down" ? 0 : 1),
+			driveCount: rack.driveCount + disk.drives - readNumber(config, "spares"),
+			liveNodes: rack.liveNodes + (status === "down" ? 0 : 1),
 		});
 	}
-	const sample = entriesOf({ facts, nameOf: ({ name }) => plan.names[name] ?? "" }, stateSampled).at(-1)?.value;
+	const sample = selectFacts({ facts, nameOf: ({ name }) => plan.names[name] ?? "" }, stateSampled).at(-1)?.value;
 	return {
 		regions: [...Map.groupBy(racks.values(), ({ region }) => region)].map(([name, regionRacks]) => ({ name, racks: regionRacks })),
-		data: sample === undefined ? null : { blocks: numberIn(sample, "stripes"), missing: numberIn(sample, "missing"), lost: numberIn(sample, "lost") },
+		health: sample === undefined ? null : { blocks: readNumber(sample, "stripes"), missing: readNumber(sample, "missing"), lost: readNumber(sample, "lost") },
 	};
 }

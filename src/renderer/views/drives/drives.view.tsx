@@ -24,44 +24,44 @@ function DrivesView({ plan, atUs, facts, nameOf }: ViewProps): ReactElement {
 	const days = Math.max(1, Math.round(plan.untilUs / dayUs));
 	const latest = year?.days.at(-1);
 	if (year === null || latest === undefined) return <EmptyView />;
-	const totalRepairGigabytes = year.days.reduce((sum, { movedGigabytes }) => sum + movedGigabytes, 0);
+	const totalRepairGigabytes = year.days.reduce((sum, { repairGigabytes }) => sum + repairGigabytes, 0);
 	return (
 		<div className="view">
 			<StatusLine>
-				<FactLink by={latest.index} className="view-link">
+				<FactLink sourceEvents={latest.eventIndex} className="view-link">
 					<StateBadge latest={latest} />
 				</FactLink>
-				<FactLink by={year.layoutIndex} className="view-link soft">
-					{labels.layout(year.units, year.needed, year.sets)}
+				<FactLink sourceEvents={year.layoutEventIndex} className="view-link soft">
+					{labels.layout(year.unitsPerStripe, year.unitsNeeded, year.driveSets)}
 				</FactLink>
 				{year.recovered !== null && (
-					<FactLink by={year.recovered.index} className="view-link">
+					<FactLink sourceEvents={year.recovered.eventIndex} className="view-link">
 						<Badge tone="good" icon="check" text={labels.recovered(year.recovered.count)} />
 					</FactLink>
 				)}
 			</StatusLine>
 			<div className="drives-year">
-				<Bar label={labels.year} ratio={atUs / plan.untilUs} text={labels.day(Math.floor(atUs / dayUs), days)} tone="accent" />
+				<Bar label={labels.progress} ratio={atUs / plan.untilUs} text={labels.day(Math.floor(atUs / dayUs), days)} tone="accent" />
 				<YearControl />
 			</div>
 			<KeyValue
 				items={[
 					{ key: labels.drives, value: year.drives },
-					{ key: labels.dead, value: latest.dead },
+					{ key: labels.failedDrives, value: latest.failedDrives },
 					{ key: labels.replaced, value: latest.replaced },
-					{ key: labels.silent, value: latest.silent },
+					{ key: labels.unresponsiveNodes, value: latest.unresponsiveNodes },
 					{ key: labels.stripes, value: year.stripes },
-					{ key: labels.moved, value: labels.terabytes(totalRepairGigabytes) },
+					{ key: labels.repairTraffic, value: labels.terabytes(totalRepairGigabytes) },
 				]}
 			/>
 			<Curves year={year} days={days} />
 			{year.losses.length > 0 && (
 				<Section title={labels.losses}>
 					<ul>
-						{year.losses.slice(0, lossesMax).map(({ index, why, count }) => (
-							<li key={index}>
-								<FactLink by={index} className="view-link">
-									{labels.loss(count, why)}
+						{year.losses.slice(0, lossesMax).map(({ eventIndex, reason, count }) => (
+							<li key={eventIndex}>
+								<FactLink sourceEvents={eventIndex} className="view-link">
+									{labels.loss(count, reason)}
 								</FactLink>
 							</li>
 						))}
@@ -72,9 +72,13 @@ function DrivesView({ plan, atUs, facts, nameOf }: ViewProps): ReactElement {
 	);
 }
 
-function StateBadge({ latest: { missing, lost } }: { readonly latest: DriveDay }): ReactElement {
-	if (lost > 0) return <Badge tone="bad" icon="cross" text={labels.lost(lost)} />;
-	return missing > 0 ? <Badge tone="warning" icon="copy" text={labels.incomplete(missing)} /> : <Badge tone="good" icon="check" text={labels.allComplete} />;
+function StateBadge({ latest: { incompleteStripes, lostStripes } }: { readonly latest: DriveDay }): ReactElement {
+	if (lostStripes > 0) return <Badge tone="bad" icon="cross" text={labels.lost(lostStripes)} />;
+	return incompleteStripes > 0 ? (
+		<Badge tone="warning" icon="copy" text={labels.incomplete(incompleteStripes)} />
+	) : (
+		<Badge tone="good" icon="check" text={labels.allComplete} />
+	);
 }
 
 function Curves({ year, days }: { readonly year: DriveYear; readonly days: number }): ReactElement {
@@ -82,24 +86,24 @@ function Curves({ year, days }: { readonly year: DriveYear; readonly days: numbe
 	const xs = year.days.map(({ day }) => day);
 	const formatRounded = (value: number): string => `${Math.round(value)}`;
 	const charts = [
-		{ label: labels.deadChart, of: (day: DriveDay) => day.dead, colour: "soft", dash: undefined },
-		{ label: labels.missingChart, of: (day: DriveDay) => day.missing, colour: "warning", dash: [6, 3] },
-		{ label: labels.lostChart, of: (day: DriveDay) => day.lost, colour: "bad", dash: [2, 2] },
-		{ label: labels.movedChart, of: (day: DriveDay) => day.movedGigabytes / 1_000, colour: "accent", dash: undefined },
+		{ label: labels.failedChart, getValue: (day: DriveDay) => day.failedDrives, colour: "soft", dash: undefined },
+		{ label: labels.incompleteChart, getValue: (day: DriveDay) => day.incompleteStripes, colour: "warning", dash: [6, 3] },
+		{ label: labels.lostChart, getValue: (day: DriveDay) => day.lostStripes, colour: "bad", dash: [2, 2] },
+		{ label: labels.repairChart, getValue: (day: DriveDay) => day.repairGigabytes / 1_000, colour: "accent", dash: undefined },
 	] as const;
 	return (
 		<div className="drives-curves">
-			{charts.map(({ label, of, colour, dash }) => {
-				const values = year.days.map(of);
+			{charts.map(({ label, getValue, colour, dash }) => {
+				const values = year.days.map(getValue);
 				return (
 					<MiniChart
 						key={label}
 						label={label}
-						summary={labels.now(formatRounded(values.at(-1) ?? 0))}
+						summary={labels.currentValue(formatRounded(values.at(-1) ?? 0))}
 						xs={xs}
 						curves={[{ name: label, values, colour, isFilled: true, isStepped: true, ...(dash === undefined ? {} : { dash }) }]}
 						text={formatRounded}
-						xText={labels.onDay}
+						xText={labels.dayTick}
 						{...(selectedUs === undefined ? {} : { markX: selectedUs / dayUs })}
 						xRange={[0, days]}
 						yMax={1}

@@ -1,19 +1,19 @@
 /** Captions for elections: the leader that each node follows. Pure. */
 import { lessonElectionStrings as labels } from "../../strings/views/lesson-drawings.ts";
 import type { Caption, CaptionSource } from "../view.ts";
-import { electionFacts, electorsOf } from "./model.ts";
+import { electionFacts, readElectionMembers } from "./model.ts";
 
 export const electionCaptions: CaptionSource = {
 	factNames: electionFacts,
 	read(props) {
-		const members = electorsOf(props).filter(({ isAlive, index }) => isAlive && index >= 0);
+		const members = readElectionMembers(props).filter(({ isAlive, eventIndex }) => isAlive && eventIndex >= 0);
 		const leaders = new Set(members.flatMap(({ node, isLeader }) => (isLeader ? [node] : [])));
 		return {
 			leaders,
-			lines: new Map(
+			byNode: new Map(
 				members.map(({ node, leader, isLeader, isElecting }): [number, Caption] => {
 					if (isElecting || leader === "") return [node, { text: labels.electing, tone: "plain" }];
-					return [node, isLeader ? { text: labels.leads, tone: leaders.size > 1 ? "bad" : "good" } : { text: labels.follows(leader), tone: "plain" }];
+					return [node, isLeader ? { text: labels.leader, tone: leaders.size > 1 ? "bad" : "good" } : { text: labels.follows(leader), tone: "plain" }];
 				}),
 			),
 		};

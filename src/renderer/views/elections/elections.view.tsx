@@ -10,30 +10,30 @@ import { Section } from "../parts/Section.tsx";
 import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
 import { electionCaptions } from "./captions.ts";
-import { type Elector, electionFacts, electorsOf, leadersOf, type Round, roundsOf } from "./model.ts";
+import { countFollowers, type ElectionMember, electionFacts, type Round, readElectionMembers, readRounds } from "./model.ts";
 
 const roundsMax = 5;
 
 function ElectionsView(props: ViewProps): ReactElement {
-	const members = electorsOf(props);
-	const rounds = roundsOf(props);
+	const members = readElectionMembers(props);
+	const rounds = readRounds(props);
 	const [latest] = rounds;
-	if (latest === undefined && members.every(({ index }) => index < 0)) return <EmptyView />;
+	if (latest === undefined && members.every(({ eventIndex }) => eventIndex < 0)) return <EmptyView />;
 	return (
 		<div className="view">
-			<StatusSummary electors={members} latest={latest} />
-			<Section title={labels.opinions}>
-				<MemberTable electors={members} />
+			<StatusSummary members={members} latest={latest} />
+			<Section title={labels.leadersTitle}>
+				<MemberTable members={members} />
 			</Section>
 			{latest !== undefined && (
 				<Section title={labels.rounds}>
 					<FormulaComparison
 						title={labels.messages(latest.round)}
-						by={latest.indexes}
-						measured={latest.messages}
+						sourceEvents={latest.eventIndexes}
+						measured={latest.messageCount}
 						formula={labels.formulas[latest.algorithm] ?? ""}
-						expected={latest.expected}
-						worstCase={latest.most}
+						expected={latest.expectedMessages}
+						worstCase={latest.worstCaseMessages}
 					/>
 					<Rounds rounds={rounds.slice(0, roundsMax)} />
 				</Section>
@@ -42,56 +42,56 @@ function ElectionsView(props: ViewProps): ReactElement {
 	);
 }
 
-function StatusSummary({ electors, latest }: { readonly electors: readonly Elector[]; readonly latest: Round | undefined }): ReactElement {
-	const liveMembers = electors.filter(({ isAlive }) => isAlive);
+function StatusSummary({ members, latest }: { readonly members: readonly ElectionMember[]; readonly latest: Round | undefined }): ReactElement {
+	const liveMembers = members.filter(({ isAlive }) => isAlive);
 	const electingCount = liveMembers.filter(({ isElecting }) => isElecting).length;
 	const leaderNames = liveMembers.filter(({ isLeader }) => isLeader).map(({ name }) => name);
-	const [topLeader] = leadersOf(electors);
-	const isLeaderDown = topLeader !== undefined && electors.some(({ name, status }) => name === topLeader.name && status === "down");
+	const [topLeader] = countFollowers(members);
+	const isLeaderDown = topLeader !== undefined && members.some(({ name, status }) => name === topLeader.name && status === "down");
 	return (
 		<StatusLine>
 			{latest !== undefined && latest.winners.length > 1 && <Badge tone="bad" icon="warning" text={labels.bothWon(latest.winners, latest.round)} />}
 			{leaderNames.length > 1 && <Badge tone="bad" icon="warning" text={labels.multipleLeaders(leaderNames)} />}
 			{leaderNames.length <= 1 && topLeader !== undefined && !isLeaderDown && (
-				<Badge tone="accent" icon="crown" text={labels.leads(topLeader.name, topLeader.followers, liveMembers.length)} />
+				<Badge tone="accent" icon="crown" text={labels.leaderSummary(topLeader.name, topLeader.followers, liveMembers.length)} />
 			)}
-			{isLeaderDown && <Badge tone="warning" icon="warning" text={labels.deadLeader(topLeader.name)} />}
+			{isLeaderDown && <Badge tone="warning" icon="warning" text={labels.leaderDown(topLeader.name)} />}
 			{topLeader === undefined && <Badge tone="warning" icon="question" text={labels.noLeader} />}
 			{electingCount > 0 && <Badge tone="warning" icon="vote" text={labels.electing(electingCount)} />}
 		</StatusLine>
 	);
 }
 
-function MemberTable({ electors }: { readonly electors: readonly Elector[] }): ReactElement {
+function MemberTable({ members }: { readonly members: readonly ElectionMember[] }): ReactElement {
 	return (
 		<Grid
-			label={labels.opinions}
-			head={labels.node}
+			label={labels.leadersTitle}
+			rowHeaderTitle={labels.node}
 			columns={[
 				{ id: "state", title: labels.columns.state },
 				{ id: "leader", title: labels.columns.leader },
 				{ id: "round", title: labels.columns.round, isNumber: true },
 			]}
-			rows={electors.map((member) => ({
+			rows={members.map((member) => ({
 				id: member.name,
 				title: member.name,
 				cells: {
-					state: <StateBadge elector={member} />,
-					leader: member.leader === "" ? labels.noOne : member.leader,
-					round: member.index < 0 ? "" : member.round,
+					state: <StateBadge member={member} />,
+					leader: member.leader === "" ? labels.noLeaderCell : member.leader,
+					round: member.eventIndex < 0 ? "" : member.round,
 				},
-				...(member.isLeader ? { look: "lit" as const } : member.isAlive ? {} : { look: "dim" as const }),
-				by: member.index,
+				...(member.isLeader ? { variant: "lit" as const } : member.isAlive ? {} : { variant: "dim" as const }),
+				sourceEvents: member.eventIndex,
 			}))}
 		/>
 	);
 }
 
-function StateBadge({ elector: { status, isElecting, isLeader, leader } }: { readonly elector: Elector }): ReactElement {
+function StateBadge({ member: { status, isElecting, isLeader, leader } }: { readonly member: ElectionMember }): ReactElement {
 	if (status !== "up") return <StatusBadge status={status} />;
 	if (isElecting) return <Badge tone="warning" icon="vote" text={labels.states.electing} />;
-	if (isLeader) return <Badge tone="accent" icon="crown" text={labels.states.leads} />;
-	if (leader !== "") return <Badge tone="good" icon="person" text={labels.states.follows} />;
+	if (isLeader) return <Badge tone="accent" icon="crown" text={labels.states.leader} />;
+	if (leader !== "") return <Badge tone="good" icon="person" text={labels.states.follower} />;
 	return <Badge tone="quiet" icon="question" text={labels.states.none} />;
 }
 
@@ -99,24 +99,24 @@ function Rounds({ rounds }: { readonly rounds: readonly Round[] }): ReactElement
 	return (
 		<Grid
 			label={labels.rounds}
-			head={labels.round}
+			rowHeaderTitle={labels.round}
 			columns={[
 				{ id: "winner", title: labels.roundColumns.winner, isWide: true },
 				{ id: "messages", title: labels.roundColumns.messages, isNumber: true },
 				{ id: "expected", title: labels.roundColumns.expected, isNumber: true },
 				{ id: "most", title: labels.roundColumns.worstCase, isNumber: true },
 			]}
-			rows={rounds.map(({ round, winners, messages, expected, most, indexes }) => ({
+			rows={rounds.map(({ round, winners, messageCount, expectedMessages, worstCaseMessages, eventIndexes }) => ({
 				id: String(round),
 				title: round,
 				cells: {
 					winner: winners.length > 1 ? <Badge tone="bad" icon="warning" text={labels.twoWinners(winners)} /> : (winners[0] ?? labels.noWinner),
-					messages,
-					expected: Math.round(expected * 10) / 10,
-					most,
+					messages: messageCount,
+					expected: Math.round(expectedMessages * 10) / 10,
+					most: worstCaseMessages,
 				},
-				...(winners.length > 1 ? { look: "bad" as const } : {}),
-				by: indexes,
+				...(winners.length > 1 ? { variant: "bad" as const } : {}),
+				sourceEvents: eventIndexes,
 			}))}
 		/>
 	);

@@ -13,10 +13,10 @@ import { buildFileLocations, type FileLocations, fileLocationFacts, type RegionM
 import "../drawing/boxes.css";
 import "./files-drawing.css";
 
-export function FilesDrawing({ run, isActive, acceptsCommands, command }: DrawingProps): ReactElement {
+export function FilesDrawing({ run, isInteractive, acceptsCommands, command }: DrawingProps): ReactElement {
 	const facts = useRunFacts(run, fileLocationFacts);
 	const view = useStore(run.store, ({ shown }) => shown?.view);
-	const canAct = acceptsCommands && isActive;
+	const canAct = acceptsCommands && isInteractive;
 	const { plan } = run;
 	const { regions, user } = useMemo(() => buildFileLocations({ plan, facts, view }), [plan, facts, view]);
 	/** Simulates a fire: the servers restart with empty drives. */
@@ -29,17 +29,17 @@ export function FilesDrawing({ run, isActive, acceptsCommands, command }: Drawin
 			{user !== null && <User user={user} canAct={canAct} command={command} />}
 			<div className="places-regions">
 				{regions.map((region) => {
-					const replicaCount = region.servers.filter(({ hasCopy }) => hasCopy).length;
+					const replicaCount = region.servers.filter(({ hasReplica }) => hasReplica).length;
 					return (
 						<article key={region.name} className={replicaCount === 0 ? "place is-empty" : "place"}>
 							<p className="place-head">
-								<strong className="place-name">{labels.region(region.name)}</strong> <span className="soft">{labels.copies(replicaCount)}</span>
+								<strong className="place-name">{labels.region(region.name)}</strong> <span className="soft">{labels.replicaCount(replicaCount)}</span>
 							</p>
 							<ul className="place-servers">
-								{region.servers.map(({ hasCopy, ...server }) => (
+								{region.servers.map(({ hasReplica, ...server }) => (
 									<li key={server.name} className="place-server">
-										<NodeButton model={server} run={run} isActive={canAct} />
-										{hasCopy && <Image className="place-copy" role="img" aria-label={labels.copy} />}
+										<NodeButton model={server} run={run} isInteractive={canAct} />
+										{hasReplica && <Image className="place-copy" role="img" aria-label={labels.hasReplica} />}
 									</li>
 								))}
 							</ul>
@@ -61,7 +61,7 @@ interface UserProps extends Pick<DrawingProps, "command"> {
 	readonly canAct: boolean;
 }
 
-function User({ user: { laptop, file, state, save }, canAct, command }: UserProps): ReactElement {
+function User({ user: { laptop, file, state, saveCommand }, canAct, command }: UserProps): ReactElement {
 	const runOnLaptop = (line: string): void => command(`ask ${laptop} ${JSON.stringify(line)}`);
 	const isBad = state === "lost" || state === "notSaved" || state === "unavailable";
 	const isGood = state === "saved" || state === "opened";
@@ -72,7 +72,7 @@ function User({ user: { laptop, file, state, save }, canAct, command }: UserProp
 			{canAct && file !== "" && (
 				<>
 					{state === "lost" && (
-						<button type="button" className="button" onClick={() => runOnLaptop(save)}>
+						<button type="button" className="button" onClick={() => runOnLaptop(saveCommand)}>
 							<Save aria-hidden="true" /> {labels.saveAgain}
 						</button>
 					)}

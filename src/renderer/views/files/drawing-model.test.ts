@@ -38,7 +38,7 @@ describe("file locations", () => {
 
 	test("counts replicas only on running servers that still hold them", () => {
 		const replicaFlags = (facts: readonly FactEntry[], view = up): readonly boolean[] =>
-			buildFileLocations({ plan, facts, view }).regions.flatMap(({ servers }) => servers.map(({ hasCopy }) => hasCopy));
+			buildFileLocations({ plan, facts, view }).regions.flatMap(({ servers }) => servers.map(({ hasReplica }) => hasReplica));
 		const both = [replicaFact(0), replicaFact(1)];
 		expect(replicaFlags(both)).toEqual([true, true]);
 		expect(replicaFlags(both, viewOf(["down", "up", "up"]))).toEqual([false, true]);

@@ -5,8 +5,8 @@ import type { Plan } from "../../../shared/plan.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 import type { ProjectionSnapshot } from "../../../shared/projection/snapshot.ts";
 import { type NodeModel, nodesRunning } from "../drawing/node-models.ts";
-import { entriesOf } from "../parts/members.ts";
-import { textIn } from "../parts/values.ts";
+import { selectFacts } from "../parts/members.ts";
+import { readString } from "../parts/values.ts";
 import { readLaptops } from "../shell/model.ts";
 import { filesFacts, readFilesMap } from "./model.ts";
 
@@ -17,18 +17,18 @@ export type FileState = "none" | "saving" | "saved" | "notSaved" | "opening" | "
 
 export interface RegionModel {
 	readonly name: string;
-	readonly servers: readonly (NodeModel & { readonly hasCopy: boolean })[];
+	readonly servers: readonly (NodeModel & { readonly hasReplica: boolean })[];
 }
 
 export interface FileLocations {
 	readonly regions: readonly RegionModel[];
-	readonly copies: number;
+	readonly replicaCount: number;
 	readonly user: {
 		readonly laptop: string;
 		readonly file: string;
 		readonly state: FileState;
 		/** The command that saved the file. */
-		readonly save: string;
+		readonly saveCommand: string;
 	} | null;
 }
 
@@ -48,11 +48,11 @@ export function buildFileLocations({ plan, facts, view }: FileLocationsInput): F
 			node,
 			name: server,
 			status,
-			hasCopy: status === "up" && drives.some(({ copies }) => copies.length > 0),
+			hasReplica: status === "up" && drives.some(({ replicas }) => replicas.length > 0),
 		})),
 	}));
-	const copies = regions.reduce((sum, region) => sum + region.servers.filter(({ hasCopy }) => hasCopy).length, 0);
-	return { regions, copies, user: readUser({ plan, facts, nameOf }) };
+	const replicaCount = regions.reduce((sum, region) => sum + region.servers.filter(({ hasReplica }) => hasReplica).length, 0);
+	return { regions, replicaCount, user: readUser({ plan, facts, nameOf }) };
 }
 
 function readUser({
@@ -66,16 +66,16 @@ function readUser({
 }): FileLocations["user"] {
 	const [laptop] = readLaptops({ plan, facts, nameOf });
 	if (laptop === undefined) return null;
-	const fileCommands = laptop.lines.filter(({ line }) => /^(save|open) /.test(line));
-	const save = fileCommands.findLast(({ line }) => line.startsWith("save "))?.line ?? "";
+	const fileCommands = laptop.history.filter(({ line }) => /^(save|open) /.test(line));
+	const saveCommand = fileCommands.findLast(({ line }) => line.startsWith("save "))?.line ?? "";
 	const last = fileCommands.at(-1);
-	const outcome = textIn(entriesOf({ facts, nameOf }, openingEnded).at(-1)?.value, "outcome");
+	const outcome = readString(selectFacts({ facts, nameOf }, openingEnded).at(-1)?.value, "outcome");
 	const getState = (): FileState => {
 		if (last === undefined) return "none";
 		const isSave = last.line.startsWith("save ");
-		if (last.answer === null) return isSave ? "saving" : "opening";
+		if (last.output === null) return isSave ? "saving" : "opening";
 		if (last.ok) return isSave ? "saved" : "opened";
 		return isSave ? "notSaved" : outcome === "lost" ? "lost" : "unavailable";
 	};
-	return { laptop: laptop.name, file: save.split(" ")[1] ?? "", state: getState(), save };
+	return { laptop: laptop.name, file: saveCommand.split(" ")[1] ?? "", state: getState(), saveCommand };
 }

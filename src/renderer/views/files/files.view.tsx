@@ -18,13 +18,13 @@ import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
 import {
 	type BlockRow,
-	type CopyChip,
 	type DriveBox,
 	type FileRow,
 	type FilesMap,
 	filesFacts,
 	type MachineBox,
 	type RegionBox,
+	type ReplicaChip,
 	readFilesMap,
 } from "./model.ts";
 
@@ -44,13 +44,13 @@ function FilesView(props: ViewProps): ReactElement {
 	return (
 		<div className="view files">
 			<StatusSummary map={map} />
-			<Section title={labels.map} aside={<Legend items={legend} />}>
+			<Section title={labels.mapTitle} aside={<Legend items={legend} />}>
 				<div className={`files-regions ${map.regions.length === 1 ? "is-one" : ""}`}>
 					{map.regions.map((region) => (
 						<Region key={region.name} region={region} />
 					))}
 				</div>
-				{map.moves.length > 0 && <Transfers map={map} />}
+				{map.transfers.length > 0 && <Transfers map={map} />}
 			</Section>
 			<Section title={labels.files} aside={hiddenCount > 0 && <span className="soft">{labels.more(hiddenCount)}</span>}>
 				{map.files.length === 0 && <p className="soft">{labels.noFiles}</p>}
@@ -65,8 +65,8 @@ function FilesView(props: ViewProps): ReactElement {
 }
 
 const legend: readonly LegendItem[] = [
-	{ id: "copy", sign: <span className="files-chip hue-0">A1</span>, text: labels.legend.copy },
-	{ id: "coming", sign: <span className="files-chip is-coming hue-0">A1</span>, text: labels.legend.coming },
+	{ id: "copy", symbol: <span className="files-chip hue-0">A1</span>, text: labels.legend.replica },
+	{ id: "coming", symbol: <span className="files-chip is-coming hue-0">A1</span>, text: labels.legend.incoming },
 ];
 
 function StatusSummary({ map }: { readonly map: FilesMap }): ReactElement {
@@ -77,10 +77,12 @@ function StatusSummary({ map }: { readonly map: FilesMap }): ReactElement {
 		<StatusLine>
 			{lost > 0 && <Badge tone="bad" icon="cross" text={labels.lost(lost)} />}
 			{underReplicated > 0 && <Badge tone="warning" icon="warning" text={labels.underReplicated(underReplicated)} />}
-			{map.unnoticed > 0 && <Badge tone="warning" icon="clock" text={labels.unnoticed(map.unnoticed)} />}
-			{lost + underReplicated + map.unnoticed === 0 && blocks.length > 0 && <Badge tone="good" icon="check" text={labels.allReplicated(blocks.length)} />}
+			{map.undetectedLosses > 0 && <Badge tone="warning" icon="clock" text={labels.undetectedLosses(map.undetectedLosses)} />}
+			{lost + underReplicated + map.undetectedLosses === 0 && blocks.length > 0 && (
+				<Badge tone="good" icon="check" text={labels.allReplicated(blocks.length)} />
+			)}
 			{blocks.length === 0 && <Badge tone="quiet" icon="empty" text={labels.noFiles} />}
-			{map.moves.length > 0 && <Badge tone="accent" icon="copy" text={labels.moves(map.moves.length)} />}
+			{map.transfers.length > 0 && <Badge tone="accent" icon="copy" text={labels.transferCount(map.transfers.length)} />}
 		</StatusLine>
 	);
 }
@@ -100,34 +102,34 @@ function Region({ region }: { readonly region: RegionBox }): ReactElement {
 
 const Machine = memoRow(function Machine({ machine }: { readonly machine: MachineBox }): ReactElement {
 	return (
-		<div className={`files-machine ${machine.status === "down" ? "is-down" : ""} ${highlightClass(useHighlight(machine.indexes))}`}>
+		<div className={`files-machine ${machine.status === "down" ? "is-down" : ""} ${highlightClass(useHighlight(machine.eventIndexes))}`}>
 			<div className="files-machine-head">
-				<FactLink by={machine.indexes} className="view-link of-box">
+				<FactLink sourceEvents={machine.eventIndexes} className="view-link of-box">
 					{machine.name}
 				</FactLink>
 				<StatusBadge status={machine.status} />
 			</div>
 			{machine.drives.map((drive, index) => (
 				// biome-ignore lint/suspicious/noArrayIndexKey: a drive is identified by its index
-				<div className={`files-drive ${drive.isDead ? "is-dead" : ""}`} key={index} title={driveHint(index, drive)}>
+				<div className={`files-drive ${drive.hasFailed ? "is-dead" : ""}`} key={index} title={driveHint(index, drive)}>
 					<span className="files-drive-name">
 						<HardDrive size={15} aria-hidden="true" /> {index}
 						<span className="hidden-visually">{driveHint(index, drive)}</span>
 					</span>
 					<span className="files-chips">
-						{drive.isDead && <Badge tone="bad" icon="cross" text={labels.dead} />}
-						{drive.copies.length === 0 && !drive.isDead && <span className="soft">{labels.empty}</span>}
-						{drive.copies.slice(0, chipsMax).map((replica) => (
-							<Chip key={replica.part} copy={replica} />
+						{drive.hasFailed && <Badge tone="bad" icon="cross" text={labels.failed} />}
+						{drive.replicas.length === 0 && !drive.hasFailed && <span className="soft">{labels.empty}</span>}
+						{drive.replicas.slice(0, chipsMax).map((replica) => (
+							<Chip key={replica.part} replica={replica} />
 						))}
-						{drive.copies.length > chipsMax && `+${drive.copies.length - chipsMax}`}
+						{drive.replicas.length > chipsMax && `+${drive.replicas.length - chipsMax}`}
 					</span>
 				</div>
 			))}
-			{machine.moves.length > 0 && (
+			{machine.transfers.length > 0 && (
 				<span className="files-chips">
-					{machine.moves.slice(0, transfersMax).map(({ part, hue, label, from, index }) => (
-						<FactLink by={index} className={`files-chip is-coming ${hueClass(hue)}`} key={part}>
+					{machine.transfers.slice(0, transfersMax).map(({ part, hue, label, from, eventIndex }) => (
+						<FactLink sourceEvents={eventIndex} className={`files-chip is-coming ${hueClass(hue)}`} key={part}>
 							{labels.incoming(label, from[0] ?? "?")}
 						</FactLink>
 					))}
@@ -137,16 +139,21 @@ const Machine = memoRow(function Machine({ machine }: { readonly machine: Machin
 	);
 });
 
-function driveHint(index: number, { isDead, usedRatio }: DriveBox): string {
-	return isDead ? labels.driveDead(index) : labels.driveHint(index, usedRatio);
+function driveHint(index: number, { hasFailed, usedRatio }: DriveBox): string {
+	return hasFailed ? labels.driveFailed(index) : labels.driveHint(index, usedRatio);
 }
 
-function Chip({ copy }: { readonly copy: CopyChip }): ReactElement {
-	const title = labels.copy(copy.path, copy.label, copy.isCorrupted);
+function Chip({ replica }: { readonly replica: ReplicaChip }): ReactElement {
+	const title = labels.replicaLabel(replica.path, replica.label, replica.isCorrupted);
 	return (
-		<FactLink by={copy.indexes} className={`files-chip ${hueClass(copy.hue)} ${copy.isCorrupted ? "is-harmed" : ""}`} title={title} label={title}>
-			{copy.label}
-			{copy.isCorrupted && "!"}
+		<FactLink
+			sourceEvents={replica.eventIndexes}
+			className={`files-chip ${hueClass(replica.hue)} ${replica.isCorrupted ? "is-harmed" : ""}`}
+			title={title}
+			label={title}
+		>
+			{replica.label}
+			{replica.isCorrupted && "!"}
 		</FactLink>
 	);
 }
@@ -154,10 +161,10 @@ function Chip({ copy }: { readonly copy: CopyChip }): ReactElement {
 function Transfers({ map }: { readonly map: FilesMap }): ReactElement {
 	return (
 		<ul className="files-moves">
-			{map.moves.slice(0, transfersMax).map(({ part, path, label, from, to, index }) => (
+			{map.transfers.slice(0, transfersMax).map(({ part, path, label, from, to, eventIndex }) => (
 				<li key={`${part} ${to}`}>
-					<FactLink by={index} className="view-link">
-						{labels.move(path, label, from.join(", "), to)}
+					<FactLink sourceEvents={eventIndex} className="view-link">
+						{labels.transfer(path, label, from.join(", "), to)}
 					</FactLink>
 				</li>
 			))}
@@ -188,11 +195,11 @@ interface BlockProps {
 
 function Block({ block, number, isOnlyBlock }: BlockProps): ReactElement {
 	const isLost = block.state === "lost";
-	const text = isLost ? labels.blockLost(number) : labels.block(number, block.available, block.wanted);
+	const text = isLost ? labels.blockLost(number) : labels.block(number, block.available, block.replicaTarget);
 	return (
-		<FactLink by={block.eventIndex} className={`files-block is-${block.state}`} title={[text, ...block.reasons].join("\n")} label={text}>
+		<FactLink sourceEvents={block.eventIndex} className={`files-block is-${block.state}`} title={[text, ...block.reasons].join("\n")} label={text}>
 			{isOnlyBlock ? "" : `${number}: `}
-			{labels.availability(block.available, block.wanted)}
+			{labels.availability(block.available, block.replicaTarget)}
 		</FactLink>
 	);
 }

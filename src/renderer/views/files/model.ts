@@ -2,15 +2,15 @@
 import { blockStated, copiesFound, copyHarmed, copyHeld, copyMoving, drivesStated } from "../../../os/files/fact-names.ts";
 import type { PlainValue } from "../../../shared/codec.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
-import { entriesOf } from "../parts/members.ts";
-import { flagIn, listIn, numberIn, type TypedEntry, textIn, textsIn } from "../parts/values.ts";
+import { selectFacts } from "../parts/members.ts";
+import { readBoolean, readList, readNumber, readString, readStrings, type TypedEntry } from "../parts/values.ts";
 import type { ViewProps } from "../view.ts";
 
 export const filesFacts = [copyHeld, copiesFound, copyHarmed, drivesStated, copyMoving, blockStated];
 
 const hueCount = 6;
 
-export interface CopyChip {
+export interface ReplicaChip {
 	/** Replica key: `file/block/shard`. */
 	readonly part: string;
 	/** File letter and block number, plus the shard for erasure-coded blocks. */
@@ -21,16 +21,16 @@ export interface CopyChip {
 	/** A bit was flipped and no program has detected it. */
 	readonly isCorrupted: boolean;
 	/** Indexes of the events that stored and corrupted the replica. */
-	readonly indexes: readonly number[];
+	readonly eventIndexes: readonly number[];
 }
 
 export interface DriveBox {
 	readonly usedRatio: number;
-	readonly isDead: boolean;
-	readonly copies: readonly CopyChip[];
+	readonly hasFailed: boolean;
+	readonly replicas: readonly ReplicaChip[];
 }
 
-export interface Move {
+export interface Transfer {
 	readonly part: string;
 	readonly label: string;
 	readonly path: string;
@@ -38,7 +38,7 @@ export interface Move {
 	readonly from: readonly string[];
 	readonly to: string;
 	/** Index of the source event. */
-	readonly index: number;
+	readonly eventIndex: number;
 }
 
 export interface MachineBox {
@@ -46,9 +46,9 @@ export interface MachineBox {
 	readonly name: string;
 	readonly status: ReturnType<ViewProps["statusOf"]>;
 	/** Indexes of the events that published the drives and the inventory at boot. */
-	readonly indexes: readonly number[];
+	readonly eventIndexes: readonly number[];
 	readonly drives: readonly DriveBox[];
-	readonly moves: readonly Move[];
+	readonly transfers: readonly Transfer[];
 }
 
 export interface RegionBox {
@@ -59,7 +59,7 @@ export interface RegionBox {
 export interface BlockRow {
 	readonly block: string;
 	readonly available: number;
-	readonly wanted: number;
+	readonly replicaTarget: number;
 	/** As published: "whole" (fully replicated), "thin" (under-replicated) or "lost". */
 	readonly state: string;
 	readonly reasons: readonly string[];
@@ -77,22 +77,22 @@ export interface FileRow {
 export interface FilesMap {
 	readonly regions: readonly RegionBox[];
 	readonly files: readonly FileRow[];
-	readonly moves: readonly Move[];
+	readonly transfers: readonly Transfer[];
 	/** Missing replicas of blocks that the steward (the repair coordinator) still considers fully replicated. */
-	readonly unnoticed: number;
+	readonly undetectedLosses: number;
 }
 
 interface StoredReplica {
 	readonly copy: number;
 	readonly drive: number;
-	readonly index: number;
+	readonly eventIndex: number;
 }
 
 type ModelInput = Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf">;
 type HealthEntry = TypedEntry<typeof blockStated>;
 
 export function readFilesMap(props: ModelInput): FilesMap {
-	const healthEntries = entriesOf(props, blockStated);
+	const healthEntries = selectFacts(props, blockStated);
 	const files = readFiles(healthEntries);
 	const fileByBlock = new Map(files.flatMap(({ hue, path, letter, blocks }) => blocks.map(({ block }) => [block, { hue, path, letter }] as const)));
 	const machines = readMachines(props, healthEntries, fileByBlock);
@@ -104,18 +104,18 @@ export function readFilesMap(props: ModelInput): FilesMap {
 	return {
 		regions: [...regions].map(([name, boxes]) => ({ name, machines: boxes })),
 		files,
-		moves: machines.flatMap(({ moves }) => moves),
-		unnoticed: countUndetectedLosses(machines, files),
+		transfers: machines.flatMap(({ transfers }) => transfers),
+		undetectedLosses: countUndetectedLosses(machines, files),
 	};
 }
 
 /** Over all blocks reported as fully replicated, sums the target replica count minus the replicas on machines that are not down. */
 function countUndetectedLosses(machines: readonly MachineBox[], files: readonly FileRow[]): number {
 	const available = new Map<string, number>();
-	for (const { part } of machines.filter(({ status }) => status !== "down").flatMap(({ drives }) => drives.flatMap(({ copies }) => copies)))
+	for (const { part } of machines.filter(({ status }) => status !== "down").flatMap(({ drives }) => drives.flatMap(({ replicas }) => replicas)))
 		available.set(blockIdOf(part), (available.get(blockIdOf(part)) ?? 0) + 1);
 	const fullyReplicated = files.flatMap(({ blocks }) => blocks.filter(({ state }) => state === "whole"));
-	return fullyReplicated.reduce((sum, { block, wanted }) => sum + Math.max(0, wanted - (available.get(block) ?? 0)), 0);
+	return fullyReplicated.reduce((sum, { block, replicaTarget }) => sum + Math.max(0, replicaTarget - (available.get(block) ?? 0)), 0);
 }
 
 function fileLetter(fileIndex: number): string {
@@ -134,13 +134,13 @@ function readFiles(healthEntries: readonly HealthEntry[]): readonly FileRow[] {
 		if (node !== last?.node || key === "") continue;
 		const row: BlockRow = {
 			block: key,
-			available: numberIn(value, "standing"),
-			wanted: numberIn(value, "wanted"),
-			state: textIn(value, "state"),
-			reasons: textsIn(value, "why"),
+			available: readNumber(value, "standing"),
+			replicaTarget: readNumber(value, "wanted"),
+			state: readString(value, "state"),
+			reasons: readStrings(value, "why"),
 			eventIndex: index,
 		};
-		const path = textIn(value, "path");
+		const path = readString(value, "path");
 		byPath.set(path, [...(byPath.get(path) ?? []), row]);
 	}
 	const paths = [...byPath.keys()].sort();
@@ -168,13 +168,13 @@ type FileByBlock = ReadonlyMap<string, { readonly hue: number; readonly path: st
 function readMachines(props: ModelInput, healthEntries: readonly HealthEntry[], fileByBlock: FileByBlock): readonly MachineBox[] {
 	const { plan, statusOf } = props;
 	const published = {
-		found: entriesOf(props, copiesFound),
-		held: entriesOf(props, copyHeld),
-		harmed: entriesOf(props, copyHarmed),
-		drives: entriesOf(props, drivesStated),
-		moving: entriesOf(props, copyMoving),
+		found: selectFacts(props, copiesFound),
+		held: selectFacts(props, copyHeld),
+		harmed: selectFacts(props, copyHarmed),
+		drives: selectFacts(props, drivesStated),
+		moving: selectFacts(props, copyMoving),
 	};
-	const erasureCodedBlocks = new Set(healthEntries.flatMap(({ key, value }) => (numberIn(value, "needed") > 1 ? [key] : [])));
+	const erasureCodedBlocks = new Set(healthEntries.flatMap(({ key, value }) => (readNumber(value, "needed") > 1 ? [key] : [])));
 	const appearanceOf = (part: string): { label: string; path: string; hue: number } => {
 		const { hue = -1, path = "", letter = "" } = fileByBlock.get(blockIdOf(part)) ?? {};
 		return { label: `${letter}${blockLabel(part, erasureCodedBlocks.has(blockIdOf(part)))}`, path, hue };
@@ -184,28 +184,30 @@ function readMachines(props: ModelInput, healthEntries: readonly HealthEntry[], 
 		const ofNode = <Entry extends FactEntry>(entries: readonly Entry[]): readonly Entry[] => entries.filter((entry) => entry.node === node);
 		const [inventory] = ofNode(published.found);
 		const held = readStoredReplicas(ofNode(published.held), inventory);
-		const corrupted = new Map(ofNode(published.harmed).map(({ key, value, index }) => [key, { copy: numberIn(value, "copy"), index }]));
+		const corrupted = new Map(ofNode(published.harmed).map(({ key, value, index }) => [key, { copy: readNumber(value, "copy"), index }]));
 		const [drivesFact] = ofNode(published.drives);
-		const driveStates = listIn(drivesFact?.value, "drives");
+		const driveStates = readList(drivesFact?.value, "drives");
 		const drives = Array.from({ length: disk.drives }, (_, drive): DriveBox => {
 			const copies = [...held].filter(([, copy]) => copy.drive === drive);
 			return {
-				isDead: flagIn(driveStates[drive], "isDead"),
-				usedRatio: numberIn(driveStates[drive], "used") / Math.max(1, numberIn(driveStates[drive], "capacity", disk.capacityBytes)),
-				copies: copies
-					.map(([part, { copy, index }]): CopyChip => {
+				hasFailed: readBoolean(driveStates[drive], "isDead"),
+				usedRatio: readNumber(driveStates[drive], "used") / Math.max(1, readNumber(driveStates[drive], "capacity", disk.capacityBytes)),
+				replicas: copies
+					.map(([part, { copy, eventIndex }]): ReplicaChip => {
 						const corruption = corrupted.get(part);
 						const isCorrupted = corruption?.copy === copy;
-						return { part, ...appearanceOf(part), isCorrupted, indexes: isCorrupted ? [index, corruption.index] : [index] };
+						return { part, ...appearanceOf(part), isCorrupted, eventIndexes: isCorrupted ? [eventIndex, corruption.index] : [eventIndex] };
 					})
 					.sort((a, b) => a.hue - b.hue || (a.part < b.part ? -1 : 1)),
 			};
 		});
 		const status = statusOf(node);
 		const transferFacts = status === "down" ? [] : ofNode(published.moving).filter(({ index }) => index > (inventory?.index ?? -1));
-		const moves = transferFacts.map(({ key, value, index }): Move => ({ part: key, ...appearanceOf(key), from: textsIn(value, "from"), to: name, index }));
-		const indexes = [inventory, drivesFact].flatMap((entry) => entry?.index ?? []);
-		return [{ node, name, status, indexes, drives, moves }];
+		const transfers = transferFacts.map(
+			({ key, value, index: eventIndex }): Transfer => ({ part: key, ...appearanceOf(key), from: readStrings(value, "from"), to: name, eventIndex }),
+		);
+		const eventIndexes = [inventory, drivesFact].flatMap((entry) => entry?.index ?? []);
+		return [{ node, name, status, eventIndexes, drives, transfers }];
 	});
 }
 
@@ -216,11 +218,12 @@ function readStoredReplicas(
 ): ReadonlyMap<string, StoredReplica> {
 	const copies = new Map<string, StoredReplica>();
 	const sinceIndex = inventory?.index ?? -1;
-	for (const item of listIn(inventory?.value, "copies")) {
+	for (const item of readList(inventory?.value, "copies")) {
 		const [part, copy, drive] = Array.isArray(item) ? (item as readonly PlainValue[]) : [];
-		if (typeof part === "string" && typeof copy === "number" && typeof drive === "number") copies.set(part, { copy, drive, index: sinceIndex });
+		if (typeof part === "string" && typeof copy === "number" && typeof drive === "number") copies.set(part, { copy, drive, eventIndex: sinceIndex });
 	}
 	const storedSinceBoot = held.filter(({ index }) => index > sinceIndex);
-	for (const { key, value, index } of storedSinceBoot) copies.set(key, { copy: numberIn(value, "copy"), drive: numberIn(value, "drive"), index });
+	for (const { key, value, index: eventIndex } of storedSinceBoot)
+		copies.set(key, { copy: readNumber(value, "copy"), drive: readNumber(value, "drive"), eventIndex });
 	return copies;
 }

@@ -8,12 +8,12 @@ const names = ["node-1", "node-2", "node-3"] as const;
 test("nodes that have not received the rumour are dimmed", () => {
 	const propsFor = factTableBuilder(Object.fromEntries(names.map((name) => [name, ["gossip"]])));
 	const expected = { mode: "push", roundUs: 100_000, interest: 0, members: 3, knowing: [1, 2, 3], pushRounds: 3 };
-	const { lines, dimmed } = gossipCaptions.read(
+	const { byNode, dimmed } = gossipCaptions.read(
 		propsFor([
 			["node-1", spreadExpected, expected],
 			["node-1", rumourLearned, 0],
 		]),
 	);
-	expect([...lines]).toEqual([[0, { text: "knows it", tone: "good" }]]);
+	expect([...byNode]).toEqual([[0, { text: "knows it", tone: "good" }]]);
 	expect([...(dimmed ?? [])]).toEqual([1, 2]);
 });

@@ -14,34 +14,34 @@ import { memoRow } from "../parts/memo-row.ts";
 import { Section } from "../parts/Section.tsx";
 import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
-import { gossipFacts, type Listener, type Rumour, rumourOf } from "./model.ts";
+import { type GossipMember, gossipFacts, type Rumour, readRumour } from "./model.ts";
 
 const membersMax = 128;
 const hueCount = 6;
 
 function GossipView(props: ViewProps): ReactElement {
-	const rumour = rumourOf(props);
+	const rumour = readRumour(props);
 	if (rumour === null) return <EmptyView />;
-	const { listeners, allInformedRound, mode, round, pushRounds, expected } = rumour;
-	const informedCount = listeners.filter((member) => member.round !== null).length;
+	const { members, allInformedRound, mode, round, pushRounds, expectedCounts } = rumour;
+	const informedCount = members.filter((member) => member.round !== null).length;
 	return (
 		<div className="view">
 			<StatusLine>
 				{allInformedRound === null ? (
-					<Badge tone="accent" icon="working" text={labels.someKnow(informedCount, listeners.length)} />
+					<Badge tone="accent" icon="working" text={labels.someInformed(informedCount, members.length)} />
 				) : (
-					<Badge tone="good" icon="check" text={labels.allKnow(listeners.length, allInformedRound)} />
+					<Badge tone="good" icon="check" text={labels.allInformed(members.length, allInformedRound)} />
 				)}
 				<span className="soft">
 					{labels.modes[mode] ?? ""} · {labels.round(round)}
 				</span>
 			</StatusLine>
 			<Curve rumour={rumour} />
-			<Section title={labels.who}>
+			<Section title={labels.membersTitle}>
 				<ul className="gossip-members">
-					{listeners.slice(0, membersMax).map((member) => (
+					{members.slice(0, membersMax).map((member) => (
 						<li key={member.node}>
-							<Cell listener={member} />
+							<Cell member={member} />
 						</li>
 					))}
 				</ul>
@@ -49,53 +49,53 @@ function GossipView(props: ViewProps): ReactElement {
 			</Section>
 			<FormulaComparison
 				title={labels.rounds}
-				by={rumour.index}
+				sourceEvents={rumour.eventIndex}
 				measured={allInformedRound}
-				formula={mode === "push" ? labels.formula : labels.formulaOther}
-				expected={mode === "push" ? pushRounds : Math.max(0, expected.length - 1)}
+				formula={mode === "push" ? labels.formula : labels.noFormula}
+				expected={mode === "push" ? pushRounds : Math.max(0, expectedCounts.length - 1)}
 				worstCase={null}
-				isBound={false}
+				isUpperBound={false}
 			/>
 		</div>
 	);
 }
 
-function Curve({ rumour: { informed, expected, listeners } }: { readonly rumour: Rumour }): ReactElement {
-	const roundCount = Math.max(informed.length, expected.length);
+function Curve({ rumour: { informedCounts, expectedCounts, members } }: { readonly rumour: Rumour }): ReactElement {
+	const roundCount = Math.max(informedCounts.length, expectedCounts.length);
 	const xs = Array.from({ length: roundCount }, (_, round) => round);
-	const lastRound = informed.length - 1;
+	const lastRound = informedCounts.length - 1;
 	return (
 		<MiniChart
 			label={labels.chart}
-			summary={labels.summary(informed[lastRound] ?? 0, Math.round(expected[Math.min(lastRound, expected.length - 1)] ?? 0), lastRound)}
+			summary={labels.summary(informedCounts[lastRound] ?? 0, Math.round(expectedCounts[Math.min(lastRound, expectedCounts.length - 1)] ?? 0), lastRound)}
 			xs={xs}
 			curves={[
-				{ name: labels.counted, values: xs.map((round) => informed[round] ?? null), colour: "accent", isFilled: true },
-				{ name: labels.expected, values: xs.map((round) => expected[round] ?? listeners.length), colour: "soft", dash: [6, 4] },
+				{ name: labels.measured, values: xs.map((round) => informedCounts[round] ?? null), colour: "accent", isFilled: true },
+				{ name: labels.expected, values: xs.map((round) => expectedCounts[round] ?? members.length), colour: "soft", dash: [6, 4] },
 			]}
 			text={(value) => String(value)}
 			xText={(x) => String(x)}
-			yMax={listeners.length}
+			yMax={members.length}
 			heightPx={130}
 		/>
 	);
 }
 
-const Cell = memoRow(function Cell({ listener: { name, status, round, index } }: { readonly listener: Listener }): ReactElement {
+const Cell = memoRow(function Cell({ member: { name, status, round, eventIndex } }: { readonly member: GossipMember }): ReactElement {
 	const isDown = status === "down";
-	const text = `${round === null ? labels.uninformed(name) : labels.knows(name, round)}${isDown ? `; ${labels.down(name)}` : ""}`;
+	const text = `${round === null ? labels.uninformed(name) : labels.informed(name, round)}${isDown ? `; ${labels.down(name)}` : ""}`;
 	const modifiers = `${isDown ? "is-down" : ""} ${round === null ? "is-none" : `hue-${round % hueCount}`}`;
 	return (
-		<FactLink by={index} className={`gossip-cell ${modifiers}`} label={text} title={text}>
+		<FactLink sourceEvents={eventIndex} className={`gossip-cell ${modifiers}`} label={text} title={text}>
 			{isDown ? "✕" : round}
 		</FactLink>
 	);
 });
 
 const legend: readonly LegendItem[] = [
-	{ id: "knows", sign: <span className="gossip-cell hue-3">3</span>, text: labels.legend.knows },
-	{ id: "not", sign: <span className="gossip-cell is-none" />, text: labels.legend.not },
-	{ id: "down", sign: <span className="gossip-cell is-none is-down">✕</span>, text: labels.legend.down },
+	{ id: "knows", symbol: <span className="gossip-cell hue-3">3</span>, text: labels.legend.informed },
+	{ id: "not", symbol: <span className="gossip-cell is-none" />, text: labels.legend.uninformed },
+	{ id: "down", symbol: <span className="gossip-cell is-none is-down">✕</span>, text: labels.legend.down },
 ];
 
 export const view: ServiceView = {

@@ -2,27 +2,27 @@
 import { expect, test } from "vitest";
 import { factTableBuilder } from "../../../../test/support/fact-table.ts";
 import { rumourLearned, spreadExpected } from "../../../os/gossip/fact-names.ts";
-import { gossipFacts, rumourOf } from "./model.ts";
+import { gossipFacts, readRumour } from "./model.ts";
 
 const propsFor = factTableBuilder({ a: ["gossip"], b: ["gossip"], c: ["gossip"] });
 const begun = ["a", spreadExpected, { mode: "push", roundUs: 100, members: 3, knowing: [1, 2, 2.8], pushRounds: 2.7 }, 50] as const;
 
 test("counts each member's round from the start of the rumour", () => {
 	const facts = [begun, ["a", rumourLearned, 0, 50], ["c", rumourLearned, 2, 270]] as const;
-	const rumour = rumourOf({ ...propsFor(facts), atUs: 290 });
-	expect(rumour?.listeners.map(({ round }) => round)).toEqual([0, null, 2]);
-	expect(rumour).toMatchObject({ round: 2, informed: [1, 1, 2], allInformedRound: null, mode: "push" });
+	const rumour = readRumour({ ...propsFor(facts), atUs: 290 });
+	expect(rumour?.members.map(({ round }) => round)).toEqual([0, null, 2]);
+	expect(rumour).toMatchObject({ round: 2, informedCounts: [1, 1, 2], allInformedRound: null, mode: "push" });
 });
 
 test("a member that relearns the rumour after a crash counts from the rumour's start, not its own", () => {
 	const facts = [begun, ["a", rumourLearned, 0, 50], ["c", rumourLearned, 1, 160], ["b", rumourLearned, 0, 870]] as const;
-	const rumour = rumourOf({ ...propsFor(facts), atUs: 5_000 });
+	const rumour = readRumour({ ...propsFor(facts), atUs: 5_000 });
 	expect(rumour).toMatchObject({ allInformedRound: 8, round: 49 });
-	expect(rumour?.informed).toEqual([1, 2, 2, 2, 2, 2, 2, 2, 3]);
+	expect(rumour?.informedCounts).toEqual([1, 2, 2, 2, 2, 2, 2, 2, 3]);
 });
 
 test("returns null before the rumour starts and for malformed facts", () => {
-	expect(rumourOf(propsFor([]))).toBeNull();
+	expect(readRumour(propsFor([]))).toBeNull();
 	for (const value of [null, "x", [1], { roundUs: 0, knowing: "?" }])
-		expect(rumourOf(propsFor(gossipFacts.map((name) => ["a", name, value] as const)))).toBeNull();
+		expect(readRumour(propsFor(gossipFacts.map((name) => ["a", name, value] as const)))).toBeNull();
 });

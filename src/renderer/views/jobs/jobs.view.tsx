@@ -13,7 +13,7 @@ import { FactLink, highlightClass, useHighlight } from "../parts/FactLink.tsx";
 import { Legend, type LegendItem } from "../parts/Legend.tsx";
 import { Section } from "../parts/Section.tsx";
 import { StatusLine } from "../parts/StatusLine.tsx";
-import { type JobRow, jobFacts, readJobs, type Takeover, takeoversOf } from "./model.ts";
+import { type JobRow, jobFacts, readJobs, readTakeovers, type Takeover } from "./model.ts";
 import "./jobs.css";
 import { memoRow } from "../parts/memo-row.ts";
 import type { ServiceView, ViewProps } from "../view.ts";
@@ -33,7 +33,7 @@ const stateBadges: { readonly [state: string]: Pick<BadgeProps, "tone" | "icon">
 function JobsView(props: ViewProps): ReactElement {
 	const jobs = readJobs(props);
 	if (jobs.length === 0) return <EmptyView />;
-	const takeovers = takeoversOf(props).toReversed();
+	const takeovers = readTakeovers(props).toReversed();
 	return (
 		<div className="view jobs-view">
 			<StatusSummary jobs={jobs} takeovers={takeovers.length} />
@@ -49,7 +49,7 @@ function JobsView(props: ViewProps): ReactElement {
 				{takeovers.length === 0 && <p className="soft">{labels.noTakeovers}</p>}
 				<ol className="jobs-list">
 					{takeovers.slice(0, takeoversMax).map((takeover) => (
-						<li key={takeover.index}>
+						<li key={takeover.eventIndex}>
 							<TakeoverItem takeover={takeover} />
 						</li>
 					))}
@@ -68,7 +68,7 @@ function StatusSummary({ jobs, takeovers }: { readonly jobs: readonly JobRow[]; 
 			{done > 0 && <Badge tone="good" icon="check" text={labels.done(done)} />}
 			{failed > 0 && <Badge tone="bad" icon="cross" text={labels.failed(failed)} />}
 			{running + done + failed === 0 && <Badge tone="quiet" icon="wait" text={labels.waiting(count("queued"))} />}
-			{takeovers > 0 && <Badge tone="warning" icon="fire" text={labels.takenOver(takeovers)} />}
+			{takeovers > 0 && <Badge tone="warning" icon="fire" text={labels.takeoverCount(takeovers)} />}
 		</StatusLine>
 	);
 }
@@ -89,13 +89,13 @@ function statusOfOwner({ owner }: JobRow, { plan, statusOf }: ViewProps): Status
 const Job = memoRow(function Job({ job, plan, ownerStatus }: JobProps): ReactElement {
 	const badge = stateBadges[job.state] ?? { tone: "quiet", icon: "question" };
 	return (
-		<li className={`jobs-row ${highlightClass(useHighlight(job.index))}`}>
+		<li className={`jobs-row ${highlightClass(useHighlight(job.eventIndex))}`}>
 			<p className="jobs-head">
-				<FactLink by={job.index} className="view-link jobs-name of-box">
+				<FactLink sourceEvents={job.eventIndex} className="view-link jobs-name of-box">
 					{labels.name(job.id, job.program, job.argument)}
 				</FactLink>
 				<Badge {...badge} text={labels.states[job.state] ?? job.state} />
-				<span className="jobs-steps number">{labels.steps(job.done, job.steps)}</span>
+				<span className="jobs-steps number">{labels.steps(job.completedSteps, job.steps)}</span>
 			</p>
 			<Track job={job} plan={plan} />
 			<p className="jobs-where">
@@ -103,7 +103,7 @@ const Job = memoRow(function Job({ job, plan, ownerStatus }: JobProps): ReactEle
 			</p>
 			{job.answer !== null && (
 				<p>
-					<FactLink by={job.answerIndex} className="view-link">
+					<FactLink sourceEvents={job.answerEventIndex} className="view-link">
 						<Badge tone="good" icon="person" text={labels.answer(job.answer)} />
 					</FactLink>
 				</p>
@@ -116,8 +116,8 @@ const progressRatio = (job: JobRow, step: number): number => Math.min(1, Math.ma
 
 /** One segment per machine, a flame at each takeover and a line at the last checkpoint. */
 function Track({ job, plan }: Pick<JobProps, "job" | "plan">): ReactElement {
-	const { segments, takeovers, saved } = job;
-	const text = labels.track(segments.map(({ machine, fromStep, toStep }) => labels.segment(machine, fromStep, toStep)));
+	const { segments, takeovers, checkpointStep } = job;
+	const text = labels.trackSummary(segments.map(({ machine, fromStep, toStep }) => labels.segment(machine, fromStep, toStep)));
 	const styleAt = (ratio: number): CSSProperties => ({ "--at": ratio }) as CSSProperties;
 	return (
 		<div className="jobs-track" role="img" aria-label={text}>
@@ -135,48 +135,54 @@ function Track({ job, plan }: Pick<JobProps, "job" | "plan">): ReactElement {
 					{progressRatio(job, toStep) - progressRatio(job, fromStep) > 0.14 ? machine : ""}
 				</span>
 			))}
-			{takeovers.map(({ step, index }) => (
-				<TakeoverMarker key={index} index={index} style={styleAt(progressRatio(job, step))} />
+			{takeovers.map(({ step, eventIndex }) => (
+				<TakeoverMarker key={eventIndex} eventIndex={eventIndex} style={styleAt(progressRatio(job, step))} />
 			))}
-			{saved !== null && <span className="jobs-saved" style={styleAt(progressRatio(job, saved))} />}
+			{checkpointStep !== null && <span className="jobs-saved" style={styleAt(progressRatio(job, checkpointStep))} />}
 		</div>
 	);
 }
 
 /** Highlighted like its entry in the takeover list, which holds the link to the event. */
-function TakeoverMarker({ index, style }: { readonly index: number; readonly style: CSSProperties }): ReactElement {
+function TakeoverMarker({ eventIndex, style }: { readonly eventIndex: number; readonly style: CSSProperties }): ReactElement {
 	return (
-		<span className={`jobs-flame ${highlightClass(useHighlight(index))}`} style={style}>
+		<span className={`jobs-flame ${highlightClass(useHighlight(eventIndex))}`} style={style}>
 			<Flame size={17} strokeWidth={2.6} aria-hidden="true" />
 		</span>
 	);
 }
 
 const legend: readonly LegendItem[] = [
-	{ id: "stretch", sign: <span className="jobs-stretch is-key hue-0" />, text: labels.legend.segment },
-	{ id: "saved", sign: <span className="jobs-saved is-key" />, text: labels.legend.saved },
-	{ id: "flame", sign: <Flame className="tone-bad" size={16} strokeWidth={2.6} />, text: labels.legend.flame },
+	{ id: "stretch", symbol: <span className="jobs-stretch is-key hue-0" />, text: labels.legend.segment },
+	{ id: "saved", symbol: <span className="jobs-saved is-key" />, text: labels.legend.checkpoint },
+	{ id: "flame", symbol: <Flame className="tone-bad" size={16} strokeWidth={2.6} />, text: labels.legend.takeover },
 ];
 
 /** The job's owner and its status, the checkpoint, the backup node and the migration target. */
-function Placement({ job: { owner, state, helper, saved, wanted }, status }: { readonly job: JobRow; readonly status: Status }): ReactElement {
+function Placement({
+	job: { owner, state, backupNode, checkpointStep, migrationTarget },
+	status,
+}: {
+	readonly job: JobRow;
+	readonly status: Status;
+}): ReactElement {
 	if (owner === "") return <span className="soft">{labels.unassigned}</span>;
 	return (
 		<>
-			<span>{labels.on(owner)}</span>
+			<span>{labels.runningOn(owner)}</span>
 			{status !== "up" && state === "running" && <StatusBadge status={status} />}
-			{saved !== null && <Badge tone="quiet" icon="disk" text={labels.checkpointAt(saved)} />}
-			{helper !== "" && <Badge tone="warning" icon="copy" text={labels.helper(helper)} />}
-			{wanted !== "" && <Badge tone="accent" icon="play" text={labels.moving(wanted)} />}
+			{checkpointStep !== null && <Badge tone="quiet" icon="disk" text={labels.checkpointAt(checkpointStep)} />}
+			{backupNode !== "" && <Badge tone="warning" icon="copy" text={labels.backupNode(backupNode)} />}
+			{migrationTarget !== "" && <Badge tone="accent" icon="play" text={labels.migratingTo(migrationTarget)} />}
 		</>
 	);
 }
 
-function TakeoverItem({ takeover: { job, from, to, step, reason, atUs, index } }: { readonly takeover: Takeover }): ReactElement {
+function TakeoverItem({ takeover: { job, from, to, step, reason, atUs, eventIndex } }: { readonly takeover: Takeover }): ReactElement {
 	return (
 		<>
 			<Badge tone="bad" icon="fire" text={clockText(atUs).main} hint={reason} />
-			<FactLink by={index} className="view-link">
+			<FactLink sourceEvents={eventIndex} className="view-link">
 				{labels.takeover(job, from, to, step)}
 			</FactLink>
 		</>

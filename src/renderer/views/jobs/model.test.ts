@@ -14,7 +14,7 @@ test("a job shows its latest fact, regardless of the publisher", () => {
 			["a", jobRecorded, { ...job, done: 80 }],
 		]),
 	);
-	expect(jobs).toMatchObject([{ id: "1", done: 80, steps: 120, saved: 65, owner: "c", answer: null }]);
+	expect(jobs).toMatchObject([{ id: "1", completedSteps: 80, steps: 120, checkpointStep: 65, owner: "c", answer: null }]);
 });
 
 test("each machine's segment ends at the checkpoint from which the next one resumed", () => {

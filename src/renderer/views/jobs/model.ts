@@ -1,8 +1,8 @@
 /** View model for jobs: each job's progress, the steps each machine contributed, and takeovers. Pure. */
 import { answerReceived, jobRecorded, jobTakenOver } from "../../../os/jobs/fact-names.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
-import { entriesOf } from "../parts/members.ts";
-import { fieldOf, numberIn, textIn } from "../parts/values.ts";
+import { selectFacts } from "../parts/members.ts";
+import { readField, readNumber, readString } from "../parts/values.ts";
 import type { ViewProps } from "../view.ts";
 
 export const jobFacts = [jobRecorded, jobTakenOver, answerReceived];
@@ -22,7 +22,7 @@ export interface Takeover {
 	readonly step: number;
 	readonly reason: string;
 	readonly atUs: number;
-	readonly index: number;
+	readonly eventIndex: number;
 }
 
 export interface JobRow {
@@ -30,24 +30,24 @@ export interface JobRow {
 	readonly program: string;
 	readonly argument: number;
 	readonly state: string;
-	readonly done: number;
+	readonly completedSteps: number;
 	readonly steps: number;
 	/** Step of the last checkpoint; null if none. */
-	readonly saved: number | null;
+	readonly checkpointStep: number | null;
 	/** Empty while unassigned. */
 	readonly owner: string;
 	/** A second machine that also runs the job because the owner is slow; empty if none. */
-	readonly helper: string;
+	readonly backupNode: string;
 	/** Machine to which the job should migrate; empty if none. */
-	readonly wanted: string;
+	readonly migrationTarget: string;
 	readonly segments: readonly Segment[];
 	/** Oldest first. */
 	readonly takeovers: readonly Takeover[];
 	/** The result that the client received; null until then. */
 	readonly answer: string | null;
 	/** Index of the event that published `answer`, or -1. */
-	readonly answerIndex: number;
-	readonly index: number;
+	readonly answerEventIndex: number;
+	readonly eventIndex: number;
 }
 
 type ModelInput = Pick<ViewProps, "facts" | "nameOf">;
@@ -61,47 +61,47 @@ function latestByKey<Entry extends FactEntry>(entries: readonly Entry[]): readon
 
 /** Newest job first. */
 export function readJobs(props: ModelInput): readonly JobRow[] {
-	const takeovers = takeoversOf(props);
-	const answers = new Map(entriesOf(props, answerReceived).map((entry) => [entry.key, entry]));
-	return latestByKey(entriesOf(props, jobRecorded)).map(({ key, value, index }): JobRow => {
+	const takeovers = readTakeovers(props);
+	const answers = new Map(selectFacts(props, answerReceived).map((entry) => [entry.key, entry]));
+	return latestByKey(selectFacts(props, jobRecorded)).map(({ key, value, index: eventIndex }): JobRow => {
 		const jobTakeovers = takeovers.filter(({ job }) => job === key);
 		const answer = answers.get(key);
-		const [done, owner, saved] = [numberIn(value, "done"), textIn(value, "owner"), fieldOf(value, "saved")];
+		const [completedSteps, owner, saved] = [readNumber(value, "done"), readString(value, "owner"), readField(value, "saved")];
 		return {
 			id: key,
-			program: textIn(value, "program"),
-			argument: numberIn(value, "argument"),
-			state: textIn(value, "state"),
-			done,
-			steps: Math.max(1, numberIn(value, "steps", 1)),
-			saved: saved === null || saved === undefined ? null : numberIn(saved, "done"),
+			program: readString(value, "program"),
+			argument: readNumber(value, "argument"),
+			state: readString(value, "state"),
+			completedSteps,
+			steps: Math.max(1, readNumber(value, "steps", 1)),
+			checkpointStep: saved === null || saved === undefined ? null : readNumber(saved, "done"),
 			owner,
-			helper: textIn(value, "helper"),
-			wanted: textIn(value, "wanted"),
-			segments: buildSegments(jobTakeovers, owner, done),
+			backupNode: readString(value, "helper"),
+			migrationTarget: readString(value, "wanted"),
+			segments: buildSegments(jobTakeovers, owner, completedSteps),
 			takeovers: jobTakeovers,
-			answer: answer === undefined ? null : textIn(answer.value, "answer"),
-			answerIndex: answer?.index ?? -1,
-			index,
+			answer: answer === undefined ? null : readString(answer.value, "answer"),
+			answerEventIndex: answer?.index ?? -1,
+			eventIndex,
 		};
 	});
 }
 
 /** All takeovers, oldest first. Deduplicated, because several nodes may publish the same one. */
-export function takeoversOf(props: ModelInput): readonly Takeover[] {
-	return latestByKey(entriesOf(props, jobTakenOver))
+export function readTakeovers(props: ModelInput): readonly Takeover[] {
+	return latestByKey(selectFacts(props, jobTakenOver))
 		.map(
-			({ key, value, atUs, index }): Takeover => ({
+			({ key, value, atUs, index: eventIndex }): Takeover => ({
 				job: key.split(".")[0] ?? "",
-				from: textIn(value, "from"),
-				to: textIn(value, "to"),
-				step: numberIn(value, "step"),
-				reason: textIn(value, "why"),
+				from: readString(value, "from"),
+				to: readString(value, "to"),
+				step: readNumber(value, "step"),
+				reason: readString(value, "why"),
 				atUs,
-				index,
+				eventIndex,
 			}),
 		)
-		.sort((a, b) => a.index - b.index);
+		.sort((a, b) => a.eventIndex - b.eventIndex);
 }
 
 /** Each segment ends at the checkpoint from which the next owner resumed; the last one ends at the current step. */

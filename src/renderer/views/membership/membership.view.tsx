@@ -7,7 +7,7 @@ import type { ReactElement } from "react";
 import { membershipStrings as labels } from "../../strings/views/membership.ts";
 import { viewStrings } from "../../strings/views/parts.ts";
 import { membershipCaptions } from "./captions.ts";
-import { membershipFacts, type Opinion, readMembers, type Summary, summaryOf } from "./model.ts";
+import { membershipFacts, type PeerState, readMembers, type Summary, summariseMembership } from "./model.ts";
 import "./membership.css";
 import { Badge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
@@ -25,16 +25,16 @@ const statusSymbols = { up: "✓", booting: "…", paused: "Ⅱ", down: "✕" } 
 
 function MembershipView(props: ViewProps): ReactElement {
 	const members = readMembers(props).slice(0, membersMax);
-	if (members.every(({ opinions }) => opinions.size === 0)) return <EmptyView />;
+	if (members.every(({ peerStates }) => peerStates.size === 0)) return <EmptyView />;
 	return (
 		<div className="view members">
-			<StatusSummary summary={summaryOf(members)} />
+			<StatusSummary summary={summariseMembership(members)} />
 			<Section title={labels.matrix}>
 				<div className="members-scroll">
 					<table className="members-matrix" aria-label={labels.matrix}>
 						<thead>
 							<tr>
-								<th scope="col">{labels.head}</th>
+								<th scope="col">{labels.observerColumn}</th>
 								{members.map(({ node, name }) => (
 									<th key={node} scope="col">
 										{name}
@@ -44,7 +44,7 @@ function MembershipView(props: ViewProps): ReactElement {
 						</thead>
 						<tbody>
 							<tr className="members-truth">
-								<th scope="row">{labels.truth}</th>
+								<th scope="row">{labels.actualStatus}</th>
 								{members.map(({ node, status }) => (
 									<td key={node} title={viewStrings.status[status]}>
 										<span aria-hidden="true">{statusSymbols[status]}</span>
@@ -62,7 +62,7 @@ function MembershipView(props: ViewProps): ReactElement {
 												subject={subject.name}
 												isUp={subject.status === "up"}
 												isSelf={observer.node === subject.node}
-												opinion={observer.opinions.get(subject.node)}
+												peerState={observer.peerStates.get(subject.node)}
 											/>
 										</td>
 									))}
@@ -81,10 +81,10 @@ function StatusSummary({ summary: { suspicions, falselyDead, undetected } }: { r
 	const isAccurate = suspicions === 0 && falselyDead.length === 0 && undetected.length === 0;
 	return (
 		<StatusLine>
-			{isAccurate && <Badge tone="good" icon="check" text={labels.allAgree} />}
+			{isAccurate && <Badge tone="good" icon="check" text={labels.allAlive} />}
 			{falselyDead.length > 0 && <Badge tone="bad" icon="cross" text={labels.falselyDead(falselyDead)} />}
-			{undetected.map(({ name, by }) => (
-				<Badge key={name} tone="warning" icon="clock" text={labels.undetected(name, by)} />
+			{undetected.map(({ name, observerCount }) => (
+				<Badge key={name} tone="warning" icon="clock" text={labels.undetected(name, observerCount)} />
 			))}
 			{suspicions > 0 && <Badge tone="warning" icon="question" text={labels.suspected(suspicions)} />}
 		</StatusLine>
@@ -97,18 +97,18 @@ interface CellProps {
 	/** Whether the subject is actually up. */
 	readonly isUp: boolean;
 	readonly isSelf: boolean;
-	readonly opinion: Opinion | undefined;
+	readonly peerState: PeerState | undefined;
 }
 
-const Cell = memoRow(function Cell({ observer, subject, isUp, isSelf, opinion }: CellProps): ReactElement {
+const Cell = memoRow(function Cell({ observer, subject, isUp, isSelf, peerState }: CellProps): ReactElement {
 	if (isSelf) return <Blank className="is-self" text={labels.self} sign="·" />;
-	if (opinion === undefined) return <Blank className="is-none" text="" sign="" />;
-	const { state, life, incarnation, index } = opinion;
+	if (peerState === undefined) return <Blank className="is-none" text="" sign="" />;
+	const { state, startCount, incarnation, eventIndex } = peerState;
 	const isFalsePositive = state === "dead" && isUp;
-	const text = labels.opinion(observer, subject, labels.states[state] ?? state, life, incarnation);
-	const label = isFalsePositive ? labels.wrong(text) : text;
+	const text = labels.cellLabel(observer, subject, labels.states[state] ?? state, startCount, incarnation);
+	const label = isFalsePositive ? labels.falsePositive(text) : text;
 	return (
-		<FactLink by={index} className={`members-cell is-${state} ${isFalsePositive ? "is-wrong" : ""}`} label={label} title={label}>
+		<FactLink sourceEvents={eventIndex} className={`members-cell is-${state} ${isFalsePositive ? "is-wrong" : ""}`} label={label} title={label}>
 			{stateSymbols[state] ?? "?"}
 		</FactLink>
 	);
@@ -124,10 +124,10 @@ function Blank({ className, text, sign }: { readonly className: string; readonly
 }
 
 const legend: readonly LegendItem[] = [
-	{ id: "alive", sign: <span className="members-cell is-alive">{stateSymbols.alive}</span>, text: labels.legend.alive },
-	{ id: "suspected", sign: <span className="members-cell is-suspected">{stateSymbols.suspected}</span>, text: labels.legend.suspected },
-	{ id: "dead", sign: <span className="members-cell is-dead">{stateSymbols.dead}</span>, text: labels.legend.dead },
-	{ id: "wrong", sign: <span className="members-cell is-dead is-wrong">{stateSymbols.dead}</span>, text: labels.legend.wrong },
+	{ id: "alive", symbol: <span className="members-cell is-alive">{stateSymbols.alive}</span>, text: labels.legend.alive },
+	{ id: "suspected", symbol: <span className="members-cell is-suspected">{stateSymbols.suspected}</span>, text: labels.legend.suspected },
+	{ id: "dead", symbol: <span className="members-cell is-dead">{stateSymbols.dead}</span>, text: labels.legend.dead },
+	{ id: "wrong", symbol: <span className="members-cell is-dead is-wrong">{stateSymbols.dead}</span>, text: labels.legend.falsePositive },
 ];
 
 export const view: ServiceView = {

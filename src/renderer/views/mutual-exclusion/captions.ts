@@ -1,15 +1,15 @@
 /** Captions for mutual exclusion: which nodes are in the critical section or waiting. Pure. */
 import { lessonMutexStrings as labels } from "../../strings/views/lesson-drawings.ts";
 import type { Caption, CaptionSource } from "../view.ts";
-import { contendersOf, mutexFacts } from "./model.ts";
+import { mutexFacts, readContenders } from "./model.ts";
 
 export const mutexCaptions: CaptionSource = {
 	factNames: mutexFacts,
 	read(props) {
-		const contending = contendersOf(props).filter(({ isAlive, state }) => isAlive && state !== "outside");
+		const contending = readContenders(props).filter(({ isAlive, state }) => isAlive && state !== "outside");
 		const inside = contending.filter(({ state }) => state === "inside").length;
 		const captionFor = (state: string): Caption =>
-			state === "inside" ? { text: labels.inside, tone: inside > 1 ? "bad" : "good" } : { text: labels.waits, tone: "plain" };
-		return { lines: new Map(contending.map(({ node, state }): [number, Caption] => [node, captionFor(state)])) };
+			state === "inside" ? { text: labels.inside, tone: inside > 1 ? "bad" : "good" } : { text: labels.waiting, tone: "plain" };
+		return { byNode: new Map(contending.map(({ node, state }): [number, Caption] => [node, captionFor(state)])) };
 	},
 };

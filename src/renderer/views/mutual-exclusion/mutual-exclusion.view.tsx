@@ -12,7 +12,7 @@ import { FormulaComparison } from "../parts/FormulaComparison.tsx";
 import { Grid, type GridRow } from "../parts/Grid.tsx";
 import { Section } from "../parts/Section.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
-import { type Contender, contendersOf, costOf, mutexFacts, queueOf, shortName } from "./model.ts";
+import { type Contender, computeMessageCost, mutexFacts, readContenders, shortName, waitingQueue } from "./model.ts";
 
 const queueMax = 12;
 /** Up to this many voters get a chip each; beyond it, only a few that have not consented do. */
@@ -20,9 +20,9 @@ const chipsMax = 12;
 const truncatedChipsMax = 4;
 
 function MutexView(props: ViewProps): ReactElement {
-	const contenders = contendersOf(props);
-	if (contenders.every(({ index }) => index < 0)) return <EmptyView />;
-	const cost = costOf(props, contenders);
+	const contenders = readContenders(props);
+	if (contenders.every(({ eventIndex }) => eventIndex < 0)) return <EmptyView />;
+	const cost = computeMessageCost(props, contenders);
 	return (
 		<div className="view mutex">
 			<Section title={labels.criticalSection} aside={<span className="soft">{labels.algorithms[cost.algorithm] ?? ""}</span>}>
@@ -30,12 +30,12 @@ function MutexView(props: ViewProps): ReactElement {
 			</Section>
 			<FormulaComparison
 				title={labels.messages}
-				by={cost.indexes}
+				sourceEvents={cost.eventIndexes}
 				measured={cost.meanMessages}
 				formula={labels.formulas[cost.algorithm] ?? ""}
-				expected={cost.expected}
+				expected={cost.expectedMessages}
 			/>
-			<Section title={labels.members} aside={<span className="soft">{labels.entries(cost.entries)}</span>}>
+			<Section title={labels.members} aside={<span className="soft">{labels.entries(cost.entryCount)}</span>}>
 				<Members contenders={contenders} algorithm={cost.algorithm} atUs={props.atUs} />
 			</Section>
 		</div>
@@ -44,35 +44,35 @@ function MutexView(props: ViewProps): ReactElement {
 
 function CriticalSection({ contenders }: { readonly contenders: readonly Contender[] }): ReactElement {
 	const inside = contenders.filter(({ state, isAlive }) => state === "inside" && isAlive);
-	const queue = queueOf(contenders).slice(0, queueMax);
+	const queue = waitingQueue(contenders).slice(0, queueMax);
 	const isViolated = inside.length > 1;
 	const names = inside.map(({ name }) => name);
-	const indexes = inside.map(({ index }) => index);
+	const indexes = inside.map(({ eventIndex }) => eventIndex);
 	return (
 		<div className="mutex-door">
 			<ol className="mutex-queue" aria-label={labels.queue}>
-				{queue.toReversed().map(({ node, name, index }) => (
+				{queue.toReversed().map(({ node, name, eventIndex }) => (
 					<li key={node}>
-						<FactLink by={index}>{name}</FactLink>
+						<FactLink sourceEvents={eventIndex}>{name}</FactLink>
 					</li>
 				))}
-				{queue.length === 0 && <li className="is-none">{labels.nobodyWaits}</li>}
+				{queue.length === 0 && <li className="is-none">{labels.emptyQueue}</li>}
 			</ol>
 			<span className="mutex-arrow" aria-hidden="true">
 				➜
 			</span>
 			<p className={`mutex-room ${isViolated ? "is-broken" : names.length === 1 ? "is-taken" : ""}`} role="status">
 				{isViolated && (
-					<FactLink by={indexes} className="view-link">
+					<FactLink sourceEvents={indexes} className="view-link">
 						<Badge tone="bad" icon="warning" text={labels.multipleInside(names)} />
 					</FactLink>
 				)}
 				{names.length === 1 && (
-					<FactLink by={indexes} className="view-link">
+					<FactLink sourceEvents={indexes} className="view-link">
 						<Badge tone="accent" icon="lock" text={labels.inside(names[0] ?? "")} />
 					</FactLink>
 				)}
-				{names.length === 0 && <Badge tone="quiet" icon="empty" text={labels.nobody} />}
+				{names.length === 0 && <Badge tone="quiet" icon="empty" text={labels.empty} />}
 			</p>
 		</div>
 	);
@@ -90,12 +90,12 @@ function Members({ contenders, algorithm, atUs }: MembersProps): ReactElement {
 	return (
 		<Grid
 			label={labels.members}
-			head={labels.node}
+			rowHeaderTitle={labels.node}
 			columns={[
 				{ id: "state", title: labels.columns.state },
-				{ id: "for", title: labels.columns.for, isWide: true },
+				{ id: "for", title: labels.columns.permissions, isWide: true },
 				{ id: "entries", title: labels.columns.entries, isNumber: true },
-				{ id: "last", title: labels.columns.last, isNumber: true },
+				{ id: "last", title: labels.columns.lastMessages, isNumber: true },
 			]}
 			rows={contenders.map(
 				(contender): GridRow => ({
@@ -106,15 +106,15 @@ function Members({ contenders, algorithm, atUs }: MembersProps): ReactElement {
 							<StateBadge
 								status={contender.status}
 								state={contender.state}
-								waited={contender.state === "waiting" ? shortDuration(Math.max(0, atUs - contender.sinceUs)) : ""}
+								waitText={contender.state === "waiting" ? shortDuration(Math.max(0, atUs - contender.sinceUs)) : ""}
 							/>
 						),
 						for: contender.state === "outside" ? "" : <Consents contender={contender} algorithm={algorithm} down={down} names={names} />,
-						entries: contender.entries,
-						last: contender.entries === 0 ? "" : contender.lastMessages,
+						entries: contender.entryCount,
+						last: contender.entryCount === 0 ? "" : contender.lastMessages,
 					},
-					...(contender.isAlive ? (contender.state === "inside" ? { look: "lit" as const } : {}) : { look: "dim" as const }),
-					by: contender.indexes,
+					...(contender.isAlive ? (contender.state === "inside" ? { variant: "lit" as const } : {}) : { variant: "dim" as const }),
+					sourceEvents: contender.eventIndexes,
 				}),
 			)}
 		/>
@@ -130,19 +130,26 @@ interface ConsentsProps {
 }
 
 /** The consent of each voter, or a count if there are too many. */
-function Consents({ contender: { asks, state }, algorithm, down, names }: ConsentsProps): ReactElement {
-	if (algorithm === "token-ring") return <>{state === "inside" ? labels.hasToken : labels.token}</>;
-	if (asks.length === 0) return <>{labels.itself}</>;
+function Consents({ contender: { voters, state }, algorithm, down, names }: ConsentsProps): ReactElement {
+	if (algorithm === "token-ring") return <>{state === "inside" ? labels.hasToken : labels.waitingForToken}</>;
+	if (voters.length === 0) return <>{labels.noPermissionNeeded}</>;
 	// A recalled vote counts until it is returned.
-	const grantedCount = asks.filter(({ consent }) => consent === "given" || consent === "asked-back").length;
-	const visibleVoters = asks.length <= chipsMax ? asks : asks.filter(({ name, consent }) => consent !== "given" || down.has(name)).slice(0, truncatedChipsMax);
+	const grantedCount = voters.filter(({ consent }) => consent === "given" || consent === "asked-back").length;
+	const visibleVoters =
+		voters.length <= chipsMax ? voters : voters.filter(({ name, consent }) => consent !== "given" || down.has(name)).slice(0, truncatedChipsMax);
 	return (
 		<div className="mutex-asks">
 			{/* Visually redundant when all chips are shown. */}
-			<span className={visibleVoters.length === asks.length ? "hidden-visually" : "mutex-given"}>{labels.given(grantedCount, asks.length)}</span>
+			<span className={visibleVoters.length === voters.length ? "hidden-visually" : "mutex-given"}>{labels.grantCount(grantedCount, voters.length)}</span>
 			<ul className="mutex-chips">
-				{visibleVoters.map(({ name, consent, index }) => (
-					<Chip key={name} name={name} index={index} short={shortName(name, names)} look={down.has(name) && consent === "none" ? "down" : consent} />
+				{visibleVoters.map(({ name, consent, eventIndex }) => (
+					<Chip
+						key={name}
+						name={name}
+						eventIndex={eventIndex}
+						shortLabel={shortName(name, names)}
+						consent={down.has(name) && consent === "none" ? "down" : consent}
+					/>
 				))}
 			</ul>
 		</div>
@@ -153,27 +160,27 @@ const consentSymbols = { given: "✓", refused: "✗", "asked-back": "?", "given
 
 interface ChipProps {
 	readonly name: string;
-	readonly short: string;
-	readonly look: keyof typeof consentSymbols;
-	readonly index: number;
+	readonly shortLabel: string;
+	readonly consent: keyof typeof consentSymbols;
+	readonly eventIndex: number;
 }
 
-function Chip({ name, short, look, index }: ChipProps): ReactElement {
+function Chip({ name, shortLabel, consent, eventIndex }: ChipProps): ReactElement {
 	return (
 		<li>
-			<FactLink by={index} className={`mutex-chip is-${look}`} title={labels.consents[look](name)} label={labels.consents[look](name)}>
-				{consentSymbols[look]}
-				{short}
+			<FactLink sourceEvents={eventIndex} className={`mutex-chip is-${consent}`} title={labels.consents[consent](name)} label={labels.consents[consent](name)}>
+				{consentSymbols[consent]}
+				{shortLabel}
 			</FactLink>
 		</li>
 	);
 }
 
 /** @param waitText preformatted, so that the row re-renders only when the text changes */
-function StateBadge({ status, state, waited }: Pick<Contender, "status" | "state"> & { readonly waited: string }): ReactElement {
+function StateBadge({ status, state, waitText }: Pick<Contender, "status" | "state"> & { readonly waitText: string }): ReactElement {
 	if (status !== "up") return <StatusBadge status={status} />;
 	if (state === "inside") return <Badge tone="accent" icon="lock" text={labels.states.inside} />;
-	if (state === "waiting") return <Badge tone="warning" icon="wait" text={labels.states.waiting(waited)} />;
+	if (state === "waiting") return <Badge tone="warning" icon="wait" text={labels.states.waiting(waitText)} />;
 	return <Badge tone="quiet" icon="empty" text={labels.states.outside} />;
 }
 

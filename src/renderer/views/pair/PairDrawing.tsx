@@ -17,40 +17,40 @@ const labels = strings.lesson.pair;
 const sides = ["one", "two"] as const;
 type Side = (typeof sides)[number];
 
-export function PairDrawing({ run, hide, isActive }: DrawingProps): ReactElement {
+export function PairDrawing({ run, hide, isInteractive }: DrawingProps): ReactElement {
 	const facts = useRunFacts(run, pairFacts);
 	const view = useStore(run.store, ({ shown }) => shown?.view);
-	const selected = useStore(run.store, ({ selection }) => (selection?.kind === "event" ? selection.index : null));
+	const selectedEvent = useStore(run.store, ({ selection }) => (selection?.kind === "event" ? selection.index : null));
 	const { plan } = run;
 	const model = useMemo(() => {
 		const hidden = new Set(hide.flatMap((pattern) => planIndexOf(plan).nodesMatching(pattern)).map((node) => plan.nodes[node]?.name));
-		return buildPairModel({ plan, facts, view, selected, isHidden: (name) => hidden.has(name) });
-	}, [plan, facts, view, selected, hide]);
+		return buildPairModel({ plan, facts, view, selectedEvent, isHidden: (name) => hidden.has(name) });
+	}, [plan, facts, view, selectedEvent, hide]);
 	const { servers, record } = model;
 	return (
 		<section className="pair-drawing" aria-label={labels.label}>
 			{servers.map((server, index) => (
-				<ServerCard key={server.name} server={server} side={sides[index] ?? "two"} model={model} run={run} isActive={isActive} />
+				<ServerCard key={server.name} server={server} side={sides[index] ?? "two"} model={model} run={run} isInteractive={isInteractive} />
 			))}
-			<LinkAndWitness model={model} run={run} isActive={isActive} />
+			<LinkAndWitness model={model} run={run} isInteractive={isInteractive} />
 			{servers.map(({ name, status, role }, index) => (
 				<Arrow
 					key={name}
 					side={sides[index] ?? "two"}
-					written={findWrite(record, name)}
-					isFirst={record?.lost?.by === name}
+					write={findWrite(record, name)}
+					wasOverwritten={record?.lost?.server === name}
 					hasConflict={record?.lost !== null}
-					isActive={status === "up" && role === "active"}
+					isActiveServer={status === "up" && role === "active"}
 				/>
 			))}
-			<DatabaseBox model={model} run={run} isActive={isActive} />
+			<DatabaseBox model={model} run={run} isInteractive={isInteractive} />
 		</section>
 	);
 }
 
 function findWrite(record: PairRecordModel | null, name: string): RecordWrite | null {
 	if (record === null) return null;
-	return record.current.by === name ? record.current : record.lost?.by === name ? record.lost : null;
+	return record.current.server === name ? record.current : record.lost?.server === name ? record.lost : null;
 }
 
 interface CardProps {
@@ -58,10 +58,10 @@ interface CardProps {
 	readonly side: Side;
 	readonly model: PairDrawingModel;
 	readonly run: RunController;
-	readonly isActive: boolean;
+	readonly isInteractive: boolean;
 }
 
-function ServerCard({ server: { node, name, status, role, votes }, side, model: { record, voters }, run, isActive }: CardProps): ReactElement {
+function ServerCard({ server: { node, name, status, role, votes }, side, model: { record, voterCount }, run, isInteractive }: CardProps): ReactElement {
 	const isSelected = useStore(run.store, ({ selection }) => selection?.kind === "node" && selection.node === node);
 	const write = findWrite(record, name);
 	const state = status === "up" ? (role === "active" ? "leader" : "up") : status;
@@ -78,29 +78,29 @@ function ServerCard({ server: { node, name, status, role, votes }, side, model: 
 	);
 	return (
 		<article className={`pair-card side-${side} ${status === "up" ? "" : "is-down"}`}>
-			{isActive ? (
+			{isInteractive ? (
 				<button type="button" className="pair-head" aria-pressed={isSelected} onClick={() => void run.select({ kind: "node", node })}>
 					{head}
 				</button>
 			) : (
 				<p className="pair-head">{head}</p>
 			)}
-			{voters > 0 && (
+			{voterCount > 0 && (
 				<p className="pair-votes">
 					<span className="pair-dots" aria-hidden="true">
-						{Array.from({ length: voters }, (_, vote) => (
+						{Array.from({ length: voterCount }, (_, vote) => (
 							// biome-ignore lint/suspicious/noArrayIndexKey: dots are interchangeable
 							<i key={vote} className={vote < votes ? "is-reached" : ""} />
 						))}
 					</span>
-					{labels.votes(votes, voters)}
+					{labels.votes(votes, voterCount)}
 				</p>
 			)}
 			{write === null || record === null ? (
 				record !== null && <p className="soft">{role === "active" ? labels.otherWrote(record.number) : labels.wroteNothing}</p>
 			) : (
 				<>
-					<p className="soft">{labels.belongs(record.number)}</p>
+					<p className="soft">{labels.recordOwner(record.number)}</p>
 					<p className="pair-customer">
 						<Letter customer={write.customer} side={side} /> {write.customer}
 					</p>
@@ -119,7 +119,7 @@ function Letter({ customer, side }: { readonly customer: string; readonly side: 
 	);
 }
 
-function LinkAndWitness({ model: { link, linkStatus, witness }, run, isActive }: Omit<CardProps, "server" | "side">): ReactElement {
+function LinkAndWitness({ model: { link, linkStatus, witness }, run, isInteractive }: Omit<CardProps, "server" | "side">): ReactElement {
 	const isSelected = useStore(run.store, ({ selection }) => selection?.kind === "link" && selection.link === link);
 	const isWitnessSelected = useStore(run.store, ({ selection }) => selection?.kind === "node" && selection.node === witness);
 	const witnessStatus = useStore(run.store, ({ shown }) => (witness === null ? "up" : (shown?.view.nodes[witness]?.status ?? "up")));
@@ -146,7 +146,7 @@ function LinkAndWitness({ model: { link, linkStatus, witness }, run, isActive }:
 	);
 	return (
 		<div className="pair-between">
-			{isActive && link !== null ? (
+			{isInteractive && link !== null ? (
 				<button
 					type="button"
 					className="pair-link"
@@ -160,7 +160,7 @@ function LinkAndWitness({ model: { link, linkStatus, witness }, run, isActive }:
 				<p className="pair-link">{linkContent}</p>
 			)}
 			{witness !== null &&
-				(isActive ? (
+				(isInteractive ? (
 					<button type="button" className="pair-witness" aria-pressed={isWitnessSelected} onClick={() => void run.select({ kind: "node", node: witness })}>
 						{witnessContent}
 					</button>
@@ -179,20 +179,28 @@ function linkLabel({ plan }: RunController, link: number, state: string): string
 
 interface ArrowProps {
 	readonly side: Side;
-	readonly written: RecordWrite | null;
-	readonly isFirst: boolean;
+	readonly write: RecordWrite | null;
+	readonly wasOverwritten: boolean;
 	/** The other server wrote the same record. */
 	readonly hasConflict: boolean;
-	readonly isActive: boolean;
+	readonly isActiveServer: boolean;
 }
 
-function Arrow({ side, written, isFirst, hasConflict, isActive }: ArrowProps): ReactElement {
-	const time = written?.atUs === null || written === null ? null : timeText(written.atUs, 2);
+function Arrow({ side, write, wasOverwritten, hasConflict, isActiveServer }: ArrowProps): ReactElement {
+	const time = write?.atUs === null || write === null ? null : timeText(write.atUs, 2);
 	const caption =
-		time === null ? labels.writes : isFirst ? labels.confirmed(time) : hasConflict ? labels.after(time) : isActive ? labels.writes : labels.wrote(time);
+		time === null
+			? labels.writes
+			: wasOverwritten
+				? labels.confirmed(time)
+				: hasConflict
+					? labels.after(time)
+					: isActiveServer
+						? labels.writes
+						: labels.wrote(time);
 	return (
 		<p className={`pair-arrow side-${side}`}>
-			{written !== null && (
+			{write !== null && (
 				<>
 					<i className="pair-down" />
 					<span className="soft">{caption}</span>
@@ -202,7 +210,7 @@ function Arrow({ side, written, isFirst, hasConflict, isActive }: ArrowProps): R
 	);
 }
 
-function DatabaseBox({ model: { record, records, servers, lostCount }, run, isActive }: Omit<CardProps, "server" | "side">): ReactElement {
+function DatabaseBox({ model: { record, records, servers, lostCount }, run, isInteractive }: Omit<CardProps, "server" | "side">): ReactElement {
 	const serverSide = (server: string): Side => (servers[0]?.name === server ? "one" : "two");
 	return (
 		<article className="pair-database">
@@ -218,7 +226,7 @@ function DatabaseBox({ model: { record, records, servers, lostCount }, run, isAc
 						</span>
 					)}
 					<span className="pair-customer">
-						<Letter customer={record.current.customer} side={serverSide(record.current.by)} /> {record.current.customer}
+						<Letter customer={record.current.customer} side={serverSide(record.current.server)} /> {record.current.customer}
 					</span>
 				</p>
 			)}
@@ -226,7 +234,7 @@ function DatabaseBox({ model: { record, records, servers, lostCount }, run, isAc
 				<ul className="pair-records" aria-label={labels.recent}>
 					{records.map((recent) => (
 						<li key={recent.number}>
-							<RecordChip record={recent} run={run} isActive={isActive} isShown={recent.index === record?.index} />
+							<RecordChip record={recent} run={run} isInteractive={isInteractive} isFeatured={recent.eventIndex === record?.eventIndex} />
 						</li>
 					))}
 				</ul>
@@ -239,27 +247,33 @@ function DatabaseBox({ model: { record, records, servers, lostCount }, run, isAc
 interface ChipProps {
 	readonly record: PairRecordModel;
 	readonly run: RunController;
-	readonly isActive: boolean;
-	readonly isShown: boolean;
+	readonly isInteractive: boolean;
+	readonly isFeatured: boolean;
 }
 
-function RecordChip({ record: { number, index, current, lost }, run, isActive, isShown }: ChipProps): ReactElement {
+function RecordChip({ record: { number, eventIndex, current, lost }, run, isInteractive, isFeatured }: ChipProps): ReactElement {
 	const Icon = lost === null ? Check : X;
-	const className = `pair-chip ${lost === null ? "" : "is-lost"} ${isShown ? "is-shown" : ""}`;
+	const className = `pair-chip ${lost === null ? "" : "is-lost"} ${isFeatured ? "is-shown" : ""}`;
 	const content = (
 		<>
 			<Icon size={15} strokeWidth={3} aria-hidden="true" /> {number}
 		</>
 	);
 	const label = labels.recordLabel(number, current.customer, lost?.customer ?? "");
-	if (!isActive)
+	if (!isInteractive)
 		return (
 			<span className={className} title={label}>
 				{content}
 			</span>
 		);
 	return (
-		<button type="button" className={className} aria-label={label} aria-pressed={isShown} onClick={() => void run.select({ kind: "event", index })}>
+		<button
+			type="button"
+			className={className}
+			aria-label={label}
+			aria-pressed={isFeatured}
+			onClick={() => void run.select({ kind: "event", index: eventIndex })}
+		>
 			{content}
 		</button>
 	);

@@ -9,7 +9,7 @@ import { isConflict, type PairRecord, readPair } from "./model.ts";
 /** A customer's order as one server wrote it to a record. */
 export interface RecordWrite {
 	readonly customer: string;
-	readonly by: string;
+	readonly server: string;
 	/** Time of the write, or of the acknowledgement for an overwritten order; null if unknown. */
 	readonly atUs: number | null;
 }
@@ -17,7 +17,7 @@ export interface RecordWrite {
 export interface PairRecordModel {
 	readonly number: number;
 	/** Index of the last write event. */
-	readonly index: number;
+	readonly eventIndex: number;
 	readonly current: RecordWrite;
 	/** The write that `current` overwrote. */
 	readonly lost: RecordWrite | null;
@@ -37,7 +37,7 @@ export interface PairDrawingModel {
 	/** The link between the two servers. */
 	readonly link: number | null;
 	readonly linkStatus: LinkStatusView;
-	readonly voters: number;
+	readonly voterCount: number;
 	readonly witness: number | null;
 	/** The featured record: the selected one, else the last overwritten, else the newest. */
 	readonly record: PairRecordModel | null;
@@ -51,7 +51,7 @@ interface PairInput {
 	readonly facts: readonly FactEntry[];
 	readonly view: ProjectionSnapshot | undefined;
 	/** Index of the selected event. */
-	readonly selected: number | null;
+	readonly selectedEvent: number | null;
 	readonly isHidden: (name: string) => boolean;
 }
 
@@ -59,17 +59,18 @@ const recordsMax = 6;
 
 const customerOf = (order: string): string => order.split("#")[0] ?? order;
 
-export function buildPairModel({ plan, facts, view, selected, isHidden }: PairInput): PairDrawingModel {
+export function buildPairModel({ plan, facts, view, selectedEvent, isHidden }: PairInput): PairDrawingModel {
 	// At time 0 no node has booted yet, which must not look like a crash.
 	const statusOf = (node: number): PairServerModel["status"] => (view === undefined || view.virtualUs === 0 ? "up" : (view.nodes[node]?.status ?? "up"));
 	const pair = readPair({ plan, facts, statusOf, nameOf: ({ name }) => plan.names[name] ?? "" });
 	const timeByEvent = new Map(facts.map(({ index, atUs }) => [index, atUs]));
 	const ackTimeByOrder = new Map(facts.flatMap(({ name, key, atUs }) => (plan.names[name] === orderAcknowledged ? [[key, atUs]] : [])));
-	const toRecordModel = ({ number, index, order, by, was }: PairRecord): PairRecordModel => ({
+	const toRecordModel = ({ number, eventIndex, order, by: server, overwritten }: PairRecord): PairRecordModel => ({
 		number,
-		index,
-		current: { customer: customerOf(order), by, atUs: timeByEvent.get(index) ?? null },
-		lost: was === null ? null : { customer: customerOf(was.order), by: was.by, atUs: ackTimeByOrder.get(was.order) ?? null },
+		eventIndex,
+		current: { customer: customerOf(order), server, atUs: timeByEvent.get(eventIndex) ?? null },
+		lost:
+			overwritten === null ? null : { customer: customerOf(overwritten.order), server: overwritten.by, atUs: ackTimeByOrder.get(overwritten.order) ?? null },
 	});
 	const records = pair.records.map(toRecordModel);
 	const lost = records.filter((record) => record.lost !== null);
@@ -99,9 +100,9 @@ export function buildPairModel({ plan, facts, view, selected, isHidden }: PairIn
 		})),
 		link: link ?? null,
 		linkStatus: first !== undefined && second !== undefined && isPartitioned(first, second) ? "cut" : linkStatus,
-		voters: voters.length,
+		voterCount: voters.length,
 		witness: witness < 0 ? null : witness,
-		record: records.find(({ index }) => index === selected) ?? lost.at(-1) ?? records.at(-1) ?? null,
+		record: records.find(({ eventIndex }) => eventIndex === selectedEvent) ?? lost.at(-1) ?? records.at(-1) ?? null,
 		records: visibleRecords,
 		lostCount: pair.records.filter(isConflict).length,
 	};

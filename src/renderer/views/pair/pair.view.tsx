@@ -44,14 +44,14 @@ function StatusSummary({ model: { servers, records, fenced } }: { readonly model
 	const conflicts = records.filter(isConflict).length;
 	return (
 		<StatusLine>
-			{active.length > 1 && <Badge tone="bad" icon="warning" text={labels.bothServe} />}
-			{active.length === 1 && <Badge tone="accent" icon="crown" text={labels.oneServes(active[0]?.name ?? "")} />}
-			{active.length === 0 && <Badge tone="warning" icon="question" text={labels.nobodyServes} />}
-			{conflicts > 0 && <Badge tone="bad" icon="cross" text={labels.corrupt(conflicts)} />}
+			{active.length > 1 && <Badge tone="bad" icon="warning" text={labels.bothActive} />}
+			{active.length === 1 && <Badge tone="accent" icon="crown" text={labels.oneActive(active[0]?.name ?? "")} />}
+			{active.length === 0 && <Badge tone="warning" icon="question" text={labels.noneActive} />}
+			{conflicts > 0 && <Badge tone="bad" icon="cross" text={labels.overwrittenCount(conflicts)} />}
 			{conflicts === 0 && records.length > 0 && <Badge tone="good" icon="check" text={labels.intact(records.length)} />}
 			{fenced !== null && (
-				<FactLink by={fenced.index} className="view-link">
-					<Badge tone="good" icon="guarded" text={labels.fenced(fenced.by, fenced.token, fenced.newest)} />
+				<FactLink sourceEvents={fenced.eventIndex} className="view-link">
+					<Badge tone="good" icon="guarded" text={labels.fenced(fenced.by, fenced.token, fenced.newestToken)} />
 				</FactLink>
 			)}
 		</StatusLine>
@@ -59,11 +59,11 @@ function StatusSummary({ model: { servers, records, fenced } }: { readonly model
 }
 
 const Server = memoRow(function Server({ server }: { readonly server: PairServer }): ReactElement {
-	const { name, status, role, token, term, index } = server;
+	const { name, status, role, token, term, eventIndex } = server;
 	return (
-		<li className={`pair-server ${role === "active" ? "is-active" : ""} ${status === "down" ? "is-down" : ""} ${highlightClass(useHighlight(index))}`}>
+		<li className={`pair-server ${role === "active" ? "is-active" : ""} ${status === "down" ? "is-down" : ""} ${highlightClass(useHighlight(eventIndex))}`}>
 			<p>
-				<FactLink by={index} className="view-link pair-name of-box">
+				<FactLink sourceEvents={eventIndex} className="view-link pair-name of-box">
 					{name}
 				</FactLink>
 				{status === "up" ? <RoleBadge role={role} /> : <StatusBadge status={status} />}
@@ -97,7 +97,7 @@ function Records({ model }: { readonly model: PairModel }): ReactElement {
 					title={labels.conflicts}
 					aside={
 						<span className="soft">
-							{labels.crossed}
+							{labels.strikethroughHint}
 							{conflicts.length > visibleConflicts.length && " · "}
 							<HiddenCount count={conflicts.length - visibleConflicts.length} />
 						</span>
@@ -132,19 +132,19 @@ function RecordGrid({ label, records, servers }: RecordGridProps): ReactElement 
 	return (
 		<Grid
 			label={label}
-			head={columns.record}
+			rowHeaderTitle={columns.record}
 			columns={[
-				...servers.map(({ name }) => ({ id: name, title: columns.by(name), isWide: true })),
+				...servers.map(({ name }) => ({ id: name, title: columns.writtenBy(name), isWide: true })),
 				{ id: "outcome", title: columns.outcome, isWide: !records.some((record) => names.has(record.by)) },
 			]}
 			rows={[...records].reverse().map(
 				(record): GridRow => ({
 					id: record.name,
 					title: record.name,
-					...(isConflict(record) ? { look: "bad" as const } : {}),
-					by: [record.index, ...record.ackIndexes],
+					...(isConflict(record) ? { variant: "bad" as const } : {}),
+					sourceEvents: [record.eventIndex, ...record.ackEventIndexes],
 					cells: {
-						...Object.fromEntries(servers.map(({ name }) => [name, <ServerWrite key={name} record={record} by={name} />])),
+						...Object.fromEntries(servers.map(({ name }) => [name, <ServerWrite key={name} record={record} server={name} />])),
 						outcome: <Outcome record={record} />,
 					},
 				}),
@@ -154,15 +154,21 @@ function RecordGrid({ label, records, servers }: RecordGridProps): ReactElement 
 }
 
 /** One server's write to a record, crossed out if the other server overwrote it. */
-function ServerWrite({ record: { order, by: lastWriter, token, was }, by }: { readonly record: PairRecord; readonly by: string }): ReactElement | null {
+function ServerWrite({
+	record: { order, by: lastWriter, token, overwritten },
+	server,
+}: {
+	readonly record: PairRecord;
+	readonly server: string;
+}): ReactElement | null {
 	return (
 		<>
-			{was?.by === by && (
+			{overwritten?.by === server && (
 				<span className="pair-was">
-					{was.order} <span className="pair-with number">{labels.token(was.token)}</span>
+					{overwritten.order} <span className="pair-with number">{labels.token(overwritten.token)}</span>
 				</span>
 			)}
-			{lastWriter === by && (
+			{lastWriter === server && (
 				<span className="pair-order">
 					{order} <span className="pair-with number">{labels.token(token)}</span>
 				</span>
@@ -172,14 +178,14 @@ function ServerWrite({ record: { order, by: lastWriter, token, was }, by }: { re
 }
 
 function Outcome({ record }: { readonly record: PairRecord }): ReactElement {
-	const { was, lostOrders } = record;
-	if (!isConflict(record)) return <Badge tone="good" icon="check" text={labels.fine} />;
-	const wasAcknowledged = was !== null && lostOrders.includes(was.order);
+	const { overwritten, lostOrders } = record;
+	if (!isConflict(record)) return <Badge tone="good" icon="check" text={labels.ok} />;
+	const wasAcknowledged = overwritten !== null && lostOrders.includes(overwritten.order);
 	return (
 		<>
-			{was !== null && <Badge tone="bad" icon="cross" text={wasAcknowledged ? labels.lostAcknowledged : labels.lost} />}
+			{overwritten !== null && <Badge tone="bad" icon="cross" text={wasAcknowledged ? labels.lostAcknowledged : labels.overwritten} />}
 			{lostOrders
-				.filter((order) => order !== was?.order)
+				.filter((order) => order !== overwritten?.order)
 				.map((order) => (
 					<span key={order} className="pair-promised">
 						{labels.acknowledged(order)}

@@ -27,7 +27,7 @@ export function ConeLine({ facts, causality }: { readonly facts: readonly FactEn
 					{self > 0 && <Part side="self" text={labels.self} />}
 					{past > 0 && <Part side="past" text={labels.past(past)} />}
 					{future > 0 && <Part side="future" text={labels.future(future)} />}
-					<span>{causality.truncated ? labels.restTruncated : labels.rest}</span>
+					<span>{causality.truncated ? labels.unmarkedTruncated : labels.unmarked}</span>
 				</>
 			)}
 		</p>

@@ -7,7 +7,7 @@ import { createContext, type KeyboardEvent, type ReactElement, type ReactNode, u
 import { ConeSign, coneSigns } from "../../parts/ConeSign.tsx";
 import type { Causality } from "../../state/run-state.ts";
 import { strings } from "../../strings.ts";
-import { eventIndexes, type Highlight, highlightOf, type SourceEvents } from "./highlight.ts";
+import { computeHighlight, type Highlight, type SourceEvents, toEventIndexes } from "./highlight.ts";
 
 export interface EventSelection {
 	/** Null if no event is selected. */
@@ -26,7 +26,7 @@ function useSelection(): EventSelection {
 
 /** Highlight for a container such as a row or card. Style it with `highlightClass`; a `FactLink` inside provides the accessible text. */
 export function useHighlight(sourceEvents: SourceEvents): Highlight | undefined {
-	return highlightOf(useSelection().causality, sourceEvents);
+	return computeHighlight(useSelection().causality, sourceEvents);
 }
 
 export const highlightClass = (highlight: Highlight | undefined): string => (highlight === undefined ? "" : `cone-${highlight}`);
@@ -36,7 +36,7 @@ const highlightSuffix = (highlight: Highlight | undefined): string => (highlight
 
 export interface FactLinkProps {
 	/** A click selects the latest of these events. */
-	readonly by: SourceEvents;
+	readonly sourceEvents: SourceEvents;
 	readonly className?: string;
 	/** Accessible name; replaces the children for screen readers. */
 	readonly label?: string;
@@ -49,10 +49,10 @@ export interface FactLinkProps {
 }
 
 /** A button that selects the source event, or plain text if there is none. */
-export function FactLink({ by, className = "", label, title, onPress, isPressed, children }: FactLinkProps): ReactElement {
+export function FactLink({ sourceEvents, className = "", label, title, onPress, isPressed, children }: FactLinkProps): ReactElement {
 	const { select, causality } = useSelection();
-	const events = eventIndexes(by);
-	const highlight = highlightOf(causality, events);
+	const events = toEventIndexes(sourceEvents);
+	const highlight = computeHighlight(causality, events);
 	if (events.length === 0)
 		return (
 			<span className={className} title={title}>
@@ -89,7 +89,7 @@ function LabelledText({ label, children }: { readonly label: string; readonly ch
 }
 
 export interface SvgFactLinkProps {
-	readonly by: SourceEvents;
+	readonly sourceEvents: SourceEvents;
 	readonly className?: string;
 	readonly label: string;
 	readonly transform?: string;
@@ -99,10 +99,10 @@ export interface SvgFactLinkProps {
 }
 
 /** SVG counterpart of `FactLink`. */
-export function SvgFactLink({ by, className = "", label, transform, markerAt, children }: SvgFactLinkProps): ReactElement {
+export function SvgFactLink({ sourceEvents, className = "", label, transform, markerAt, children }: SvgFactLinkProps): ReactElement {
 	const { select, causality } = useSelection();
-	const events = eventIndexes(by);
-	const highlight = highlightOf(causality, events);
+	const events = toEventIndexes(sourceEvents);
+	const highlight = computeHighlight(causality, events);
 	if (events.length === 0)
 		return (
 			<g className={className} transform={transform}>

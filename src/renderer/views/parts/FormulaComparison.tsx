@@ -10,7 +10,7 @@ import type { SourceEvents } from "./highlight.ts";
 export interface FormulaComparisonProps {
 	/** Name of the measured quantity. */
 	readonly title: string;
-	readonly by?: SourceEvents;
+	readonly sourceEvents?: SourceEvents;
 	/** Null before the first measurement. */
 	readonly measured: number | null;
 	/** Display text of the formula. */
@@ -20,7 +20,7 @@ export interface FormulaComparisonProps {
 	/** Worst case. Defaults to the upper end of `expected`. */
 	readonly worstCase?: number | null;
 	/** Whether the prediction is an upper bound. If false it is a mean, and no badge is shown. */
-	readonly isBound?: boolean;
+	readonly isUpperBound?: boolean;
 }
 
 /** Tolerance for fractional means. */
@@ -28,19 +28,27 @@ const tolerance = 0.001;
 
 const rounded = (count: number): string => String(Math.round(count * 10) / 10);
 
-export function FormulaComparison({ title, by = [], measured, formula, expected, worstCase = null, isBound = true }: FormulaComparisonProps): ReactElement {
+export function FormulaComparison({
+	title,
+	sourceEvents = [],
+	measured,
+	formula,
+	expected,
+	worstCase = null,
+	isUpperBound = true,
+}: FormulaComparisonProps): ReactElement {
 	const [low, high] = expected === null ? [0, 0] : typeof expected === "number" ? [expected, expected] : expected;
 	const scale = Math.max(measured ?? 0, high, worstCase ?? 0, 1) * 1.05;
 	const limit = worstCase ?? high;
-	const isWithin = !isBound || measured === null || expected === null || measured <= limit + tolerance;
-	const expectedText = expected === null ? labels.noNumber : low === high ? rounded(high) : labels.range(rounded(low), rounded(high));
+	const isWithin = !isUpperBound || measured === null || expected === null || measured <= limit + tolerance;
+	const expectedText = expected === null ? labels.noPrediction : low === high ? rounded(high) : labels.range(rounded(low), rounded(high));
 	return (
 		<div className="book">
 			<p className="book-title">
-				<FactLink by={by} className="view-link">
+				<FactLink sourceEvents={sourceEvents} className="view-link">
 					{title}
 				</FactLink>
-				{isBound && measured !== null && expected !== null && <ResultBadge isWithin={isWithin} isBelow={measured < low - tolerance} />}
+				{isUpperBound && measured !== null && expected !== null && <ResultBadge isWithin={isWithin} isBelow={measured < low - tolerance} />}
 			</p>
 			<dl>
 				<dt>{labels.measured}</dt>
@@ -72,6 +80,6 @@ export function FormulaComparison({ title, by = [], measured, formula, expected,
 
 /** A count below the range is not an error: a member was not asked or did not reply. */
 function ResultBadge({ isWithin, isBelow }: { readonly isWithin: boolean; readonly isBelow: boolean }): ReactElement {
-	if (!isWithin) return <Badge tone="bad" icon="cross" text={labels.beyond} />;
+	if (!isWithin) return <Badge tone="bad" icon="cross" text={labels.above} />;
 	return isBelow ? <Badge tone="quiet" icon="empty" text={labels.below} /> : <Badge tone="good" icon="check" text={labels.within} />;
 }

@@ -22,27 +22,27 @@ export interface GridRow {
 	/** By column id. Missing cells stay empty. */
 	readonly cells: { readonly [column: string]: ReactNode };
 	/** Sets the class `is-<variant>`: emphasised (`lit`), dimmed or marked as an error. */
-	readonly look?: "lit" | "dim" | "bad";
-	readonly by?: SourceEvents;
+	readonly variant?: "lit" | "dim" | "bad";
+	readonly sourceEvents?: SourceEvents;
 }
 
 export interface GridProps {
 	/** Accessible name. */
 	readonly label: string;
 	/** The heading of the first column. */
-	readonly head: string;
+	readonly rowHeaderTitle: string;
 	readonly columns: readonly GridColumn[];
 	readonly rows: readonly GridRow[];
 }
 
 const columnClass = ({ isNumber, isWide }: GridColumn): string => `${isNumber ? "right number" : ""} ${isWide ? "wide" : ""}`.trim();
 
-export function Grid({ label, head, columns, rows }: GridProps): ReactElement {
+export function Grid({ label, rowHeaderTitle, columns, rows }: GridProps): ReactElement {
 	return (
 		<table className="view-grid" aria-label={label}>
 			<thead>
 				<tr>
-					<th scope="col">{head}</th>
+					<th scope="col">{rowHeaderTitle}</th>
 					{columns.map((column) => (
 						<th key={column.id} scope="col" className={columnClass(column)}>
 							{column.title}
@@ -62,17 +62,17 @@ export function Grid({ label, head, columns, rows }: GridProps): ReactElement {
 const noEvents: SourceEvents = [];
 
 const Row = memoRow(function Row({
-	row: { title, cells, look, by = noEvents },
+	row: { title, cells, variant, sourceEvents = noEvents },
 	columns,
 }: {
 	readonly row: GridRow;
 	readonly columns: readonly GridColumn[];
 }): ReactElement {
-	const highlight = useHighlight(by);
+	const highlight = useHighlight(sourceEvents);
 	return (
-		<tr className={`${look === undefined ? "" : `is-${look}`} ${highlightClass(highlight)}`.trim()}>
+		<tr className={`${variant === undefined ? "" : `is-${variant}`} ${highlightClass(highlight)}`.trim()}>
 			<th scope="row">
-				<FactLink by={by} className="row-button">
+				<FactLink sourceEvents={sourceEvents} className="row-button">
 					{title}
 				</FactLink>
 			</th>

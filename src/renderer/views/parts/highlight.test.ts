@@ -1,24 +1,24 @@
 import { expect, test } from "vitest";
 import type { Causality } from "../../state/run-state.ts";
-import { eventIndexes, highlightOf } from "./highlight.ts";
+import { computeHighlight, toEventIndexes } from "./highlight.ts";
 
 const causality = { index: 5, past: new Set([1, 2]), future: new Set([8, 9]) } as unknown as Causality;
 
 test("source events before, after, around or concurrent with the selection give past, future, both or no highlight", () => {
-	expect([highlightOf(causality, 1), highlightOf(causality, 8), highlightOf(causality, 3)]).toEqual(["past", "future", undefined]);
-	expect([highlightOf(causality, [1, 2]), highlightOf(causality, [3, 9]), highlightOf(causality, [9, 3, 1]), highlightOf(causality, [3, 4])]).toEqual([
-		"past",
-		"future",
-		"both",
-		undefined,
-	]);
+	expect([computeHighlight(causality, 1), computeHighlight(causality, 8), computeHighlight(causality, 3)]).toEqual(["past", "future", undefined]);
+	expect([
+		computeHighlight(causality, [1, 2]),
+		computeHighlight(causality, [3, 9]),
+		computeHighlight(causality, [9, 3, 1]),
+		computeHighlight(causality, [3, 4]),
+	]).toEqual(["past", "future", "both", undefined]);
 });
 
 test("the selected event takes precedence over other source events", () => {
-	expect([highlightOf(causality, 5), highlightOf(causality, [1, 5, 9])]).toEqual(["self", "self"]);
+	expect([computeHighlight(causality, 5), computeHighlight(causality, [1, 5, 9])]).toEqual(["self", "self"]);
 });
 
 test("there is no highlight without source events or without a selection", () => {
-	expect([highlightOf(causality, -1), highlightOf(causality, []), highlightOf(null, 1)]).toEqual([undefined, undefined, undefined]);
-	expect(eventIndexes([-1, 4])).toEqual([4]);
+	expect([computeHighlight(causality, -1), computeHighlight(causality, []), computeHighlight(null, 1)]).toEqual([undefined, undefined, undefined]);
+	expect(toEventIndexes([-1, 4])).toEqual([4]);
 });

@@ -9,15 +9,15 @@ export type Highlight = ConeSide | "self";
 export type SourceEvents = number | readonly number[];
 
 /** Normalises to an array without negative placeholders. */
-export function eventIndexes(sources: SourceEvents): readonly number[] {
+export function toEventIndexes(sources: SourceEvents): readonly number[] {
 	return (typeof sources === "number" ? [sources] : sources).filter((index) => index >= 0);
 }
 
 /** Combined relation of all source events; undefined if all are concurrent or nothing is selected. */
-export function highlightOf(causality: Causality | null, sources: SourceEvents): Highlight | undefined {
+export function computeHighlight(causality: Causality | null, sources: SourceEvents): Highlight | undefined {
 	if (causality === null) return undefined;
 	let highlight: Highlight | undefined;
-	for (const index of eventIndexes(sources)) {
+	for (const index of toEventIndexes(sources)) {
 		const side = coneSideOfEvent(causality, index);
 		if (side === "self") return "self";
 		if (side !== undefined) highlight = highlight === undefined || highlight === side ? side : "both";

@@ -6,13 +6,13 @@ export interface LogScale {
 }
 
 /** Position on the scale, clamped to 0..1. */
-export function ratioOn({ fromNs, toNs }: LogScale, ns: number): number {
+export function positionOnScale({ fromNs, toNs }: LogScale, ns: number): number {
 	if (!(ns > fromNs)) return 0;
 	return Math.min(1, Math.log10(ns / fromNs) / Math.log10(toNs / fromNs));
 }
 
 /** Labelled ticks at each power of 1000 within the scale. */
-export function ticksOn(scale: LogScale): readonly { readonly ratio: number; readonly text: string }[] {
+export function scaleTicks(scale: LogScale): readonly { readonly ratio: number; readonly text: string }[] {
 	return [
 		[1, "1 ns"],
 		[1e3, "1 µs"],
@@ -21,11 +21,11 @@ export function ticksOn(scale: LogScale): readonly { readonly ratio: number; rea
 		[1e12, "1000 s"],
 	]
 		.filter((tick): tick is [number, string] => (tick[0] as number) >= scale.fromNs && (tick[0] as number) <= scale.toNs)
-		.map(([ns, text]) => ({ ratio: ratioOn(scale, ns), text }));
+		.map(([ns, text]) => ({ ratio: positionOnScale(scale, ns), text }));
 }
 
 /** Formats a duration in the best-fitting unit, with two or three significant digits. */
-export function nanosText(ns: number): string {
+export function formatNanos(ns: number): string {
 	const [value, unit] = ns < 1e3 ? [ns, "ns"] : ns < 1e6 ? [ns / 1e3, "µs"] : ns < 1e9 ? [ns / 1e6, "ms"] : [ns / 1e9, "s"];
 	return `${Number(value.toPrecision(value < 100 ? 2 : 3))} ${unit}`;
 }

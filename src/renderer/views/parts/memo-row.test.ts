@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { createElement } from "react";
 import { describe, expect, test } from "vitest";
-import { isSame } from "./memo-row.ts";
+import { isDeepEqual } from "./memo-row.ts";
 
 const Row = (): null => null;
 const Other = (): null => null;
@@ -30,8 +30,8 @@ describe("isDeepEqual", () => {
 		["functions with the same source", () => 1, () => 1, false],
 		["class instances", new Date(0), new Date(0), false],
 	])("%s: %#", (_label, before, after, expected) => {
-		expect(isSame(before, after)).toBe(expected);
-		expect(isSame(after, before)).toBe(expected);
+		expect(isDeepEqual(before, after)).toBe(expected);
+		expect(isDeepEqual(after, before)).toBe(expected);
 	});
 
 	test("matches structural equality for arbitrary JSON values", () => {
@@ -39,8 +39,8 @@ describe("isDeepEqual", () => {
 		const roundTrip = (value: unknown): unknown => JSON.parse(JSON.stringify(value));
 		fc.assert(
 			fc.property(jsonValue, jsonValue, (a, b) => {
-				expect(isSame(roundTrip(a), roundTrip(a))).toBe(true);
-				expect(isSame(roundTrip(a), roundTrip(b))).toBe(JSON.stringify(sorted(a)) === JSON.stringify(sorted(b)));
+				expect(isDeepEqual(roundTrip(a), roundTrip(a))).toBe(true);
+				expect(isDeepEqual(roundTrip(a), roundTrip(b))).toBe(JSON.stringify(sorted(a)) === JSON.stringify(sorted(b)));
 			}),
 			{ seed: 20_261_123, numRuns: 300 },
 		);

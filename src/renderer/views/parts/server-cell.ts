@@ -5,8 +5,8 @@ export interface ServerCell {
 	readonly name: string;
 	readonly tone: Tone;
 	/** Fill level, 0..1. */
-	readonly fill: number;
-	readonly sign: "down" | "late" | null;
+	readonly fillRatio: number;
+	readonly icon: "down" | "late" | null;
 	/** Tooltip and screen reader text. */
 	readonly text: string;
 }

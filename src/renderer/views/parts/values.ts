@@ -32,24 +32,24 @@ function rawField(value: PlainValue | undefined, name: string): PlainValue | und
 	return Object.hasOwn(value, name) ? (value as { readonly [name: string]: PlainValue })[name] : undefined;
 }
 
-export function fieldOf<Value extends PlainValue | undefined, Name extends FieldName<Value, unknown>>(
+export function readField<Value extends PlainValue | undefined, Name extends FieldName<Value, unknown>>(
 	value: Value,
 	name: Name,
 ): FieldType<Value, Name> | undefined {
 	return rawField(value, name) as FieldType<Value, Name> | undefined;
 }
 
-export function numberIn<Value extends PlainValue | undefined>(value: Value, name: FieldName<Value, number>, fallback = 0): number {
+export function readNumber<Value extends PlainValue | undefined>(value: Value, name: FieldName<Value, number>, fallback = 0): number {
 	const field = rawField(value, name);
 	return typeof field === "number" && Number.isFinite(field) ? field : fallback;
 }
 
-export function textIn<Value extends PlainValue | undefined>(value: Value, name: FieldName<Value, string>, fallback = ""): string {
+export function readString<Value extends PlainValue | undefined>(value: Value, name: FieldName<Value, string>, fallback = ""): string {
 	const field = rawField(value, name);
 	return typeof field === "string" ? field : fallback;
 }
 
-export function flagIn<Value extends PlainValue | undefined>(value: Value, name: FieldName<Value, boolean>): boolean {
+export function readBoolean<Value extends PlainValue | undefined>(value: Value, name: FieldName<Value, boolean>): boolean {
 	return rawField(value, name) === true;
 }
 
@@ -58,23 +58,23 @@ function rawList(value: PlainValue | undefined, name: string): readonly PlainVal
 	return Array.isArray(field) ? field : [];
 }
 
-export function listIn<Value extends PlainValue | undefined, Name extends FieldName<Value, readonly PlainValue[]>>(
+export function readList<Value extends PlainValue | undefined, Name extends FieldName<Value, readonly PlainValue[]>>(
 	value: Value,
 	name: Name,
 ): readonly ItemType<FieldType<Value, Name>>[] {
 	return rawList(value, name) as readonly ItemType<FieldType<Value, Name>>[];
 }
 
-export function textsIn<Value extends PlainValue | undefined>(value: Value, name: FieldName<Value, readonly PlainValue[]>): readonly string[] {
+export function readStrings<Value extends PlainValue | undefined>(value: Value, name: FieldName<Value, readonly PlainValue[]>): readonly string[] {
 	return rawList(value, name).filter((item) => typeof item === "string");
 }
 
-export function numbersIn<Value extends PlainValue | undefined>(value: Value, name: FieldName<Value, readonly PlainValue[]>): readonly number[] {
+export function readNumbers<Value extends PlainValue | undefined>(value: Value, name: FieldName<Value, readonly PlainValue[]>): readonly number[] {
 	return rawList(value, name).filter((item) => typeof item === "number");
 }
 
 /** Groups entries by publishing node. */
-export function byNode<Entry extends FactEntry>(entries: readonly Entry[]): ReadonlyMap<number, readonly Entry[]> {
+export function groupByNode<Entry extends FactEntry>(entries: readonly Entry[]): ReadonlyMap<number, readonly Entry[]> {
 	const groups = new Map<number, Entry[]>();
 	for (const entry of entries) {
 		const group = groups.get(entry.node);

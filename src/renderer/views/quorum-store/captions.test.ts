@@ -3,7 +3,7 @@ import { factTableBuilder } from "../../../../test/support/fact-table.ts";
 import type { Captions } from "../view.ts";
 import { quorumStoreCaptions } from "./captions.ts";
 
-const textsOf = ({ lines }: Captions): readonly string[] => [...lines.values()].map(({ text, tone }) => `${text} ${tone}`);
+const textsOf = ({ byNode }: Captions): readonly string[] => [...byNode.values()].map(({ text, tone }) => `${text} ${tone}`);
 
 test("each replica of a cart shows its item count and missing items", () => {
 	const propsFor = factTableBuilder({ a: ["quorum-store"], b: ["quorum-store"] });

@@ -6,11 +6,11 @@ import { quorumFacts, readQuorum } from "./model.ts";
 export const quorumStoreCaptions: CaptionSource = {
 	factNames: quorumFacts,
 	read(props) {
-		const copies = readQuorum(props).keys[0]?.copies ?? [];
-		const lines = copies.map(({ node, versions, missing }): readonly [number, Caption] => {
+		const copies = readQuorum(props).keys[0]?.replicas ?? [];
+		const lines = copies.map(({ node, versions, missingCount }): readonly [number, Caption] => {
 			const count = new Set(versions.flatMap(({ items }) => items)).size;
-			return [node, missing === 0 ? { text: labels.items(count), tone: "good" } : { text: labels.missing(count, missing), tone: "bad" }];
+			return [node, missingCount === 0 ? { text: labels.items(count), tone: "good" } : { text: labels.missing(count, missingCount), tone: "bad" }];
 		});
-		return { lines: new Map(lines) };
+		return { byNode: new Map(lines) };
 	},
 };

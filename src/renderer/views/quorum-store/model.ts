@@ -1,13 +1,13 @@
 /** View model for the quorum store: replicas per key, hinted handoffs and lost items. Pure. */
 import { hintStored, itemAdded, itemsDropped, type Version, versionsStored } from "../../../os/quorum-store/fact-names.ts";
-import { entriesOf } from "../parts/members.ts";
-import { fieldOf, listIn, textIn, textsIn, type Unchecked } from "../parts/values.ts";
+import { selectFacts } from "../parts/members.ts";
+import { readField, readList, readString, readStrings, type Unchecked } from "../parts/values.ts";
 import type { ViewProps } from "../view.ts";
 
 export const quorumFacts: readonly string[] = [versionsStored, hintStored, itemsDropped, itemAdded];
 
 export interface VersionView {
-	readonly by: string;
+	readonly writer: string;
 	readonly items: readonly string[];
 	/** Version vector as sorted "writer: count" pairs. */
 	readonly vector: string;
@@ -19,33 +19,33 @@ export interface Replica {
 	readonly status: ReturnType<ViewProps["statusOf"]>;
 	readonly versions: readonly VersionView[];
 	/** Number of items that only other replicas of this key have. */
-	readonly missing: number;
+	readonly missingCount: number;
 	/** Whether it has the most common version set. */
-	readonly isLikeOthers: boolean;
-	readonly index: number;
+	readonly isInSync: boolean;
+	readonly eventIndex: number;
 }
 
 export interface KeyReplicas {
 	readonly key: string;
-	readonly copies: readonly Replica[];
+	readonly replicas: readonly Replica[];
 }
 
 export interface Hint {
 	readonly node: string;
 	readonly key: string;
 	readonly owner: string;
-	readonly items: number;
-	readonly index: number;
+	readonly itemCount: number;
+	readonly eventIndex: number;
 }
 
 export interface Loss {
 	readonly item: string;
-	readonly of: string;
+	readonly key: string;
 	readonly winner: string;
 	/** Whether the write was acknowledged to a client. */
 	readonly wasAcknowledged: boolean;
 	/** Indexes of the events that dropped and acknowledged the item. */
-	readonly indexes: readonly number[];
+	readonly eventIndexes: readonly number[];
 }
 
 export interface QuorumModel {
@@ -56,18 +56,18 @@ export interface QuorumModel {
 }
 
 /** A replica before it is compared with the others. */
-type StoredReplica = Omit<Replica, "missing" | "isLikeOthers">;
-type Dropped = Omit<Loss, "wasAcknowledged" | "indexes"> & { readonly index: number };
+type StoredReplica = Omit<Replica, "missingCount" | "isInSync">;
+type Dropped = Omit<Loss, "wasAcknowledged" | "eventIndexes"> & { readonly eventIndex: number };
 type ModelInput = Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf">;
 
 function readVersion(value: Unchecked<Version>): VersionView {
-	const vector = fieldOf(value, "vector");
+	const vector = readField(value, "vector");
 	const counts = typeof vector === "object" && vector !== null && !Array.isArray(vector) && !(vector instanceof Uint8Array) ? Object.entries(vector) : [];
 	const text = counts
 		.map(([writer, count]) => `${writer}: ${String(count)}`)
 		.sort()
 		.join(", ");
-	return { by: textIn(value, "by"), items: textsIn(value, "items"), vector: text };
+	return { writer: readString(value, "by"), items: readStrings(value, "items"), vector: text };
 }
 
 const fingerprint = (versions: readonly VersionView[]): string => versions.map(({ vector }) => vector).join("; ");
@@ -76,24 +76,24 @@ export function readQuorum(props: ModelInput): QuorumModel {
 	const { plan, statusOf } = props;
 	const nodeName = (node: number): string => plan.nodes[node]?.name ?? "";
 	const byKey = new Map<string, StoredReplica[]>();
-	for (const { node, key, value, index } of entriesOf(props, versionsStored)) {
-		const replica: StoredReplica = { node, name: nodeName(node), status: statusOf(node), versions: listIn(value, "versions").map(readVersion), index };
+	for (const { node, key, value, index: eventIndex } of selectFacts(props, versionsStored)) {
+		const replica: StoredReplica = { node, name: nodeName(node), status: statusOf(node), versions: readList(value, "versions").map(readVersion), eventIndex };
 		byKey.set(key, [...(byKey.get(key) ?? []), replica]);
 	}
-	const hints = entriesOf(props, hintStored).map(
-		({ node, value, index }): Hint => ({
+	const hints = selectFacts(props, hintStored).map(
+		({ node, value, index: eventIndex }): Hint => ({
 			node: nodeName(node),
-			key: textIn(value, "of"),
-			owner: textIn(value, "owner"),
-			items: textsIn(value, "items").length,
-			index,
+			key: readString(value, "of"),
+			owner: readString(value, "owner"),
+			itemCount: readStrings(value, "items").length,
+			eventIndex,
 		}),
 	);
-	const dropped = entriesOf(props, itemsDropped).flatMap(({ value, index }) =>
-		textsIn(value, "items").map((item): Dropped => ({ item, of: textIn(value, "of"), winner: textIn(value, "winner"), index })),
+	const dropped = selectFacts(props, itemsDropped).flatMap(({ value, index: eventIndex }) =>
+		readStrings(value, "items").map((item): Dropped => ({ item, key: readString(value, "of"), winner: readString(value, "winner"), eventIndex })),
 	);
-	const added = new Map(entriesOf(props, itemAdded).map(({ key, index }) => [key, index]));
-	const keys = [...byKey.keys()].sort().map((key): KeyReplicas => ({ key, copies: compareReplicas(byKey.get(key) ?? []) }));
+	const added = new Map(selectFacts(props, itemAdded).map(({ key, index }) => [key, index]));
+	const keys = [...byKey.keys()].sort().map((key): KeyReplicas => ({ key, replicas: compareReplicas(byKey.get(key) ?? []) }));
 	return { keys, hints, losses: findLosses(keys, dropped, added) };
 }
 
@@ -107,17 +107,17 @@ function compareReplicas(replicas: readonly StoredReplica[]): readonly Replica[]
 		.sort((a, b) => a.node - b.node)
 		.map((replica): Replica => {
 			const ownItems = new Set(replica.versions.flatMap(({ items }) => items));
-			return { ...replica, missing: allItems.size - ownItems.size, isLikeOthers: fingerprint(replica.versions) === mostCommon };
+			return { ...replica, missingCount: allItems.size - ownItems.size, isInSync: fingerprint(replica.versions) === mostCommon };
 		});
 }
 
 function findLosses(keys: readonly KeyReplicas[], dropped: readonly Dropped[], added: ReadonlyMap<string, number>): readonly Loss[] {
 	const stored = new Set(
-		keys.flatMap(({ key, copies }) => copies.flatMap(({ versions }) => versions.flatMap(({ items }) => items.map((item) => `${key} ${item}`)))),
+		keys.flatMap(({ key, replicas }) => replicas.flatMap(({ versions }) => versions.flatMap(({ items }) => items.map((item) => `${key} ${item}`)))),
 	);
-	const lost = new Map(dropped.filter(({ of, item }) => !stored.has(`${of} ${item}`)).map((loss) => [`${loss.of} ${loss.item}`, loss]));
-	return [...lost.values()].map(({ index, ...loss }): Loss => {
+	const lost = new Map(dropped.filter(({ key, item }) => !stored.has(`${key} ${item}`)).map((loss) => [`${loss.key} ${loss.item}`, loss]));
+	return [...lost.values()].map(({ eventIndex, ...loss }): Loss => {
 		const ackIndex = added.get(loss.item);
-		return { ...loss, wasAcknowledged: ackIndex !== undefined, indexes: ackIndex === undefined ? [index] : [index, ackIndex] };
+		return { ...loss, wasAcknowledged: ackIndex !== undefined, eventIndexes: ackIndex === undefined ? [eventIndex] : [eventIndex, ackIndex] };
 	});
 }

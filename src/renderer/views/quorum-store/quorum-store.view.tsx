@@ -37,36 +37,36 @@ function QuorumView(props: ViewProps): ReactElement {
 }
 
 function StatusSummary({ model: { keys, losses } }: { readonly model: QuorumModel }): ReactElement {
-	const divergentKeys = keys.filter(({ copies }) => copies.some(({ isLikeOthers }) => !isLikeOthers)).length;
+	const divergentKeys = keys.filter(({ replicas }) => replicas.some(({ isInSync }) => !isInSync)).length;
 	return (
 		<StatusLine>
 			{divergentKeys === 0 ? (
-				<Badge tone="good" icon="check" text={labels.equal} />
+				<Badge tone="good" icon="check" text={labels.allInSync} />
 			) : (
-				<Badge tone="warning" icon="copy" text={labels.different(divergentKeys)} />
+				<Badge tone="warning" icon="copy" text={labels.divergentKeys(divergentKeys)} />
 			)}
 			{losses.length > 0 && <Badge tone="bad" icon="cross" text={labels.lost(losses.length)} />}
 		</StatusLine>
 	);
 }
 
-function Replicas({ entry: { key, copies } }: { readonly entry: KeyReplicas }): ReactElement {
+function Replicas({ entry: { key, replicas } }: { readonly entry: KeyReplicas }): ReactElement {
 	const { columns } = labels;
 	return (
-		<Section title={labels.copies(key)}>
+		<Section title={labels.replicasTitle(key)}>
 			<Grid
-				label={labels.copies(key)}
-				head={columns.node}
+				label={labels.replicasTitle(key)}
+				rowHeaderTitle={columns.node}
 				columns={[
 					{ id: "versions", title: columns.versions, isWide: true },
 					{ id: "items", title: columns.items, isNumber: true },
 					{ id: "state", title: columns.state },
 				]}
-				rows={copies.map((replica) => ({
+				rows={replicas.map((replica) => ({
 					id: String(replica.node),
 					title: replica.name,
-					...(replica.status === "down" ? { look: "dim" as const } : {}),
-					by: replica.index,
+					...(replica.status === "down" ? { variant: "dim" as const } : {}),
+					sourceEvents: replica.eventIndex,
 					cells: {
 						versions: <Versions replica={replica} />,
 						items: new Set(replica.versions.flatMap(({ items }) => items)).size,
@@ -81,9 +81,9 @@ function Replicas({ entry: { key, copies } }: { readonly entry: KeyReplicas }): 
 function Versions({ replica: { versions } }: { readonly replica: Replica }): ReactElement {
 	return (
 		<span className={`quorum-versions ${versions.length > 1 ? "are-many" : ""}`}>
-			{versions.map(({ by, items, vector }) => (
-				<span key={`${by} ${vector}`} className="quorum-version number" title={labels.versionHint(by, items.length, vector)}>
-					{labels.version(by, items.length)}
+			{versions.map(({ writer, items, vector }) => (
+				<span key={`${writer} ${vector}`} className="quorum-version number" title={labels.versionHint(writer, items.length, vector)}>
+					{labels.version(writer, items.length)}
 				</span>
 			))}
 		</span>
@@ -92,21 +92,21 @@ function Versions({ replica: { versions } }: { readonly replica: Replica }): Rea
 
 function StateBadge({ replica }: { readonly replica: Replica }): ReactElement {
 	if (replica.status !== "up") return <StatusBadge status={replica.status} />;
-	if (!replica.isLikeOthers) return <Badge tone="warning" icon="clock" text={labels.behind(replica.missing)} />;
+	if (!replica.isInSync) return <Badge tone="warning" icon="clock" text={labels.behind(replica.missingCount)} />;
 	if (replica.versions.length > 1) return <Badge tone="accent" icon="copy" text={labels.siblings(replica.versions.length)} />;
-	return <Badge tone="good" icon="check" text={labels.same} />;
+	return <Badge tone="good" icon="check" text={labels.inSync} />;
 }
 
 function Hints({ hints }: { readonly hints: readonly Hint[] }): ReactElement {
 	return (
 		<Section title={labels.hints}>
 			<ul className="quorum-list">
-				{hints.map(({ node, key, owner, items, index }) => (
+				{hints.map(({ node, key, owner, itemCount, eventIndex }) => (
 					<li key={`${node} ${owner} ${key}`}>
-						<FactLink by={index} className="view-link">
+						<FactLink sourceEvents={eventIndex} className="view-link">
 							{node}
 						</FactLink>
-						<Badge tone="accent" icon="disk" text={labels.hint(key, owner, items)} />
+						<Badge tone="accent" icon="disk" text={labels.hint(key, owner, itemCount)} />
 					</li>
 				))}
 			</ul>
@@ -118,12 +118,12 @@ function Losses({ losses }: { readonly losses: readonly Loss[] }): ReactElement 
 	return (
 		<Section title={labels.losses}>
 			<ul className="quorum-list">
-				{losses.map(({ item, of, winner, wasAcknowledged, indexes }) => (
-					<li key={`${of} ${item}`}>
-						<FactLink by={indexes} className="view-link quorum-lost">
+				{losses.map(({ item, key, winner, wasAcknowledged, eventIndexes }) => (
+					<li key={`${key} ${item}`}>
+						<FactLink sourceEvents={eventIndexes} className="view-link quorum-lost">
 							{item}
 						</FactLink>
-						<span>{labels.loss(of, winner)}</span>
+						<span>{labels.loss(key, winner)}</span>
 						{wasAcknowledged && <Badge tone="bad" icon="warning" text={labels.acknowledged} />}
 					</li>
 				))}

@@ -13,7 +13,7 @@ import "./log-drawing.css";
 const entriesMax = 10;
 const shownStates = ["confirmed", "open", "missing"] as const;
 
-export function LogDrawing({ run, isActive }: DrawingProps): ReactElement {
+export function LogDrawing({ run, isInteractive }: DrawingProps): ReactElement {
 	const facts = useRunFacts(run, logFacts);
 	const nodes = useStore(run.store, ({ shown }) => shown?.view.nodes);
 	const model = useMemo(
@@ -34,7 +34,7 @@ export function LogDrawing({ run, isActive }: DrawingProps): ReactElement {
 		<section className="log-drawing" aria-label={labels.label}>
 			<ol className="log-rows">
 				{model.rows.map((row) => (
-					<Server key={row.node} row={row} numbers={model.numbers} run={run} isActive={isActive} />
+					<Server key={row.node} row={row} logIndexes={model.logIndexes} run={run} isInteractive={isInteractive} />
 				))}
 			</ol>
 			<ul className="lesson-legend">
@@ -50,12 +50,12 @@ export function LogDrawing({ run, isActive }: DrawingProps): ReactElement {
 
 interface ServerProps {
 	readonly row: LogRow;
-	readonly numbers: readonly number[];
+	readonly logIndexes: readonly number[];
 	readonly run: RunController;
-	readonly isActive: boolean;
+	readonly isInteractive: boolean;
 }
 
-function Server({ row: { node, name, status, isLeader, entries, missingCount }, numbers, run, isActive }: ServerProps): ReactElement {
+function Server({ row: { node, name, status, isLeader, entries, missingCount }, logIndexes, run, isInteractive }: ServerProps): ReactElement {
 	const isSelected = useStore(run.store, ({ selection }) => selection?.kind === "node" && selection.node === node);
 	const state = status === "up" && isLeader ? "leader" : status;
 	const role = [isLeader ? labels.leader : "", status === "up" ? "" : strings.nodeStates[status]].filter((part) => part !== "").join(", ");
@@ -72,7 +72,7 @@ function Server({ row: { node, name, status, isLeader, entries, missingCount }, 
 	);
 	return (
 		<li className={status === "up" ? "log-row" : "log-row is-down"}>
-			{isActive ? (
+			{isInteractive ? (
 				<button type="button" className="log-head" aria-pressed={isSelected} onClick={() => void run.select({ kind: "node", node })}>
 					{head}
 				</button>
@@ -80,14 +80,14 @@ function Server({ row: { node, name, status, isLeader, entries, missingCount }, 
 				<p className="log-head">{head}</p>
 			)}
 			<ol className="log-entries" aria-label={labels.entries(name, missingCount)}>
-				{numbers.map((logIndex, position) => (
-					<Entry key={logIndex} number={logIndex} state={entries[position] ?? "none"} />
+				{logIndexes.map((logIndex, position) => (
+					<Entry key={logIndex} logIndex={logIndex} state={entries[position] ?? "none"} />
 				))}
 			</ol>
 		</li>
 	);
 }
 
-function Entry({ number, state }: { readonly number: number; readonly state: EntryState }): ReactElement {
-	return <li className={`log-entry number is-${state}`}>{state === "none" || state === "missing" ? "" : number}</li>;
+function Entry({ logIndex, state }: { readonly logIndex: number; readonly state: EntryState }): ReactElement {
+	return <li className={`log-entry number is-${state}`}>{state === "none" || state === "missing" ? "" : logIndex}</li>;
 }

@@ -6,7 +6,7 @@ const propsFor = factTableBuilder({ a: ["store"], b: ["store"], c: ["store"] });
 const log = (...tail: readonly number[]) => ({ after: 0, links: tail.map((term) => [term, 0]), tail: [...tail] });
 
 test("classifies entries, and a conflicting entry at a committed index stays open", () => {
-	const { rows, numbers } = buildLogModel(
+	const { rows, logIndexes } = buildLogModel(
 		propsFor([
 			["a", "raft.appended", log(1, 1, 2, 2)],
 			["a", "raft.server", { role: "leader", term: 2 }],
@@ -17,7 +17,7 @@ test("classifies entries, and a conflicting entry at a committed index stays ope
 		]),
 		5,
 	);
-	expect(numbers).toEqual([1, 2, 3, 4, 5]);
+	expect(logIndexes).toEqual([1, 2, 3, 4, 5]);
 	expect(rows.map(({ entries }) => entries.join(" "))).toEqual([
 		"confirmed confirmed confirmed open none",
 		"confirmed confirmed missing missing none",

@@ -1,9 +1,9 @@
 /** View model for the replicated log lesson drawing: the state of each entry on each server. Pure. */
 import { entriesCommitted } from "../../../os/raft/fact-names.ts";
-import { entriesOf } from "../parts/members.ts";
-import { numberIn } from "../parts/values.ts";
+import { selectFacts } from "../parts/members.ts";
+import { readNumber } from "../parts/values.ts";
 import type { ViewProps } from "../view.ts";
-import { raftFacts, serverRows } from "./model.ts";
+import { raftFacts, readServerRows } from "./model.ts";
 
 export const logFacts = raftFacts;
 
@@ -23,29 +23,36 @@ export interface LogRow {
 
 export interface LogModel {
 	readonly rows: readonly LogRow[];
-	readonly numbers: readonly number[];
+	readonly logIndexes: readonly number[];
 }
 
 /** @param entriesMax number of entries shown per row */
 export function buildLogModel(props: Omit<ViewProps, "command">, entriesMax: number): LogModel {
-	const servers = serverRows(props);
-	const committed = entriesOf(props, entriesCommitted);
-	const [latest] = committed.toSorted((a, b) => numberIn(b.value, "index") - numberIn(a.value, "index"));
-	const commitIndex = numberIn(latest?.value, "index");
-	const lastIndex = Math.max(0, ...servers.map((server) => server.last));
+	const servers = readServerRows(props);
+	const committed = selectFacts(props, entriesCommitted);
+	const [latest] = committed.toSorted((a, b) => readNumber(b.value, "index") - readNumber(a.value, "index"));
+	const commitIndex = readNumber(latest?.value, "index");
+	const lastIndex = Math.max(0, ...servers.map((server) => server.lastIndex));
 	const firstIndex = Math.max(1, lastIndex - entriesMax + 1);
-	const numbers = Array.from({ length: entriesMax }, (_, offset) => firstIndex + offset);
+	const logIndexes = Array.from({ length: entriesMax }, (_, offset) => firstIndex + offset);
 	const termAt = (server: (typeof servers)[number] | undefined, logIndex: number): number | undefined =>
-		server?.terms[server.terms.length - 1 - (server.last - logIndex)];
+		server?.terms[server.terms.length - 1 - (server.lastIndex - logIndex)];
 	const committer = servers.find(({ node }) => node === latest?.node);
 	const rows = servers.map((server): LogRow => {
-		const entries = numbers.map((logIndex): EntryState => {
+		const entries = logIndexes.map((logIndex): EntryState => {
 			if (logIndex > lastIndex) return "none";
-			if (logIndex > server.last) return "missing";
+			if (logIndex > server.lastIndex) return "missing";
 			// An entry with the same index but another term is not the committed one.
 			return logIndex <= commitIndex && termAt(server, logIndex) === termAt(committer, logIndex) ? "confirmed" : "open";
 		});
-		return { node: server.node, name: server.name, status: server.status, isLeader: server.role === "leader", entries, missingCount: lastIndex - server.last };
+		return {
+			node: server.node,
+			name: server.name,
+			status: server.status,
+			isLeader: server.role === "leader",
+			entries,
+			missingCount: lastIndex - server.lastIndex,
+		};
 	});
-	return { rows, numbers };
+	return { rows, logIndexes };
 }

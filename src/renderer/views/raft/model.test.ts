@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { tinyPlan } from "../../../../test/support/tiny-plan.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
-import { leaderOf, raftFacts, serverRows } from "./model.ts";
+import { findLeader, raftFacts, readServerRows } from "./model.ts";
 
 const server = { services: ["store"] };
 const names: readonly string[] = raftFacts;
@@ -17,7 +17,7 @@ const fact = (node: number, name: string, value: FactEntry["value"], atUs = 0): 
 	value,
 });
 const readRows = (facts: readonly FactEntry[], { atUs = 0, down = -1 } = {}) =>
-	serverRows({ plan, atUs, facts, statusOf: (node) => (node === down ? "down" : "up"), nameOf: ({ name }) => plan.names[name] ?? "" });
+	readServerRows({ plan, atUs, facts, statusOf: (node) => (node === down ? "down" : "up"), nameOf: ({ name }) => plan.names[name] ?? "" });
 
 const facts = [
 	fact(0, "raft.recovered", { index: 0, chain: 0, links: [] }),
@@ -38,15 +38,15 @@ const facts = [
 
 test("shows the recovered log tail until entries are appended", () => {
 	const [a, b] = readRows(facts);
-	expect(a).toMatchObject({ last: 7, terms: [2, 3, 3], commit: 6, role: "leader", votes: 2, quorum: 2 });
-	expect(b).toMatchObject({ last: 6, terms: [2, 3], commit: 0 });
-	expect(leaderOf(readRows(facts))?.name).toBe("a");
+	expect(a).toMatchObject({ lastIndex: 7, terms: [2, 3, 3], commitIndex: 6, role: "leader", voteCount: 2, quorum: 2 });
+	expect(b).toMatchObject({ lastIndex: 6, terms: [2, 3], commitIndex: 0 });
+	expect(findLeader(readRows(facts))?.name).toBe("a");
 });
 
 test("measures lag against the longest log, not the visible range", () => {
-	expect(readRows(facts).map(({ behind }) => behind)).toEqual([0, 1]);
+	expect(readRows(facts).map(({ entriesBehind }) => entriesBehind)).toEqual([0, 1]);
 	const shortLogs = [fact(0, "raft.recovered", { index: 0, chain: 0, links: [[1, 1]] }), fact(1, "raft.recovered", { index: 0, chain: 0, links: [] })];
-	expect(readRows(shortLogs).map(({ last, behind }) => [last, behind])).toEqual([
+	expect(readRows(shortLogs).map(({ lastIndex, entriesBehind }) => [lastIndex, entriesBehind])).toEqual([
 		[1, 0],
 		[0, 1],
 	]);
@@ -59,9 +59,9 @@ test("a follower shows its match and next index and counts down to its election"
 });
 
 test("a crashed server keeps its log but loses its role and commit index", () => {
-	expect(readRows(facts, { down: 0 })[0]).toMatchObject({ role: "", last: 7, commit: 0 });
+	expect(readRows(facts, { down: 0 })[0]).toMatchObject({ role: "", lastIndex: 7, commitIndex: 0 });
 	const restarted = [...facts, fact(0, "raft.recovered", { index: 0, chain: 0, links: [[3, 7]] })];
-	expect(readRows(restarted)[0]).toMatchObject({ role: "", last: 1, commit: 0 });
+	expect(readRows(restarted)[0]).toMatchObject({ role: "", lastIndex: 1, commitIndex: 0 });
 });
 
 test("malformed fact values are ignored without throwing", () => {

@@ -9,8 +9,8 @@ import {
 	snapshotInstalled,
 } from "../../../os/raft/fact-names.ts";
 import type { Plan } from "../../../shared/plan.ts";
-import { entriesOf, latestByNode } from "../parts/members.ts";
-import { listIn, numberIn, numbersIn, type TypedEntry, textIn, textsIn } from "../parts/values.ts";
+import { latestByNode, selectFacts } from "../parts/members.ts";
+import { readList, readNumber, readNumbers, readString, readStrings, type TypedEntry } from "../parts/values.ts";
 import type { ViewProps } from "../view.ts";
 
 export const raftFacts = [serverState, followersProgress, leaderSilent, logRecovered, entriesAppended, snapshotInstalled, entriesCommitted] as const;
@@ -20,7 +20,7 @@ export interface FollowerProgress {
 	readonly match: number;
 	readonly next: number;
 	/** Index of the source event. */
-	readonly index: number;
+	readonly eventIndex: number;
 }
 
 export interface ServerRow {
@@ -30,18 +30,18 @@ export interface ServerRow {
 	/** Empty while the server is starting or down. */
 	readonly role: string;
 	readonly term: number;
-	readonly vote: string;
+	readonly votedFor: string;
 	readonly leader: string;
-	readonly votes: number;
+	readonly voteCount: number;
 	readonly quorum: number;
 	/** Index of the last entry on disk. */
-	readonly last: number;
+	readonly lastIndex: number;
 	/** Number of entries behind the longest log. */
-	readonly behind: number;
+	readonly entriesBehind: number;
 	/** Terms of the log tail, ending at `lastIndex`. Older entries are not published. */
 	readonly terms: readonly number[];
 	/** 0 if nothing is committed or after a crash. */
-	readonly commit: number;
+	readonly commitIndex: number;
 	/** Time until the election timeout; null for a leader or while heartbeats arrive. */
 	readonly electionInUs: number | null;
 	/** Full length of the election timeout. */
@@ -49,7 +49,7 @@ export interface ServerRow {
 	/** The leader's progress for this server; null if no leader tracks it. */
 	readonly progress: FollowerProgress | null;
 	/** Indexes of the source events, or -1. `silence` is the event that reported missing heartbeats. */
-	readonly index: { readonly role: number; readonly log: number; readonly commit: number; readonly silence: number };
+	readonly eventIndexes: { readonly role: number; readonly log: number; readonly commit: number; readonly silence: number };
 }
 
 /** One server's latest fact of each kind. */
@@ -66,23 +66,23 @@ interface ServerFacts {
 interface ModelInput extends Pick<ViewProps, "plan" | "atUs" | "facts" | "statusOf" | "nameOf"> {}
 
 /** One row per server, in plan order. */
-export function serverRows(props: ModelInput): readonly ServerRow[] {
+export function readServerRows(props: ModelInput): readonly ServerRow[] {
 	const { plan, atUs, statusOf } = props;
 	const serverFacts = factsByNode(props);
 	const rows = [...serverFacts].map(([node, facts]) => buildRow(plan, node, facts, { atUs, status: statusOf(node) }));
 	const progress = progressByFollower(rows, serverFacts);
-	const longest = Math.max(0, ...rows.map(({ last }) => last));
-	return rows.map((row): ServerRow => ({ ...row, behind: longest - row.last, progress: progress.get(row.name) ?? null }));
+	const longest = Math.max(0, ...rows.map(({ lastIndex }) => lastIndex));
+	return rows.map((row): ServerRow => ({ ...row, entriesBehind: longest - row.lastIndex, progress: progress.get(row.name) ?? null }));
 }
 
 function factsByNode(props: ModelInput): ReadonlyMap<number, ServerFacts> {
-	const state = latestByNode(entriesOf(props, serverState));
-	const progress = latestByNode(entriesOf(props, followersProgress));
-	const silence = latestByNode(entriesOf(props, leaderSilent));
-	const recovered = latestByNode(entriesOf(props, logRecovered));
-	const appended = latestByNode(entriesOf(props, entriesAppended));
-	const installed = latestByNode(entriesOf(props, snapshotInstalled));
-	const committed = latestByNode(entriesOf(props, entriesCommitted));
+	const state = latestByNode(selectFacts(props, serverState));
+	const progress = latestByNode(selectFacts(props, followersProgress));
+	const silence = latestByNode(selectFacts(props, leaderSilent));
+	const recovered = latestByNode(selectFacts(props, logRecovered));
+	const appended = latestByNode(selectFacts(props, entriesAppended));
+	const installed = latestByNode(selectFacts(props, snapshotInstalled));
+	const committed = latestByNode(selectFacts(props, entriesCommitted));
 	const nodes = [...new Set(props.facts.map(({ node }) => node))].sort((a, b) => a - b);
 	return new Map(
 		nodes.map((node) => [
@@ -102,30 +102,30 @@ function factsByNode(props: ModelInput): ReadonlyMap<number, ServerFacts> {
 
 function buildRow(plan: Plan, node: number, facts: ServerFacts, { atUs, status }: { readonly atUs: number; readonly status: ServerRow["status"] }): ServerRow {
 	const { state, silence, committed, installed } = facts;
-	const { last, terms, sinceIndex } = readLogTail(facts);
+	const { lastIndex, terms, eventIndex } = readLogTail(facts);
 	const recoveredIndex = facts.recovered?.index ?? -1;
 	const isUp = status === "up" || status === "paused";
-	const committedIndex = committed !== undefined && committed.index > recoveredIndex ? numberIn(committed.value, "index") : 0;
+	const committedIndex = committed !== undefined && committed.index > recoveredIndex ? readNumber(committed.value, "index") : 0;
 	return {
 		node,
 		name: plan.nodes[node]?.name ?? "",
 		status,
-		role: state === undefined || state.index < recoveredIndex || !isUp ? "" : textIn(state.value, "role"),
-		term: numberIn(state?.value, "term"),
-		vote: textIn(state?.value, "vote"),
-		leader: textIn(state?.value, "leader"),
-		votes: textsIn(state?.value, "votes").length,
-		quorum: numberIn(state?.value, "quorum"),
-		last,
-		behind: 0,
+		role: state === undefined || state.index < recoveredIndex || !isUp ? "" : readString(state.value, "role"),
+		term: readNumber(state?.value, "term"),
+		votedFor: readString(state?.value, "vote"),
+		leader: readString(state?.value, "leader"),
+		voteCount: readStrings(state?.value, "votes").length,
+		quorum: readNumber(state?.value, "quorum"),
+		lastIndex,
+		entriesBehind: 0,
 		terms,
-		commit: isUp ? Math.max(committedIndex, installed === undefined ? 0 : numberIn(installed.value, "index")) : 0,
+		commitIndex: isUp ? Math.max(committedIndex, installed === undefined ? 0 : readNumber(installed.value, "index")) : 0,
 		electionInUs: status === "up" ? timeUntilElectionUs(silence, recoveredIndex, atUs) : null,
-		electionTimeoutUs: numberIn(silence?.value, "inUs"),
+		electionTimeoutUs: readNumber(silence?.value, "inUs"),
 		progress: null,
-		index: {
+		eventIndexes: {
 			role: state?.index ?? -1,
-			log: sinceIndex,
+			log: eventIndex,
 			commit: !isUp ? -1 : Math.max(committedIndex > 0 ? (committed?.index ?? -1) : -1, installed?.index ?? -1),
 			silence: silence?.index ?? -1,
 		},
@@ -134,38 +134,40 @@ function buildRow(plan: Plan, node: number, facts: ServerFacts, { atUs, status }
 
 function timeUntilElectionUs(silence: ServerFacts["silence"], recoveredIndex: number, atUs: number): number | null {
 	if (silence === undefined || silence.index < recoveredIndex) return null;
-	return Math.max(0, silence.atUs + numberIn(silence.value, "inUs") - atUs);
+	return Math.max(0, silence.atUs + readNumber(silence.value, "inUs") - atUs);
 }
 
 /** The log tail from the latest recovery, append or snapshot installation. */
 function readLogTail({ recovered, appended, installed }: ServerFacts): {
-	readonly last: number;
+	readonly lastIndex: number;
 	readonly terms: readonly number[];
-	readonly sinceIndex: number;
+	readonly eventIndex: number;
 } {
 	const [latest] = [recovered, appended, installed].filter((entry) => entry !== undefined).sort((a, b) => b.index - a.index);
-	if (latest === undefined) return { last: 0, terms: [], sinceIndex: -1 };
-	const entryTerms = listIn(latest.value, "links").map((link) => (Array.isArray(link) && typeof link[0] === "number" ? link[0] : 0));
+	if (latest === undefined) return { lastIndex: 0, terms: [], eventIndex: -1 };
+	const entryTerms = readList(latest.value, "links").map((link) => (Array.isArray(link) && typeof link[0] === "number" ? link[0] : 0));
 	if (latest === appended)
-		return { last: numberIn(appended.value, "after") + entryTerms.length, terms: numbersIn(appended.value, "tail"), sinceIndex: appended.index };
-	return { last: numberIn(latest.value, "index") + entryTerms.length, terms: entryTerms, sinceIndex: latest.index };
+		return { lastIndex: readNumber(appended.value, "after") + entryTerms.length, terms: readNumbers(appended.value, "tail"), eventIndex: appended.index };
+	return { lastIndex: readNumber(latest.value, "index") + entryTerms.length, terms: entryTerms, eventIndex: latest.index };
 }
 
 /** The current leader's progress per follower name. */
 function progressByFollower(rows: readonly ServerRow[], serverFacts: ReadonlyMap<number, ServerFacts>): ReadonlyMap<string, FollowerProgress> {
-	const leader = leaderOf(rows);
+	const leader = findLeader(rows);
 	const progress = leader === undefined ? undefined : serverFacts.get(leader.node)?.progress;
-	const followers = listIn(progress?.value, "followers");
+	const followers = readList(progress?.value, "followers");
 	return new Map(
 		followers.flatMap((follower): [string, FollowerProgress][] => {
 			if (!Array.isArray(follower)) return [];
 			const [name, match, next] = follower;
-			return typeof name === "string" && typeof match === "number" && typeof next === "number" ? [[name, { match, next, index: progress?.index ?? -1 }]] : [];
+			return typeof name === "string" && typeof match === "number" && typeof next === "number"
+				? [[name, { match, next, eventIndex: progress?.index ?? -1 }]]
+				: [];
 		}),
 	);
 }
 
 /** The leader with the highest term. */
-export function leaderOf(rows: readonly ServerRow[]): ServerRow | undefined {
+export function findLeader(rows: readonly ServerRow[]): ServerRow | undefined {
 	return rows.filter(({ role }) => role === "leader").sort((a, b) => b.term - a.term)[0];
 }

@@ -15,7 +15,7 @@ import { FactLink, highlightClass, useHighlight } from "../parts/FactLink.tsx";
 import { memoRow } from "../parts/memo-row.ts";
 import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
-import { leaderOf, raftFacts, type ServerRow, serverRows } from "./model.ts";
+import { findLeader, raftFacts, readServerRows, type ServerRow } from "./model.ts";
 
 /** Number of log entries shown. */
 const cellsMax = 14;
@@ -23,10 +23,10 @@ const hueCount = 6;
 const votesMax = 9;
 
 function RaftView(props: ViewProps): ReactElement {
-	const rows = serverRows(props);
+	const rows = readServerRows(props);
 	if (rows.length === 0) return <EmptyView />;
-	const leader = leaderOf(rows);
-	const lastIndex = Math.max(1, ...rows.map((row) => row.last));
+	const leader = findLeader(rows);
+	const lastIndex = Math.max(1, ...rows.map((row) => row.lastIndex));
 	const firstIndex = Math.max(1, lastIndex - cellsMax + 1);
 	const logIndexes = Array.from({ length: Math.min(cellsMax, Math.max(lastIndex, 8)) }, (_, i) => firstIndex + i);
 	return (
@@ -35,13 +35,13 @@ function RaftView(props: ViewProps): ReactElement {
 				{leader === undefined ? (
 					<Badge tone="warning" icon="question" text={labels.noLeader} />
 				) : (
-					<Badge tone="accent" icon="crown" text={labels.leads(leader.name, leader.term)} />
+					<Badge tone="accent" icon="crown" text={labels.leaderSummary(leader.name, leader.term)} />
 				)}
 				<span className="soft">{labels.servers(rows.filter(({ status }) => status === "up").length, rows.length)}</span>
 			</StatusLine>
 			<ol className="raft-rows">
 				{rows.map((row) => (
-					<Server key={row.node} row={row} indexes={logIndexes} />
+					<Server key={row.node} row={row} logIndexes={logIndexes} />
 				))}
 			</ol>
 			<Legend items={legend} />
@@ -49,13 +49,13 @@ function RaftView(props: ViewProps): ReactElement {
 	);
 }
 
-const Server = memoRow(function Server({ row, indexes }: { readonly row: ServerRow; readonly indexes: readonly number[] }): ReactElement {
+const Server = memoRow(function Server({ row, logIndexes }: { readonly row: ServerRow; readonly logIndexes: readonly number[] }): ReactElement {
 	return (
 		<li
-			className={`raft-server ${row.role === "leader" ? "leads" : ""} ${row.status === "down" ? "is-down" : ""} ${highlightClass(useHighlight(row.index.role))}`}
+			className={`raft-server ${row.role === "leader" ? "leads" : ""} ${row.status === "down" ? "is-down" : ""} ${highlightClass(useHighlight(row.eventIndexes.role))}`}
 		>
 			<div className="raft-line">
-				<FactLink by={row.index.role} className="view-link raft-name of-box">
+				<FactLink sourceEvents={row.eventIndexes.role} className="view-link raft-name of-box">
 					{row.name}
 				</FactLink>
 				<RoleBadge row={row} />
@@ -64,7 +64,7 @@ const Server = memoRow(function Server({ row, indexes }: { readonly row: ServerR
 					<Activity row={row} />
 				</span>
 			</div>
-			<Log row={row} indexes={indexes} />
+			<Log row={row} logIndexes={logIndexes} />
 		</li>
 	);
 });
@@ -89,74 +89,74 @@ function RoleBadge({ row }: { readonly row: ServerRow }): ReactElement {
 function Activity({ row }: { readonly row: ServerRow }): ReactElement | string {
 	if (row.role === "") return "";
 	if (row.role === "candidate" || row.role === "preCandidate") return <Votes row={row} />;
-	if (row.electionInUs !== null) return <ElectionCountdown row={row} leftUs={row.electionInUs} />;
-	const vote = row.vote === "" ? labels.noVote : row.vote === row.name ? labels.votedSelf : labels.votedFor(row.vote);
+	if (row.electionInUs !== null) return <ElectionCountdown row={row} remainingUs={row.electionInUs} />;
+	const vote = row.votedFor === "" ? labels.noVote : row.votedFor === row.name ? labels.votedSelf : labels.votedFor(row.votedFor);
 	if (row.role === "leader") return vote;
 	return `${row.leader === "" ? labels.noKnownLeader : labels.follows(row.leader)} · ${vote}`;
 }
 
 /** One dot per required vote, filled once granted. */
-function Votes({ row: { votes, quorum } }: { readonly row: ServerRow }): ReactElement {
+function Votes({ row: { voteCount, quorum } }: { readonly row: ServerRow }): ReactElement {
 	return (
 		<span className="raft-votes">
 			{Array.from({ length: Math.min(quorum, votesMax) }, (_, slot) => slot).map((slot) => (
-				<span key={slot} className={`raft-vote ${slot < votes ? "is-given" : ""}`} aria-hidden="true" />
+				<span key={slot} className={`raft-vote ${slot < voteCount ? "is-given" : ""}`} aria-hidden="true" />
 			))}
-			{labels.votes(votes, quorum)}
+			{labels.votes(voteCount, quorum)}
 		</span>
 	);
 }
 
 /** Time until the election timeout, as a shrinking bar. */
-function ElectionCountdown({ row: { electionTimeoutUs, index }, leftUs }: { readonly row: ServerRow; readonly leftUs: number }): ReactElement {
+function ElectionCountdown({ row: { electionTimeoutUs, eventIndexes }, remainingUs }: { readonly row: ServerRow; readonly remainingUs: number }): ReactElement {
 	return (
 		<span className="raft-silence">
-			<FactLink by={index.silence} className="view-link">
-				<Badge tone="warning" icon="clock" text={leftUs > 0 ? labels.electionIn(shortDuration(leftUs)) : labels.electionNow} />
+			<FactLink sourceEvents={eventIndexes.silence} className="view-link">
+				<Badge tone="warning" icon="clock" text={remainingUs > 0 ? labels.electionIn(shortDuration(remainingUs)) : labels.electionDue} />
 			</FactLink>
 			<span
 				className="raft-left"
-				style={{ "--share": electionTimeoutUs === 0 ? 0 : Math.min(1, leftUs / electionTimeoutUs) } as CSSProperties}
+				style={{ "--share": electionTimeoutUs === 0 ? 0 : Math.min(1, remainingUs / electionTimeoutUs) } as CSSProperties}
 				aria-hidden="true"
 			/>
 		</span>
 	);
 }
 
-function Log({ row, indexes }: { readonly row: ServerRow; readonly indexes: readonly number[] }): ReactElement {
-	const tailStartIndex = row.last - row.terms.length + 1;
-	const isBeforeVisibleRange = row.last < (indexes[0] ?? 0);
+function Log({ row, logIndexes }: { readonly row: ServerRow; readonly logIndexes: readonly number[] }): ReactElement {
+	const tailStartIndex = row.lastIndex - row.terms.length + 1;
+	const isBeforeVisibleRange = row.lastIndex < (logIndexes[0] ?? 0);
 	return (
 		<div className="raft-log">
 			{isBeforeVisibleRange ? (
-				<p className="raft-behind">{row.behind === 0 ? labels.noLog : labels.behind(row.behind)}</p>
+				<p className="raft-behind">{row.entriesBehind === 0 ? labels.noLog : labels.behind(row.entriesBehind)}</p>
 			) : (
-				<ol aria-label={labels.logOf(row.name)} className="raft-cells">
-					{indexes.map((logIndex) => (
-						<Cell key={logIndex} index={logIndex} term={row.terms[logIndex - tailStartIndex]} row={row} />
+				<ol aria-label={labels.logLabel(row.name)} className="raft-cells">
+					{logIndexes.map((logIndex) => (
+						<Cell key={logIndex} logIndex={logIndex} term={row.terms[logIndex - tailStartIndex]} row={row} />
 					))}
 				</ol>
 			)}
 			<span className="raft-counts number">
-				<FactLink by={row.index.commit} className="view-link">
-					{labels.commit(row.commit)}
+				<FactLink sourceEvents={row.eventIndexes.commit} className="view-link">
+					{labels.commitIndex(row.commitIndex)}
 				</FactLink>
-				<FactLink by={row.index.log} className="view-link">
-					{labels.last(row.last)}
+				<FactLink sourceEvents={row.eventIndexes.log} className="view-link">
+					{labels.lastIndex(row.lastIndex)}
 				</FactLink>
 			</span>
 		</div>
 	);
 }
 
-function Cell({ index, term, row }: { readonly index: number; readonly term: number | undefined; readonly row: ServerRow }): ReactElement {
-	const isCommitted = index <= row.commit;
-	const marks = [...(row.progress?.match === index ? [labels.match] : []), ...(row.progress?.next === index ? [labels.next] : [])];
+function Cell({ logIndex, term, row }: { readonly logIndex: number; readonly term: number | undefined; readonly row: ServerRow }): ReactElement {
+	const isCommitted = logIndex <= row.commitIndex;
+	const marks = [...(row.progress?.match === logIndex ? [labels.match] : []), ...(row.progress?.next === logIndex ? [labels.next] : [])];
 	const modifiers = term === undefined ? "is-empty" : `hue-${term % hueCount} ${isCommitted ? "is-committed" : ""}`;
 	return (
 		<li
-			className={`raft-cell ${modifiers} ${index === row.commit ? "ends-commit" : ""}`}
-			title={term === undefined ? undefined : labels.entry(index, term, isCommitted)}
+			className={`raft-cell ${modifiers} ${logIndex === row.commitIndex ? "ends-commit" : ""}`}
+			title={term === undefined ? undefined : labels.entry(logIndex, term, isCommitted)}
 		>
 			<span className="raft-box number">{term ?? ""}</span>
 			{marks[0] === undefined ? <span className="raft-mark" /> : <ProgressMarker row={row} mark={marks[0]} />}
@@ -167,17 +167,17 @@ function Cell({ index, term, row }: { readonly index: number; readonly term: num
 /** Marker for the leader's matchIndex or nextIndex. */
 function ProgressMarker({ row: { name, progress }, mark }: { readonly row: ServerRow; readonly mark: string }): ReactElement {
 	return (
-		<FactLink by={progress?.index ?? -1} className={`raft-mark ${mark}`} label={labels.markOf(name, mark === labels.match)}>
+		<FactLink sourceEvents={progress?.eventIndex ?? -1} className={`raft-mark ${mark}`} label={labels.markerLabel(name, mark === labels.match)}>
 			{mark === labels.match ? "▲" : "△"}
 		</FactLink>
 	);
 }
 
 const legend: readonly LegendItem[] = [
-	{ id: "committed", sign: <LegendCell isCommitted />, text: labels.legend.committed },
-	{ id: "waiting", sign: <LegendCell isCommitted={false} />, text: labels.legend.waiting },
-	{ id: "match", sign: <span className="raft-mark match">▲</span>, text: labels.legend.match },
-	{ id: "next", sign: <span className="raft-mark next">△</span>, text: labels.legend.next },
+	{ id: "committed", symbol: <LegendCell isCommitted />, text: labels.legend.committed },
+	{ id: "waiting", symbol: <LegendCell isCommitted={false} />, text: labels.legend.uncommitted },
+	{ id: "match", symbol: <span className="raft-mark match">▲</span>, text: labels.legend.match },
+	{ id: "next", symbol: <span className="raft-mark next">△</span>, text: labels.legend.next },
 ];
 
 function LegendCell({ isCommitted }: { readonly isCommitted: boolean }): ReactElement {

@@ -12,8 +12,8 @@ test("servers that delayed the latest query are marked", () => {
 			["search", queriesCounted, { queries: 3, slow: 1, slowPercent: 33, repeated: 0, repeatedPercent: 0 }],
 		]),
 	);
-	expect(search).toMatchObject({ durationUs: 1_000_500, isSlow: true, queries: 3, slow: 1 });
-	expect(search?.cells.map(({ name, sign }) => [name, sign])).toEqual([
+	expect(search).toMatchObject({ durationUs: 1_000_500, isSlow: true, queryCount: 3, slowCount: 1 });
+	expect(search?.cells.map(({ name, icon }) => [name, icon])).toEqual([
 		["server-1", null],
 		["server-2", "late"],
 	]);

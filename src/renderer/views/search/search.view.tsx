@@ -14,19 +14,19 @@ import { readSearch } from "./model.ts";
 function SearchView(props: ViewProps): ReactElement {
 	const search = readSearch(props);
 	if (search === null) return <EmptyView />;
-	const { cells, durationUs, isSlow, index, countedIndex, queries, slow, repeatedPercent } = search;
+	const { cells, durationUs, isSlow, eventIndex, totalsEventIndex, queryCount, slowCount, resentPercent } = search;
 	return (
 		<div className="view">
 			<StatusLine>
-				<FactLink by={index}>
-					<Badge tone={isSlow ? "bad" : "good"} icon={isSlow ? "wait" : "check"} text={labels.took(timeText(durationUs, 2))} />
+				<FactLink sourceEvents={eventIndex}>
+					<Badge tone={isSlow ? "bad" : "good"} icon={isSlow ? "wait" : "check"} text={labels.latestDuration(timeText(durationUs, 2))} />
 				</FactLink>
-				{countedIndex !== null && (
-					<FactLink by={countedIndex}>
-						<span>{labels.slow(slow, queries)}</span>
+				{totalsEventIndex !== null && (
+					<FactLink sourceEvents={totalsEventIndex}>
+						<span>{labels.slowCount(slowCount, queryCount)}</span>
 					</FactLink>
 				)}
-				{repeatedPercent > 0 && <span className="soft">{labels.repeated(repeatedPercent)}</span>}
+				{resentPercent > 0 && <span className="soft">{labels.resentPercent(resentPercent)}</span>}
 			</StatusLine>
 			<ServerGrid label={labels.title} cells={cells} />
 		</div>

@@ -9,17 +9,17 @@ const imeKeyCode = 229;
 
 interface PromptProps {
 	readonly laptop: string;
-	readonly words: readonly ShellCommand[];
+	readonly commands: readonly ShellCommand[];
 	/** Previous commands, oldest first; browsed with the arrow keys. */
 	readonly history: readonly string[];
 	onSubmit(line: string): void;
 }
 
-export function Prompt({ laptop, words, history, onSubmit }: PromptProps): ReactElement {
+export function Prompt({ laptop, commands, history, onSubmit }: PromptProps): ReactElement {
 	const listId = useId();
 	const [text, setText] = useState("");
 	const [historyOffset, setHistoryOffset] = useState(0);
-	const suggestions = completions({ words, history }, text);
+	const suggestions = completions({ commands, history }, text);
 	const submit = (event: SyntheticEvent): void => {
 		event.preventDefault();
 		if (text.trim() === "") return;
@@ -53,7 +53,7 @@ export function Prompt({ laptop, words, history, onSubmit }: PromptProps): React
 				value={text}
 				list={listId}
 				placeholder={labels.placeholder}
-				aria-label={`${labels.line}, ${laptop}`}
+				aria-label={`${labels.inputLabel}, ${laptop}`}
 				spellCheck={false}
 				autoComplete="off"
 				maxLength={4_096}
@@ -66,7 +66,7 @@ export function Prompt({ laptop, words, history, onSubmit }: PromptProps): React
 				))}
 			</datalist>
 			<button type="submit" className="button">
-				{labels.send}
+				{labels.submit}
 			</button>
 		</form>
 	);

@@ -9,7 +9,7 @@ import { ClusterDrawing } from "../drawing/ClusterDrawing.tsx";
 import { useRunFacts } from "../drawing/use-run-facts.ts";
 import type { DrawingProps } from "../view.ts";
 import { buildShellModel, shellModelFacts } from "./drawing-model.ts";
-import type { TypedLine } from "./model.ts";
+import type { HistoryEntry } from "./model.ts";
 import { Prompt } from "./Prompt.tsx";
 import "./shell-drawing.css";
 
@@ -21,20 +21,23 @@ export function ShellDrawing(props: DrawingProps): ReactElement {
 	const { run, acceptsCommands, command } = props;
 	const facts = useRunFacts(run, shellModelFacts);
 	const nodes = useStore(run.store, ({ shown }) => shown?.view.nodes);
-	const { laptop, lines } = useMemo(() => buildShellModel({ plan: run.plan, facts, isUp: (node) => nodes?.[node]?.status === "up" }), [run, facts, nodes]);
+	const { laptop, captions: byNode } = useMemo(
+		() => buildShellModel({ plan: run.plan, facts, isUp: (node) => nodes?.[node]?.status === "up" }),
+		[run, facts, nodes],
+	);
 	return (
 		<div className="shell-drawing">
 			<div className="shell-cluster">
-				<ClusterDrawing {...props} captions={{ lines, leaders }} />
+				<ClusterDrawing {...props} captions={{ byNode, leaders }} />
 			</div>
 			{laptop !== undefined && (
 				<section className="shell-terminal" aria-label={labels.terminal(laptop.name)}>
-					<Lines run={run} lines={laptop.lines} />
+					<Lines run={run} lines={laptop.history} />
 					{acceptsCommands && (
 						<Prompt
 							laptop={laptop.name}
-							words={laptop.words}
-							history={laptop.lines.map(({ line }) => line)}
+							commands={laptop.commands}
+							history={laptop.history.map(({ line }) => line)}
 							onSubmit={(typed) => command(`ask ${laptop.name} ${JSON.stringify(typed.replace(/\s+/, " "))}`)}
 						/>
 					)}
@@ -44,27 +47,31 @@ export function ShellDrawing(props: DrawingProps): ReactElement {
 	);
 }
 
-function Lines({ run, lines }: { readonly run: DrawingProps["run"]; readonly lines: readonly TypedLine[] }): ReactElement {
+function Lines({ run, lines }: { readonly run: DrawingProps["run"]; readonly lines: readonly HistoryEntry[] }): ReactElement {
 	const endRef = useRef<HTMLLIElement>(null);
 	const newest = lines.at(-1);
-	const scrollKey = `${newest?.key} ${newest?.answer?.length}`;
+	const scrollKey = `${newest?.key} ${newest?.output?.length}`;
 	useEffect(() => {
 		if (scrollKey !== "") endRef.current?.scrollIntoView({ block: "nearest" });
 	}, [scrollKey]);
 	return (
-		<Scroll className="shell-typed scroll" label={labels.lines} isLive>
+		<Scroll className="shell-typed scroll" label={labels.historyLabel} isLive>
 			<ol>
-				{lines.length === 0 && <li className="soft">{labels.nothingTyped}</li>}
-				{lines.map(({ key, line, answer, ok, tookUs, atUs }) => (
+				{lines.length === 0 && <li className="soft">{labels.emptyHistory}</li>}
+				{lines.map(({ key, line, output, ok, durationUs, atUs }) => (
 					<li key={key}>
 						<p className="shell-asked">
 							<span className="shell-prompt" aria-hidden="true">
 								{labels.prompt}
 							</span>
 							<strong>{line}</strong>
-							{answer === null ? <Waiting run={run} sinceUs={atUs} /> : tookUs > 0 && <span className="shell-took">{labels.after(timeText(tookUs, 2))}</span>}
+							{output === null ? (
+								<Waiting run={run} sinceUs={atUs} />
+							) : (
+								durationUs > 0 && <span className="shell-took">{labels.responseTime(timeText(durationUs, 2))}</span>
+							)}
 						</p>
-						{answer !== null && <p className={ok ? "shell-answer" : "shell-answer is-refused"}>{answer}</p>}
+						{output !== null && <p className={ok ? "shell-answer" : "shell-answer is-refused"}>{output}</p>}
 					</li>
 				))}
 				<li ref={endRef} aria-hidden="true" />

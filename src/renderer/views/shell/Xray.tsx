@@ -6,7 +6,7 @@ import type { Plan } from "../../../shared/plan.ts";
 import { useRun } from "../../parts/context.ts";
 import { shellStrings as labels } from "../../strings/views/shell.ts";
 import { Grid } from "../parts/Grid.tsx";
-import type { TypedLine } from "./model.ts";
+import type { HistoryEntry } from "./model.ts";
 
 type XrayReply = CallReply<"log.xray">;
 
@@ -14,7 +14,7 @@ export interface XrayProps {
 	readonly plan: Plan;
 	/** The node where the request began, which is part of its trace id. */
 	readonly traceNode: number;
-	readonly line: TypedLine;
+	readonly line: HistoryEntry;
 	/** Displayed simulation time. */
 	readonly atUs: number;
 }
@@ -27,8 +27,8 @@ const lookBackUs = 600_000_000;
 export function Xray({ plan, traceNode, line, atUs }: XrayProps): ReactElement {
 	const run = useRun();
 	const [trace, setTrace] = useState<XrayReply | null>(null);
-	const { span, answer } = line;
-	const toUs = answer === null ? Math.floor(atUs / refreshIntervalUs) * refreshIntervalUs : Math.min(line.atUs, Math.ceil(atUs));
+	const { span, output } = line;
+	const toUs = output === null ? Math.floor(atUs / refreshIntervalUs) * refreshIntervalUs : Math.min(line.atUs, Math.ceil(atUs));
 	const fromUs = Math.max(0, line.atUs - lookBackUs);
 	useEffect(() => {
 		let isCancelled = false;
@@ -40,7 +40,7 @@ export function Xray({ plan, traceNode, line, atUs }: XrayProps): ReactElement {
 		};
 	}, [run, traceNode, span, fromUs, toUs]);
 	if (trace === null) return <p className="soft">{labels.loading}</p>;
-	if (trace.machines.length === 0) return <p className="soft">{labels.noXray}</p>;
+	if (trace.machines.length === 0) return <p className="soft">{labels.emptyTrace}</p>;
 	const firstUs = Math.min(...trace.machines.map((machine) => machine.firstUs));
 	const durationUs = Math.max(1, ...trace.machines.map((machine) => machine.lastUs - firstUs));
 	const sum = (field: "sent" | "diskWrites"): number => trace.machines.reduce((total, machine) => total + machine[field], 0);
@@ -51,10 +51,10 @@ export function Xray({ plan, traceNode, line, atUs }: XrayProps): ReactElement {
 				<span className="soft number">{shortDuration(durationUs)}</span>
 			</p>
 			<Grid
-				label={labels.xray}
-				head={labels.machine}
+				label={labels.traceTitle}
+				rowHeaderTitle={labels.node}
 				columns={[
-					{ id: "activity", title: labels.share, isWide: true },
+					{ id: "activity", title: labels.activeTime, isWide: true },
 					{ id: "messages", title: labels.messages, isNumber: true },
 					{ id: "cpu", title: labels.cpu, isNumber: true },
 					{ id: "disk", title: labels.disk, isNumber: true },
@@ -62,12 +62,12 @@ export function Xray({ plan, traceNode, line, atUs }: XrayProps): ReactElement {
 				rows={trace.machines.map((machine) => ({
 					id: String(machine.node),
 					title: plan.nodes[machine.node]?.name ?? "",
-					...(machine.node === traceNode ? { look: "lit" as const } : {}),
+					...(machine.node === traceNode ? { variant: "lit" as const } : {}),
 					cells: {
 						activity: <ActivityBar fromRatio={(machine.firstUs - firstUs) / durationUs} toRatio={(machine.lastUs - firstUs) / durationUs} />,
-						messages: labels.inOut(machine.received, machine.sent),
+						messages: labels.messageCounts(machine.received, machine.sent),
 						cpu: machine.computeUs === 0 ? "" : shortDuration(machine.computeUs),
-						disk: labels.diskOf(machine),
+						disk: labels.diskActivity(machine),
 					},
 				}))}
 			/>

@@ -26,13 +26,13 @@ const modelFor = (lines: readonly FactEntry[], down: readonly number[] = []) =>
 	buildShellModel({ plan, facts: [...copies, ...lines], isUp: (node) => !down.includes(node) });
 
 test("shows the nodes that hold a file only after a successful whereis", () => {
-	expect(modelFor([typed("1", "open a.pdf", "a.pdf")]).lines.size).toBe(0);
-	expect(modelFor([typed("1", "whereis a.pdf", null)]).lines.size).toBe(0);
+	expect(modelFor([typed("1", "open a.pdf", "a.pdf")]).captions.size).toBe(0);
+	expect(modelFor([typed("1", "whereis a.pdf", null)]).captions.size).toBe(0);
 	const located = modelFor([typed("1", "whereis b.pdf", "on 2"), typed("2", "whereis a.pdf", "on 2"), typed("3", "whereis c.pdf", "not found", false)]);
-	expect([...located.lines]).toEqual([1, 2].map((node) => [node, { text: "has a.pdf", tone: "good" }]));
-	expect(located.laptop?.lines.map(({ tookUs }) => tookUs)).toEqual([5, 5, 5]);
+	expect([...located.captions]).toEqual([1, 2].map((node) => [node, { text: "has a.pdf", tone: "good" }]));
+	expect(located.laptop?.history.map(({ durationUs }) => durationUs)).toEqual([5, 5, 5]);
 });
 
 test("omits crashed nodes", () => {
-	expect([...modelFor([typed("1", "whereis a.pdf", "on 2")], [1]).lines.keys()]).toEqual([2]);
+	expect([...modelFor([typed("1", "whereis a.pdf", "on 2")], [1]).captions.keys()]).toEqual([2]);
 });

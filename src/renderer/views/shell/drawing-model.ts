@@ -3,8 +3,8 @@ import { copyStored } from "../../../os/store/fact-names.ts";
 import type { Plan } from "../../../shared/plan.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 import { lessonShellStrings as labels } from "../../strings/views/lesson-shell.ts";
-import { entriesOf } from "../parts/members.ts";
-import { textIn } from "../parts/values.ts";
+import { selectFacts } from "../parts/members.ts";
+import { readString } from "../parts/values.ts";
 import type { Caption } from "../view.ts";
 import { type Laptop, readLaptops, shellFacts } from "./model.ts";
 
@@ -12,7 +12,7 @@ export const shellModelFacts: readonly string[] = [...shellFacts, copyStored];
 
 export interface ShellModel {
 	readonly laptop: Laptop | undefined;
-	readonly lines: ReadonlyMap<number, Caption>;
+	readonly captions: ReadonlyMap<number, Caption>;
 }
 
 interface ShellInput {
@@ -25,8 +25,8 @@ interface ShellInput {
 export function buildShellModel({ plan, facts, isUp }: ShellInput): ShellModel {
 	const nameOf = ({ name }: FactEntry): string => plan.names[name] ?? "";
 	const [laptop] = readLaptops({ plan, facts, nameOf });
-	const lastWhereis = laptop?.lines.filter(({ line, answer, ok }) => ok && answer !== null && /^\s*whereis\s/.test(line)).at(-1);
+	const lastWhereis = laptop?.history.filter(({ line, output, ok }) => ok && output !== null && /^\s*whereis\s/.test(line)).at(-1);
 	const file = lastWhereis?.line.trim().split(/\s+/)[1] ?? "";
-	const copies = entriesOf({ facts, nameOf }, copyStored).filter((entry) => textIn(entry.value, "key") === `file/${file}` && isUp(entry.node));
-	return { laptop, lines: new Map(copies.map(({ node }) => [node, { text: labels.has(file), tone: "good" }])) };
+	const copies = selectFacts({ facts, nameOf }, copyStored).filter((entry) => readString(entry.value, "key") === `file/${file}` && isUp(entry.node));
+	return { laptop, captions: new Map(copies.map(({ node }) => [node, { text: labels.storesFile(file), tone: "good" }])) };
 }

@@ -29,25 +29,25 @@ test("lists a laptop's commands in input order with their output, and ignores ot
 	]);
 	expect(others).toEqual([]);
 	expect(laptop?.name).toBe("laptop");
-	expect(laptop?.words).toEqual([
+	expect(laptop?.commands).toEqual([
 		{ word: "ls", options: [] },
 		{ word: "open", options: [{ name: "from", values: ["a"] }] },
 	]);
-	expect(laptop?.lines).toEqual([
-		{ key: "2", line: "opne", answer: "no command", ok: false, span: 0, tookUs: 0, atUs: 5, index: 5 },
-		{ key: "10", line: "ls", answer: null, ok: true, span: 4, tookUs: 0, atUs: 9, index: 9 },
+	expect(laptop?.history).toEqual([
+		{ key: "2", line: "opne", output: "no command", ok: false, span: 0, durationUs: 0, atUs: 5, eventIndex: 5 },
+		{ key: "10", line: "ls", output: null, ok: true, span: 4, durationUs: 0, atUs: 9, eventIndex: 9 },
 	]);
 });
 
 test("malformed fact values yield empty entries", () => {
 	expect(shell([entry("shell.line", "1", 7), entry("shell.words", "", { words: [3, null] })])[0]).toMatchObject({
-		lines: [{ line: "", answer: null, span: 0 }],
-		words: [{ word: "" }, { word: "" }],
+		history: [{ line: "", output: null, span: 0 }],
+		commands: [{ word: "" }, { word: "" }],
 	});
 });
 
 describe("completion", () => {
-	const words = [
+	const commands = [
 		{
 			word: "save",
 			options: [
@@ -57,7 +57,7 @@ describe("completion", () => {
 		},
 		{ word: "stop", options: [] },
 	];
-	const complete = (typed: string) => completions({ words, history: ["save a.pdf 3MB", "ls", "save b.jpg", "open a.pdf"] }, typed);
+	const complete = (typed: string) => completions({ commands, history: ["save a.pdf 3MB", "ls", "save b.jpg", "open a.pdf"] }, typed);
 
 	test("completes commands, then known file names and options, then option values", () => {
 		expect(complete("s")).toEqual(["save", "stop"]);

@@ -1,32 +1,32 @@
 /** View model and tab completion for the laptops' shells. Pure. */
 import { commandsKnown, type KnownCommand, lineTyped } from "../../../os/shell/fact-names.ts";
-import { entriesOf } from "../parts/members.ts";
-import { fieldOf, listIn, numberIn, textIn, textsIn, type Unchecked } from "../parts/values.ts";
+import { selectFacts } from "../parts/members.ts";
+import { readField, readList, readNumber, readString, readStrings, type Unchecked } from "../parts/values.ts";
 import type { ViewProps } from "../view.ts";
 
-export interface TypedLine {
+export interface HistoryEntry {
 	readonly key: string;
 	readonly line: string;
 	/** Null while the command is running. */
-	readonly answer: string | null;
+	readonly output: string | null;
 	readonly ok: boolean;
 	/** Sequence number of the command's root span on the laptop; 0 if the command was invalid and did not run. */
 	readonly span: number;
 	/** Response time; 0 in older sessions, which do not record it. */
-	readonly tookUs: number;
+	readonly durationUs: number;
 	/** Time of the latest fact about this command. */
 	readonly atUs: number;
-	readonly index: number;
+	readonly eventIndex: number;
 }
 
 export interface Laptop {
 	readonly node: number;
 	readonly name: string;
 	/** Oldest first. */
-	readonly lines: readonly TypedLine[];
-	readonly words: readonly ShellCommand[];
+	readonly history: readonly HistoryEntry[];
+	readonly commands: readonly ShellCommand[];
 	/** Index of the event that published `commands`, or -1. */
-	readonly wordsIndex: number;
+	readonly commandsEventIndex: number;
 }
 
 const linesMax = 200;
@@ -34,27 +34,35 @@ const linesMax = 200;
 export const shellFacts: readonly string[] = [lineTyped, commandsKnown];
 
 export function readLaptops(props: Pick<ViewProps, "plan" | "facts" | "nameOf">): readonly Laptop[] {
-	const [typed, commandFacts] = [entriesOf(props, lineTyped), entriesOf(props, commandsKnown)];
+	const [typed, commandFacts] = [selectFacts(props, lineTyped), selectFacts(props, commandsKnown)];
 	return props.plan.nodes.flatMap(({ name, services }, node): Laptop[] => {
 		if (!services.some(({ service }) => service === "shell")) return [];
 		const lines = typed
 			.filter((entry) => entry.node === node)
-			.map(({ key, value, atUs, index }): TypedLine => {
-				const answer = fieldOf(value, "answer");
+			.map(({ key, value, atUs, index: eventIndex }): HistoryEntry => {
+				const answer = readField(value, "answer");
 				return {
 					key,
-					line: textIn(value, "line"),
-					answer: typeof answer === "string" ? answer : null,
-					ok: fieldOf(value, "ok") !== false,
-					span: numberIn(value, "span"),
-					tookUs: numberIn(value, "tookUs"),
+					line: readString(value, "line"),
+					output: typeof answer === "string" ? answer : null,
+					ok: readField(value, "ok") !== false,
+					span: readNumber(value, "span"),
+					durationUs: readNumber(value, "tookUs"),
 					atUs,
-					index,
+					eventIndex,
 				};
 			})
 			.sort((a, b) => Number(a.key) - Number(b.key));
 		const commandsFact = commandFacts.findLast((entry) => entry.node === node);
-		return [{ node, name, lines: lines.slice(-linesMax), words: listIn(commandsFact?.value, "words").map(toCommand), wordsIndex: commandsFact?.index ?? -1 }];
+		return [
+			{
+				node,
+				name,
+				history: lines.slice(-linesMax),
+				commands: readList(commandsFact?.value, "words").map(toCommand),
+				commandsEventIndex: commandsFact?.index ?? -1,
+			},
+		];
 	});
 }
 
@@ -62,11 +70,11 @@ export function readLaptops(props: Pick<ViewProps, "plan" | "facts" | "nameOf">)
 export type ShellCommand = Pick<KnownCommand, "word" | "options">;
 
 function toCommand(value: Unchecked<KnownCommand>): ShellCommand {
-	const options = listIn(value, "options").map((option) => ({
-		name: textIn(option, "name"),
-		values: textsIn(option, "values"),
+	const options = readList(value, "options").map((option) => ({
+		name: readString(option, "name"),
+		values: readStrings(option, "values"),
 	}));
-	return { word: textIn(value, "word"), options };
+	return { word: readString(value, "word"), options };
 }
 
 /** File names from the history, most recent first. They are recognised by their dot. */
@@ -84,13 +92,13 @@ function argumentCandidates({ options }: ShellCommand, args: readonly string[], 
 
 /** Full-line completions of `typed`: command names, then options, option values and file names from the history. */
 export function completions(
-	{ words, history }: { readonly words: readonly ShellCommand[]; readonly history: readonly string[] },
+	{ commands, history }: { readonly commands: readonly ShellCommand[]; readonly history: readonly string[] },
 	typed: string,
 ): readonly string[] {
 	if (typed.trim() === "") return [];
 	const [first = "", ...args] = typed.trimStart().split(/\s+/);
-	if (args.length === 0) return words.map(({ word }) => word).filter((word) => word.startsWith(first));
-	const command = words.find((candidate) => candidate.word === first);
+	if (args.length === 0) return commands.map(({ word }) => word).filter((word) => word.startsWith(first));
+	const command = commands.find((candidate) => candidate.word === first);
 	if (command === undefined) return [];
 	const last = args.at(-1) ?? "";
 	const prefix = typed.slice(0, typed.length - last.length);

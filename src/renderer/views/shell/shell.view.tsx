@@ -11,7 +11,7 @@ import { Badge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
 import { FactLink, highlightClass, useHighlight } from "../parts/FactLink.tsx";
 import { Section } from "../parts/Section.tsx";
-import { readLaptops, shellFacts, type TypedLine } from "./model.ts";
+import { type HistoryEntry, readLaptops, shellFacts } from "./model.ts";
 import { ShellDrawing } from "./ShellDrawing.tsx";
 import "./shell.css";
 import { memoRow } from "../parts/memo-row.ts";
@@ -26,7 +26,7 @@ function ShellView(props: ViewProps): ReactElement {
 	const [selectedKey, setSelectedKey] = useState<string | null>(null);
 	if (laptop === undefined) return <EmptyView />;
 	// Defaults to the latest command.
-	const line = laptop.lines.find(({ key }) => key === selectedKey) ?? laptop.lines.at(-1);
+	const line = laptop.history.find(({ key }) => key === selectedKey) ?? laptop.history.at(-1);
 	return (
 		<div className="view shell">
 			{laptops.length > 1 && (
@@ -41,23 +41,23 @@ function ShellView(props: ViewProps): ReactElement {
 			<Section
 				title={labels.terminal(laptop.name)}
 				aside={
-					<FactLink by={laptop.wordsIndex} className="view-link soft">
-						{labels.commandCount(laptop.words.length)}
+					<FactLink sourceEvents={laptop.commandsEventIndex} className="view-link soft">
+						{labels.commandCount(laptop.commands.length)}
 					</FactLink>
 				}
 			>
-				<Lines lines={laptop.lines} selectedKey={line?.key ?? null} onSelect={setSelectedKey} />
+				<Lines lines={laptop.history} selectedKey={line?.key ?? null} onSelect={setSelectedKey} />
 				<Prompt
 					laptop={laptop.name}
-					words={laptop.words}
-					history={laptop.lines.map((entry) => entry.line)}
+					commands={laptop.commands}
+					history={laptop.history.map((entry) => entry.line)}
 					onSubmit={(input) => {
 						setSelectedKey(null);
 						props.command(`ask ${laptop.name} ${JSON.stringify(input)}`);
 					}}
 				/>
 			</Section>
-			<Section title={labels.xray}>
+			<Section title={labels.traceTitle}>
 				{line === undefined || line.span === 0 ? (
 					<p className="soft">{labels.selectHint}</p>
 				) : (
@@ -73,22 +73,22 @@ function Lines({
 	selectedKey,
 	onSelect,
 }: {
-	readonly lines: readonly TypedLine[];
+	readonly lines: readonly HistoryEntry[];
 	readonly selectedKey: string | null;
 	onSelect(key: string): void;
 }): ReactElement {
 	const endRef = useRef<HTMLLIElement>(null);
 	const newest = lines.at(-1);
-	const scrollKey = `${newest?.key} ${newest?.answer?.length}`;
+	const scrollKey = `${newest?.key} ${newest?.output?.length}`;
 	useEffect(() => {
 		if (scrollKey !== "") endRef.current?.scrollIntoView({ block: "nearest" });
 	}, [scrollKey]);
 	return (
 		<Scroll className="shell-lines scroll" label={labels.title} isLive>
 			<ol>
-				{lines.length === 0 && <li className="soft">{labels.nothingTyped}</li>}
+				{lines.length === 0 && <li className="soft">{labels.emptyHistory}</li>}
 				{lines.map((entry) => (
-					<Line key={entry.key} typed={entry} isSelected={entry.key === selectedKey} onSelect={onSelect} />
+					<Line key={entry.key} entry={entry} isSelected={entry.key === selectedKey} onSelect={onSelect} />
 				))}
 				<li ref={endRef} aria-hidden="true" />
 			</ol>
@@ -98,23 +98,23 @@ function Lines({
 
 /** A command and its output. A click shows its trace and selects its latest event. */
 const Line = memoRow(function Line({
-	typed: { key, line, answer, ok, atUs, index },
+	entry: { key, line, output, ok, atUs, eventIndex },
 	isSelected,
 	onSelect,
 }: {
-	readonly typed: TypedLine;
+	readonly entry: HistoryEntry;
 	readonly isSelected: boolean;
 	onSelect(key: string): void;
 }): ReactElement {
 	return (
-		<li className={`${isSelected ? "is-picked" : ""} ${highlightClass(useHighlight(index))}`.trim()}>
-			<FactLink by={index} className="shell-line of-box" isPressed={isSelected} title={clockText(atUs).main} onPress={() => onSelect(key)}>
+		<li className={`${isSelected ? "is-picked" : ""} ${highlightClass(useHighlight(eventIndex))}`.trim()}>
+			<FactLink sourceEvents={eventIndex} className="shell-line of-box" isPressed={isSelected} title={clockText(atUs).main} onPress={() => onSelect(key)}>
 				<span className="shell-prompt" aria-hidden="true">
 					{labels.prompt}
 				</span>{" "}
 				{line}
 			</FactLink>
-			{answer === null ? <Badge tone="quiet" icon="wait" text={labels.waiting} /> : <pre className={ok ? "" : "is-refused"}>{answer}</pre>}
+			{output === null ? <Badge tone="quiet" icon="wait" text={labels.waiting} /> : <pre className={ok ? "" : "is-refused"}>{output}</pre>}
 		</li>
 	);
 });

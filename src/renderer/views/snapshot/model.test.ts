@@ -1,7 +1,7 @@
 /** Tests the snapshot view model. */
 import { describe, expect, test } from "vitest";
 import { factTableBuilder } from "../../../../test/support/fact-table.ts";
-import { bankOf, checkSnapshot, snapshotFacts, snapshotsOf } from "./model.ts";
+import { checkSnapshot, readBank, readSnapshots, snapshotFacts } from "./model.ts";
 
 describe("the bank", () => {
 	const propsFor = factTableBuilder({ a: ["snapshot"], b: ["snapshot"] });
@@ -17,18 +17,18 @@ describe("the bank", () => {
 	});
 
 	test("money sent but not received is in flight, and the total is conserved", () => {
-		const bank = bankOf(
+		const bank = readBank(
 			propsFor([
 				["a", "snapshot.account", { balance: 70, sent: 40, received: 10, opening: 100 }],
 				["b", "snapshot.account", { balance: 105, sent: 10, received: 15, opening: 100 }],
 			]),
 		);
-		expect(bank).toMatchObject({ held: 175, inFlight: 25, opening: 200 });
+		expect(bank).toMatchObject({ totalBalance: 175, inFlight: 25, openingTotal: 200 });
 		expect(bank.accounts.map(({ balance }) => balance)).toEqual([70, 105]);
 	});
 
 	test("a snapshot is checked against the total once all parts have arrived", () => {
-		const rows = snapshotsOf(
+		const rows = readSnapshots(
 			propsFor([
 				["a", "snapshot.part", part(1, 90, 20)],
 				["b", "snapshot.part", part(1, 80, 10)],
@@ -49,7 +49,7 @@ test("malformed fact values are ignored without throwing", () => {
 	const propsFor = factTableBuilder({ a: ["snapshot"] });
 	for (const value of [null, "x", [1], { balance: "?", snapshot: null, members: [] }]) {
 		const props = propsFor(snapshotFacts.map((name) => ["a", name, value] as const));
-		expect(bankOf(props)).toMatchObject({ held: 0, inFlight: 0 });
-		expect(snapshotsOf(props)).toHaveLength(1);
+		expect(readBank(props)).toMatchObject({ totalBalance: 0, inFlight: 0 });
+		expect(readSnapshots(props)).toHaveLength(1);
 	}
 });

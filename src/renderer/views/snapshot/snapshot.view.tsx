@@ -13,7 +13,7 @@ import { snapshotCaptions } from "./captions.ts";
 import "./snapshot.css";
 import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
-import { type Bank, bankOf, checkSnapshot, type SnapshotRow, snapshotFacts, snapshotsOf } from "./model.ts";
+import { type Bank, checkSnapshot, readBank, readSnapshots, type SnapshotRow, snapshotFacts } from "./model.ts";
 
 const snapshotsMax = 5;
 const hueCount = 6;
@@ -21,10 +21,10 @@ const hueCount = 6;
 const formatMoney = (amount: number): string => formatThousands(Math.round(amount));
 
 function SnapshotView(props: ViewProps): ReactElement {
-	const bank = bankOf(props);
-	const snapshots = snapshotsOf(props);
+	const bank = readBank(props);
+	const snapshots = readSnapshots(props);
 	const lastCompleted = snapshots.find((snapshot) => checkSnapshot(snapshot) !== "open");
-	if (bank.opening === 0) return <EmptyView />;
+	if (bank.openingTotal === 0) return <EmptyView />;
 	return (
 		<div className="view">
 			<StatusSummary bank={bank} snapshots={snapshots} />
@@ -39,7 +39,7 @@ function SnapshotView(props: ViewProps): ReactElement {
 			{lastCompleted !== undefined && (
 				<FormulaComparison
 					title={labels.markers(lastCompleted.snapshot)}
-					by={lastCompleted.indexes}
+					sourceEvents={lastCompleted.eventIndexes}
 					measured={lastCompleted.markers}
 					formula={labels.formula}
 					expected={lastCompleted.markersExpected}
@@ -55,31 +55,31 @@ function StatusSummary({ bank, snapshots }: { readonly bank: Bank; readonly snap
 	return (
 		<StatusLine>
 			{wrong.length > 0 && <Badge tone="bad" icon="cross" text={labels.someWrong(wrong)} />}
-			{wrong.length === 0 && completed.length > 0 && <Badge tone="good" icon="check" text={labels.allRight(completed.length)} />}
-			{completed.length === 0 && <Badge tone="quiet" icon="wait" text={labels.none} />}
-			<span className="soft">{labels.all(formatMoney(bank.opening))}</span>
+			{wrong.length === 0 && completed.length > 0 && <Badge tone="good" icon="check" text={labels.allCorrect(completed.length)} />}
+			{completed.length === 0 && <Badge tone="quiet" icon="wait" text={labels.noSnapshots} />}
+			<span className="soft">{labels.totalMoney(formatMoney(bank.openingTotal))}</span>
 		</StatusLine>
 	);
 }
 
 /** A stacked bar with one segment per account and a hatched one for money in flight, followed by the amounts. */
-function Accounts({ bank: { accounts, inFlight, held, opening } }: { readonly bank: Bank }): ReactElement {
-	const styleFor = (amount: number): CSSProperties => ({ "--share": Math.max(0, amount) / Math.max(1, opening) }) as CSSProperties;
+function Accounts({ bank: { accounts, inFlight, totalBalance, openingTotal } }: { readonly bank: Bank }): ReactElement {
+	const styleFor = (amount: number): CSSProperties => ({ "--share": Math.max(0, amount) / Math.max(1, openingTotal) }) as CSSProperties;
 	return (
 		<>
 			<div className="bank-bar" aria-hidden="true">
-				{accounts.map(({ node, balance, index }, position) => (
-					<Segment key={node} index={index} className={`hue-${position % hueCount}`} style={styleFor(balance)}>
-						{balance / opening > 0.06 ? formatMoney(balance) : ""}
+				{accounts.map(({ node, balance, eventIndex }, position) => (
+					<Segment key={node} eventIndex={eventIndex} className={`hue-${position % hueCount}`} style={styleFor(balance)}>
+						{balance / openingTotal > 0.06 ? formatMoney(balance) : ""}
 					</Segment>
 				))}
 				<span className="bank-piece is-underway" style={styleFor(inFlight)} />
 			</div>
 			<ul className="bank-accounts">
-				{accounts.map(({ node, name, status, balance, index }, position) => (
+				{accounts.map(({ node, name, status, balance, eventIndex }, position) => (
 					<li key={node}>
 						<span className={`bank-key hue-${position % hueCount}`} aria-hidden="true" />
-						<FactLink by={index} className="view-link">
+						<FactLink sourceEvents={eventIndex} className="view-link">
 							{name}
 						</FactLink>
 						{status === "up" ? <span className="number">{formatMoney(balance)}</span> : <StatusBadge status={status} />}
@@ -92,23 +92,23 @@ function Accounts({ bank: { accounts, inFlight, held, opening } }: { readonly ba
 				</li>
 			</ul>
 			<p className="bank-sum number">
-				{formatMoney(held)} {labels.held} + {formatMoney(inFlight)} {labels.inFlight} = <strong>{formatMoney(held + inFlight)}</strong>
+				{formatMoney(totalBalance)} {labels.inAccounts} + {formatMoney(inFlight)} {labels.inFlight} = <strong>{formatMoney(totalBalance + inFlight)}</strong>
 			</p>
 		</>
 	);
 }
 
 interface SegmentProps {
-	readonly index: number;
+	readonly eventIndex: number;
 	readonly className: string;
 	readonly style: CSSProperties;
 	readonly children: string;
 }
 
 /** A bar segment, highlighted like its account in the list. */
-function Segment({ index, className, style, children }: SegmentProps): ReactElement {
+function Segment({ eventIndex, className, style, children }: SegmentProps): ReactElement {
 	return (
-		<span className={`bank-piece ${className} ${highlightClass(useHighlight(index))}`} style={style}>
+		<span className={`bank-piece ${className} ${highlightClass(useHighlight(eventIndex))}`} style={style}>
 			{children}
 		</span>
 	);
@@ -118,7 +118,7 @@ function Snapshots({ snapshots }: { readonly snapshots: readonly SnapshotRow[] }
 	return (
 		<Grid
 			label={labels.snapshots}
-			head={labels.snapshot}
+			rowHeaderTitle={labels.snapshotColumn}
 			columns={[
 				{ id: "result", title: labels.columns.result, isWide: true },
 				{ id: "accounts", title: labels.columns.accounts, isNumber: true },
@@ -134,8 +134,8 @@ function Snapshots({ snapshots }: { readonly snapshots: readonly SnapshotRow[] }
 					inFlight: formatMoney(row.inFlight),
 					sum: formatMoney(row.balances + row.inFlight),
 				},
-				...(checkSnapshot(row) === "wrong" ? { look: "bad" as const } : {}),
-				by: row.indexes,
+				...(checkSnapshot(row) === "wrong" ? { variant: "bad" as const } : {}),
+				sourceEvents: row.eventIndexes,
 			}))}
 		/>
 	);
@@ -143,9 +143,9 @@ function Snapshots({ snapshots }: { readonly snapshots: readonly SnapshotRow[] }
 
 function ResultBadge({ row }: { readonly row: SnapshotRow }): ReactElement {
 	const result = checkSnapshot(row);
-	if (result === "open") return <Badge tone="quiet" icon="wait" text={labels.open(row.parts, row.members)} />;
-	if (result === "right") return <Badge tone="good" icon="check" text={labels.right} />;
-	const surplus = row.balances + row.inFlight - row.total;
+	if (result === "open") return <Badge tone="quiet" icon="wait" text={labels.incomplete(row.reportCount, row.memberCount)} />;
+	if (result === "right") return <Badge tone="good" icon="check" text={labels.correct} />;
+	const surplus = row.balances + row.inFlight - row.expectedTotal;
 	return <Badge tone="bad" icon="cross" text={surplus > 0 ? labels.surplus(formatMoney(surplus)) : labels.missing(formatMoney(-surplus))} />;
 }
 

@@ -8,7 +8,7 @@ import { NodeIcon } from "../drawing/NodeIcon.tsx";
 import { useRunFacts } from "../drawing/use-run-facts.ts";
 import type { DrawingProps } from "../view.ts";
 import { buildFilmModel, type FilmCity, type FilmModel, type FilmPart } from "./drawing-model.ts";
-import { playersOf, streamingFacts } from "./model.ts";
+import { readPlayers, streamingFacts } from "./model.ts";
 import "./film-drawing.css";
 
 const labels = streamingStrings.lesson;
@@ -23,8 +23,8 @@ export function FilmDrawing({ run }: DrawingProps): ReactElement {
 	const nowUs = useStore(run.store, (state) => Math.floor(shownUs(state) / 100_000) * 100_000);
 	const { plan } = run;
 	const model = useMemo(() => {
-		const [player] = playersOf({ plan, facts, statusOf: () => "up", nameOf: ({ name }) => plan.names[name] ?? "" });
-		const publishedAtUs = facts.find(({ index }) => index === player?.index)?.atUs ?? nowUs;
+		const [player] = readPlayers({ plan, facts, statusOf: () => "up", nameOf: ({ name }) => plan.names[name] ?? "" });
+		const publishedAtUs = facts.find(({ index }) => index === player?.eventIndex)?.atUs ?? nowUs;
 		return buildFilmModel({ plan, view, player, sinceUs: Math.max(0, nowUs - publishedAtUs) });
 	}, [plan, facts, view, nowUs]);
 	return (
@@ -53,7 +53,7 @@ function City({ city: { name, isDown, isSource }, position }: { readonly city: F
 			</svg>
 			<span>
 				<strong className="film-name">{name}</strong>
-				<span className={isDown ? "tone-bad" : "soft"}>{isDown ? labels.down : isSource ? labels.sends : labels.ready}</span>
+				<span className={isDown ? "tone-bad" : "soft"}>{isDown ? labels.down : isSource ? labels.serving : labels.ready}</span>
 			</span>
 			<i className="film-arrow" aria-hidden="true" />
 		</li>
@@ -69,22 +69,22 @@ function Screen({ model: { screen, positionUs, stalledUs } }: { readonly model: 
 			<Icon className="film-sign" aria-hidden="true" />
 			<strong>{labels.screens[screen]}</strong>
 			<span className="number soft">{labels.position(positionUs)}</span>
-			{stalledUs > 0 && <span className="film-lost tone-bad">{labels.withoutPicture(stalledUs)}</span>}
+			{stalledUs > 0 && <span className="film-lost tone-bad">{labels.totalStall(stalledUs)}</span>}
 		</div>
 	);
 }
 
-function Timeline({ model: { parts, nowUs, bufferedUs, cities } }: { readonly model: FilmModel }): ReactElement {
-	const fromUs = Math.max(0, nowUs - beforeUs);
+function Timeline({ model: { parts, playheadUs, bufferedUs, cities } }: { readonly model: FilmModel }): ReactElement {
+	const fromUs = Math.max(0, playheadUs - beforeUs);
 	const lengthUs = beforeUs + afterUs;
 	const ratioAt = (us: number): number => Math.min(1, Math.max(0, (us - fromUs) / lengthUs));
 	const visibleParts = parts.filter((part) => ratioAt(part.toUs) > ratioAt(part.fromUs));
 	const hasBuffer = bufferedUs >= 100_000;
-	const style = { "--now": ratioAt(nowUs), "--ahead": ratioAt(nowUs + bufferedUs) } as CSSProperties;
+	const style = { "--now": ratioAt(playheadUs), "--ahead": ratioAt(playheadUs + bufferedUs) } as CSSProperties;
 	return (
 		<div className="film-line" style={style}>
 			<p className="film-ahead">{hasBuffer ? labels.buffer(bufferedUs) : labels.empty}</p>
-			<ol className="film-parts" aria-label={labels.line}>
+			<ol className="film-parts" aria-label={labels.timelineLabel}>
 				{visibleParts.map((part) => (
 					<Part
 						key={part.fromUs}
@@ -96,7 +96,7 @@ function Timeline({ model: { parts, nowUs, bufferedUs, cities } }: { readonly mo
 					/>
 				))}
 			</ol>
-			<p className="film-now">{labels.now}</p>
+			<p className="film-now">{labels.playhead}</p>
 		</div>
 	);
 }
@@ -111,7 +111,7 @@ interface PartProps {
 }
 
 function Part({ part: { fromUs, toUs, city, isPlayed }, className, from, to, lengthUs }: PartProps): ReactElement {
-	const text = city === null ? labels.gap(toUs - fromUs) : labels.part(city, isPlayed);
+	const text = city === null ? labels.stall(toUs - fromUs) : labels.part(city, isPlayed);
 	const hasRoom = (to - from) * lengthUs >= labelledPartUsMin;
 	return (
 		<li

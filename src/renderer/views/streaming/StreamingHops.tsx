@@ -6,21 +6,23 @@ import { FactLink, highlightClass, useHighlight } from "../parts/FactLink.tsx";
 import { Legend } from "../parts/Legend.tsx";
 import { memoRow } from "../parts/memo-row.ts";
 import { Section } from "../parts/Section.tsx";
-import { type Hop, hopsOf, type LoadedSegment, type PlayerState } from "./model.ts";
+import { buildRoute, type Hop, type LoadedSegment, type PlayerState } from "./model.ts";
 
 const latestMax = 3;
 const latencyParts = ["road", "here", "origin"] as const;
 
 export function Hops({ player: { name, segments } }: { readonly player: PlayerState }): ReactElement {
-	const latest = [...segments].sort((a, b) => b.index - a.index).slice(0, latestMax);
-	const longestUs = Math.max(1, ...latest.map(({ tryUs }) => tryUs));
+	const latest = [...segments].sort((a, b) => b.eventIndex - a.eventIndex).slice(0, latestMax);
+	const longestUs = Math.max(1, ...latest.map(({ attemptUs }) => attemptUs));
 	const [newest] = latest;
 	return (
 		<Section
 			title={labels.hops}
-			aside={<Legend items={latencyParts.map((id) => ({ id, sign: <span className={`streaming-part is-${id} is-key`} />, text: labels.latencyParts[id] }))} />}
+			aside={
+				<Legend items={latencyParts.map((id) => ({ id, symbol: <span className={`streaming-part is-${id} is-key`} />, text: labels.latencyParts[id] }))} />
+			}
 		>
-			{newest !== undefined && <Route loaded={newest} hops={hopsOf(newest, name)} />}
+			{newest !== undefined && <Route loaded={newest} hops={buildRoute(newest, name)} />}
 			<ol className="streaming-ways">
 				{latest.map((loaded) => (
 					<SegmentRow key={loaded.segment} loaded={loaded} longestUs={longestUs} />
@@ -32,19 +34,19 @@ export function Hops({ player: { name, segments } }: { readonly player: PlayerSt
 
 /** Source and latency of one segment. */
 const SegmentRow = memoRow(function SegmentRow({ loaded, longestUs }: { readonly loaded: LoadedSegment; readonly longestUs: number }): ReactElement {
-	const { segment, from, edge, did, tries, tryUs, kilobitsPerSecond, rendition, index } = loaded;
+	const { segment, from, edge, cacheResult, attempts, attemptUs, kilobitsPerSecond, rendition, eventIndex } = loaded;
 	return (
-		<li className={highlightClass(useHighlight(index))}>
-			<FactLink by={index} className="view-link of-box">
+		<li className={highlightClass(useHighlight(eventIndex))}>
+			<FactLink sourceEvents={eventIndex} className="view-link of-box">
 				{labels.segment(segment + 1)}
 			</FactLink>
 			<span>
-				{edge === "" ? from : edge} {labels.did[did] ?? did}
+				{edge === "" ? from : edge} {labels.cacheResults[cacheResult] ?? cacheResult}
 				{kilobitsPerSecond > 0 && <span className="soft number">{`, ${labels.bitRate(kilobitsPerSecond, rendition)}`}</span>}
-				{tries > 1 && <strong>{`, ${labels.tries(tries)}`}</strong>}
+				{attempts > 1 && <strong>{`, ${labels.attempts(attempts)}`}</strong>}
 			</span>
 			<LatencyBar loaded={loaded} longestUs={longestUs} />
-			<span className="number">{labels.millis(tryUs)}</span>
+			<span className="number">{labels.millis(attemptUs)}</span>
 		</li>
 	);
 });
@@ -53,19 +55,19 @@ const SegmentRow = memoRow(function SegmentRow({ loaded, longestUs }: { readonly
 function Route({ loaded, hops }: { readonly loaded: LoadedSegment; readonly hops: readonly Hop[] }): ReactElement {
 	return (
 		<ol className="streaming-chain" aria-label={labels.route(loaded.segment + 1)}>
-			{hops.map(({ at, did, selfUs }, position) => (
-				<Fragment key={at}>
+			{hops.map(({ nodeName, action, selfUs }, position) => (
+				<Fragment key={nodeName}>
 					{position > 0 && (
 						<li className="streaming-arrow" aria-hidden="true">
 							<ChevronRight size={18} />
 						</li>
 					)}
 					<li className="streaming-hop">
-						<FactLink by={loaded.index} className="view-link">
-							{at}
+						<FactLink sourceEvents={loaded.eventIndex} className="view-link">
+							{nodeName}
 						</FactLink>
 						<span className="soft number">
-							{labels.hop[did] ?? did} {selfUs === null ? "" : labels.millis(selfUs)}
+							{labels.hop[action] ?? action} {selfUs === null ? "" : labels.millis(selfUs)}
 						</span>
 					</li>
 				</Fragment>
@@ -75,9 +77,9 @@ function Route({ loaded, hops }: { readonly loaded: LoadedSegment; readonly hops
 }
 
 /** A stacked bar of a segment's network, edge and origin time. */
-function LatencyBar({ loaded: { tryUs, edgeUs, originUs }, longestUs }: { readonly loaded: LoadedSegment; readonly longestUs: number }): ReactElement {
+function LatencyBar({ loaded: { attemptUs, edgeUs, originUs }, longestUs }: { readonly loaded: LoadedSegment; readonly longestUs: number }): ReactElement {
 	const allParts = [
-		["road", Math.max(0, tryUs - edgeUs)],
+		["road", Math.max(0, attemptUs - edgeUs)],
 		["here", Math.max(0, edgeUs - originUs)],
 		["origin", originUs],
 	] as const;

@@ -25,18 +25,18 @@ const phaseBadges: { readonly [phase: string]: Pick<BadgeProps, "tone" | "icon">
 };
 
 export function Player({ player }: { readonly player: PlayerState }): ReactElement {
-	const { name, film, phase, positionUs, lengthUs, bufferedUs, bufferMaxUs, stalls, stalledUs, server, index, segments } = player;
+	const { name, film, phase, positionUs, lengthUs, bufferedUs, bufferMaxUs, stalls, stalledUs, server, eventIndex, segments } = player;
 	const lowQualityCount = segments.filter(({ rendition }) => rendition > 0).length;
 	const badge = phaseBadges[phase] ?? { tone: "quiet", icon: "pause" };
 	const isBufferLow = phase === "stalled" || (phase === "playing" && bufferedUs < bufferMaxUs / 3 && positionUs + bufferedUs < lengthUs);
 	return (
 		<>
 			<StatusLine>
-				<FactLink by={index} className="view-link">
+				<FactLink sourceEvents={eventIndex} className="view-link">
 					<Badge {...badge} text={labels.phases[phase] ?? phase} />
 				</FactLink>
 				<span className="streaming-clock number">{labels.position(positionUs, lengthUs)}</span>
-				<FactLink by={player.stallsAt.map((stall) => stall.index)} className="view-link">
+				<FactLink sourceEvents={player.stallHistory.map((stall) => stall.eventIndex)} className="view-link">
 					<Badge
 						tone={stalls === 0 ? "good" : "warning"}
 						icon={stalls === 0 ? "check" : "warning"}
@@ -45,7 +45,7 @@ export function Player({ player }: { readonly player: PlayerState }): ReactEleme
 				</FactLink>
 				{lowQualityCount > 0 && <Badge tone="warning" icon="copy" text={labels.lowQualityCount(lowQualityCount)} />}
 			</StatusLine>
-			<Section title={labels.filmOf(name, film)} aside={server !== "" && <span className="soft">{labels.from(server)}</span>}>
+			<Section title={labels.filmTitle(name, film)} aside={server !== "" && <span className="soft">{labels.from(server)}</span>}>
 				<div className="streaming-buffer">
 					<span>{labels.buffer}</span>
 					<Bar
@@ -69,7 +69,7 @@ interface Cell {
 	readonly stall: Stall | undefined;
 }
 
-function buildCells({ segments, positionUs, lengthUs, stallsAt }: PlayerState): readonly Cell[] {
+function buildCells({ segments, positionUs, lengthUs, stallHistory }: PlayerState): readonly Cell[] {
 	const loadedCount = Math.max(1, ...segments.map(({ segment }) => segment + 1));
 	// Segments have equal length: one second by default, or shorter if more segments have been loaded than that implies.
 	const count = lengthUs === 0 ? loadedCount : Math.max(loadedCount, Math.round(lengthUs / 1_000_000));
@@ -82,7 +82,7 @@ function buildCells({ segments, positionUs, lengthUs, stallsAt }: PlayerState): 
 			segment,
 			loaded: segments.find((loaded) => loaded.segment >= segment && loaded.segment < segment + segmentsPerCell),
 			isPlayed: positionUs >= toUs,
-			stall: stallsAt.find((stall) => stall.positionUs >= fromUs && stall.positionUs < toUs),
+			stall: stallHistory.find((stall) => stall.positionUs >= fromUs && stall.positionUs < toUs),
 		};
 	});
 }
@@ -101,14 +101,14 @@ function Strip({ player }: { readonly player: PlayerState }): ReactElement {
 				items={[
 					...servers.map((server) => ({
 						id: server,
-						sign: <span className={`streaming-cell is-seen ${serverStyleClass(servers, server)}`} />,
+						symbol: <span className={`streaming-cell is-seen ${serverStyleClass(servers, server)}`} />,
 						text: labels.servedBy(server, segments.filter(({ from }) => from === server).length),
 					})),
-					{ id: "waiting", sign: <span className="streaming-cell look-0" />, text: labels.waiting },
+					{ id: "waiting", symbol: <span className="streaming-cell look-0" />, text: labels.buffered },
 					...(segments.some(({ rendition }) => rendition > 0)
-						? [{ id: "poorer", sign: <span className="streaming-cell is-seen is-poorer look-0" />, text: labels.lowQuality }]
+						? [{ id: "poorer", symbol: <span className="streaming-cell is-seen is-poorer look-0" />, text: labels.lowQuality }]
 						: []),
-					{ id: "missing", sign: <span className="streaming-cell is-missing" />, text: labels.notLoaded },
+					{ id: "missing", symbol: <span className="streaming-cell is-missing" />, text: labels.notLoaded },
 				]}
 			/>
 		</div>
@@ -125,14 +125,14 @@ const FilmCell = memoRow(function FilmCell({
 	readonly cell: Cell;
 	readonly servers: readonly string[];
 }): ReactElement {
-	const highlight = useHighlight(loaded === undefined ? noEvents : stall === undefined ? loaded.index : [loaded.index, stall.index]);
+	const highlight = useHighlight(loaded === undefined ? noEvents : stall === undefined ? loaded.eventIndex : [loaded.eventIndex, stall.eventIndex]);
 	const serverClass = loaded === undefined ? "is-missing" : serverStyleClass(servers, loaded.from);
 	const qualityClass = (loaded?.rendition ?? 0) > 0 ? "is-poorer" : "";
 	const text = loaded === undefined ? labels.notLoaded : labels.source(loaded.from, loaded.kilobitsPerSecond, loaded.rendition);
 	return (
 		<li
 			className={`streaming-cell ${serverClass} ${qualityClass} ${isPlayed ? "is-seen" : ""} ${stall === undefined ? "" : "has-stall"} ${highlightClass(highlight)}`}
-			title={stall === undefined ? text : `${text}; ${labels.stallAt(stall.us)}`}
+			title={stall === undefined ? text : `${text}; ${labels.stallAt(stall.durationUs)}`}
 		/>
 	);
 });

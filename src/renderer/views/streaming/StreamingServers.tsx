@@ -14,16 +14,16 @@ export function ServerHealthList({ servers }: { readonly servers: readonly Serve
 	return (
 		<Section title={labels.health}>
 			<ul className="streaming-names">
-				{servers.map(({ server, healthy, unhealthy, healthyIndexes, unhealthyIndexes }) => (
+				{servers.map(({ server, healthy, unhealthy, healthyEventIndexes, unhealthyEventIndexes }) => (
 					<li key={server}>
 						{healthy.length > 0 && (
-							<FactLink by={healthyIndexes} className="view-link">
+							<FactLink sourceEvents={healthyEventIndexes} className="view-link">
 								<Badge tone="good" icon="check" text={labels.healthy(server)} />
 							</FactLink>
 						)}
 						{healthy.length > 0 && <span className="soft">{labels.reportedBy(healthy.join(", "))}</span>}
 						{unhealthy.length > 0 && (
-							<FactLink by={unhealthyIndexes} className="view-link">
+							<FactLink sourceEvents={unhealthyEventIndexes} className="view-link">
 								<Badge tone="bad" icon="cross" text={labels.unhealthy(server)} />
 							</FactLink>
 						)}
@@ -44,7 +44,7 @@ export function Caches({ caches }: { readonly caches: readonly CacheState[] }): 
 				<Legend
 					items={(["hit", "joined", "miss"] as const).map((id) => ({
 						id,
-						sign: (
+						symbol: (
 							<span className="streaming-hits-box is-key">
 								<span className={`is-${id}`} style={fullWidth} />
 							</span>
@@ -56,17 +56,17 @@ export function Caches({ caches }: { readonly caches: readonly CacheState[] }): 
 		>
 			<Grid
 				label={labels.caches}
-				head={cacheColumns.edge}
+				rowHeaderTitle={cacheColumns.edge}
 				columns={[
 					{ id: "hits", title: cacheColumns.hits, isWide: true },
 					{ id: "counts", title: cacheColumns.counts, isNumber: true },
-					{ id: "usage", title: cacheColumns.room, isNumber: true },
+					{ id: "usage", title: cacheColumns.usage, isNumber: true },
 				]}
 				rows={caches.map((cache) => ({
 					id: cache.name,
 					title: cache.name,
-					by: cache.index,
-					...(cache.status === "up" ? {} : { look: "dim" as const }),
+					sourceEvents: cache.eventIndex,
+					...(cache.status === "up" ? {} : { variant: "dim" as const }),
 					cells: {
 						hits: cache.status === "up" ? <Hits cache={cache} /> : <StatusBadge status={cache.status} />,
 						counts: labels.counts(cache),
@@ -79,17 +79,17 @@ export function Caches({ caches }: { readonly caches: readonly CacheState[] }): 
 }
 
 /** A stacked bar of hits, coalesced requests and misses. */
-function Hits({ cache: { hits, joined, misses, ratio } }: { readonly cache: CacheState }): ReactElement {
-	const requests = Math.max(1, hits + joined + misses);
+function Hits({ cache: { hits, coalesced, misses, hitRatio } }: { readonly cache: CacheState }): ReactElement {
+	const requests = Math.max(1, hits + coalesced + misses);
 	const shareStyle = (count: number): CSSProperties => ({ "--share": count / requests }) as CSSProperties;
 	return (
 		<span className="streaming-hits">
 			<span className="streaming-hits-box" aria-hidden="true">
 				<span className="is-hit" style={shareStyle(hits)} />
-				<span className="is-joined" style={shareStyle(joined)} />
+				<span className="is-joined" style={shareStyle(coalesced)} />
 				<span className="is-miss" style={shareStyle(misses)} />
 			</span>
-			<span className="number">{ratio === null ? labels.unused : labels.ratioText(ratio)}</span>
+			<span className="number">{hitRatio === null ? labels.unused : labels.ratioText(hitRatio)}</span>
 		</span>
 	);
 }
@@ -98,15 +98,15 @@ export function Audiences({ audiences }: { readonly audiences: readonly Audience
 	return (
 		<Section title={labels.audience}>
 			<ul className="streaming-names">
-				{audiences.map(({ name, viewers, playing, stalled, finished, stalls, index }) => (
+				{audiences.map(({ name, viewers, playing, stalled, finished, stalls, eventIndex }) => (
 					<li key={name}>
-						<FactLink by={index} className="view-link">
+						<FactLink sourceEvents={eventIndex} className="view-link">
 							<strong>{name}</strong>
 						</FactLink>
 						<span>{labels.watching(playing, viewers)}</span>
 						{stalled > 0 && <Badge tone="bad" icon="pause" text={labels.stalledViewers(stalled)} />}
 						{finished > 0 && <Badge tone="good" icon="check" text={labels.finished(finished)} />}
-						<span className="soft">{labels.stallsOf(stalls)}</span>
+						<span className="soft">{labels.stallCount(stalls)}</span>
 					</li>
 				))}
 			</ul>

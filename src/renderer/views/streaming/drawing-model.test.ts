@@ -7,16 +7,16 @@ const plan = labPlan("movie-night");
 const loaded = (segment: number, from: string): LoadedSegment => ({
 	segment,
 	from,
-	tries: 1,
-	tryUs: 0,
+	attempts: 1,
+	attemptUs: 0,
 	edge: "",
-	did: "",
+	cacheResult: "",
 	edgeUs: 0,
 	originUs: 0,
 	origin: "",
 	rendition: 0,
 	kilobitsPerSecond: 32,
-	index: segment,
+	eventIndex: segment,
 });
 const player: PlayerState = {
 	node: 0,
@@ -30,16 +30,16 @@ const player: PlayerState = {
 	stalls: 0,
 	stalledUs: 0,
 	server: "ohio-door",
-	index: 9,
+	eventIndex: 9,
 	segments: [0, 1, 2, 3].map((segment) => loaded(segment, "chicago-door")).concat([4, 5].map((segment) => loaded(segment, "ohio-door"))),
-	stallsAt: [],
+	stallHistory: [],
 	servers: [],
 };
 const second = 1_000_000;
 
 test("labels played and buffered parts with their source city", () => {
 	const model = buildFilmModel({ plan, view: undefined, player, sinceUs: 300_000 });
-	expect(model).toMatchObject({ screen: "playing", positionUs: 3.5 * second, bufferedUs: 2.5 * second, nowUs: 3.5 * second, stalledUs: 0 });
+	expect(model).toMatchObject({ screen: "playing", positionUs: 3.5 * second, bufferedUs: 2.5 * second, playheadUs: 3.5 * second, stalledUs: 0 });
 	expect(model.parts).toEqual([
 		{ fromUs: 0, toUs: 3.5 * second, city: "Chicago", isPlayed: true },
 		{ fromUs: 3.5 * second, toUs: 4 * second, city: "Chicago", isPlayed: false },
@@ -54,7 +54,7 @@ test("labels played and buffered parts with their source city", () => {
 test("a stall shifts later parts and grows while playback is stopped", () => {
 	const stalled = { ...player, phase: "stalled", positionUs: 4 * second, bufferedUs: 0, segments: player.segments.slice(0, 4), stalledUs: 400_000 };
 	const stopped = buildFilmModel({ plan, view: undefined, player: stalled, sinceUs: 100_000 });
-	expect(stopped).toMatchObject({ screen: "stopped", stalledUs: 500_000, nowUs: 4.5 * second });
+	expect(stopped).toMatchObject({ screen: "stopped", stalledUs: 500_000, playheadUs: 4.5 * second });
 	expect(stopped.parts.at(-1)).toEqual({ fromUs: 4 * second, toUs: 4.5 * second, city: null, isPlayed: true });
 
 	const later: PlayerState = {
@@ -62,7 +62,7 @@ test("a stall shifts later parts and grows while playback is stopped", () => {
 		positionUs: 5 * second,
 		bufferedUs: second,
 		stalledUs: 900_000,
-		stallsAt: [{ index: 1, positionUs: 4 * second, us: 900_000 }],
+		stallHistory: [{ eventIndex: 1, positionUs: 4 * second, durationUs: 900_000 }],
 	};
 	const model = buildFilmModel({ plan, view: undefined, player: later, sinceUs: 0 });
 	expect(model.parts).toEqual([

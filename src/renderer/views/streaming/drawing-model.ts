@@ -31,7 +31,7 @@ export interface FilmModel {
 	/** Total stall time. */
 	readonly stalledUs: number;
 	/** Playhead position on the timeline. */
-	readonly nowUs: number;
+	readonly playheadUs: number;
 	readonly parts: readonly FilmPart[];
 	readonly cities: readonly FilmCity[];
 }
@@ -49,22 +49,25 @@ const screens: { readonly [phase: string]: FilmModel["screen"] } = { playing: "p
 export function buildFilmModel({ plan, view, player, sinceUs }: FilmInput): FilmModel {
 	const source = player?.segments.at(-1)?.from ?? "";
 	const cities = listCities(plan, view, source);
-	if (player === undefined) return { screen: "starting", positionUs: 0, bufferedUs: 0, stalledUs: 0, nowUs: 0, parts: [], cities };
+	if (player === undefined) return { screen: "starting", positionUs: 0, bufferedUs: 0, stalledUs: 0, playheadUs: 0, parts: [], cities };
 	const screen = screens[player.phase] ?? "starting";
 	// The player publishes twice a second, so extrapolate playback or the stall.
 	const playedUs = screen === "playing" ? Math.min(sinceUs, player.bufferedUs) : 0;
 	const waitedUs = screen === "stopped" ? sinceUs : 0;
 	const positionUs = player.positionUs + playedUs;
 	const stalledUs = player.stalledUs + waitedUs;
-	const finishedStallsUs = player.stallsAt.reduce((sum, { us }) => sum + us, 0);
-	const stalls: TimelineInput["gaps"] = [...player.stallsAt, ...(stalledUs > finishedStallsUs ? [{ positionUs, us: stalledUs - finishedStallsUs }] : [])];
+	const finishedStallsUs = player.stallHistory.reduce((sum, { durationUs }) => sum + durationUs, 0);
+	const stalls: TimelineInput["stalls"] = [
+		...player.stallHistory,
+		...(stalledUs > finishedStallsUs ? [{ positionUs, durationUs: stalledUs - finishedStallsUs }] : []),
+	];
 	return {
 		screen,
 		positionUs,
 		bufferedUs: player.bufferedUs - playedUs,
 		stalledUs,
-		nowUs: positionUs + stalledUs,
-		parts: mergeAdjacent(buildTimelineParts(player, { plan, positionUs, gaps: stalls })),
+		playheadUs: positionUs + stalledUs,
+		parts: mergeAdjacent(buildTimelineParts(player, { plan, positionUs, stalls })),
 		cities,
 	};
 }
@@ -90,14 +93,14 @@ function cityName({ nodes, regions }: Plan, server: string): string {
 interface TimelineInput {
 	readonly plan: Plan;
 	readonly positionUs: number;
-	readonly gaps: readonly { readonly positionUs: number; readonly us: number }[];
+	readonly stalls: readonly { readonly positionUs: number; readonly durationUs: number }[];
 }
 
 /** Stops at the first missing segment, because later ones cannot be played yet. */
-function buildTimelineParts({ segments, lengthUs }: PlayerState, { plan, positionUs, gaps }: TimelineInput): readonly FilmPart[] {
+function buildTimelineParts({ segments, lengthUs }: PlayerState, { plan, positionUs, stalls }: TimelineInput): readonly FilmPart[] {
 	const loadedCount = Math.max(1, ...segments.map(({ segment }) => segment + 1));
 	const segmentUs = lengthUs === 0 ? 1_000_000 : lengthUs / Math.max(loadedCount, Math.round(lengthUs / 1_000_000));
-	const stallsBeforeUs = (filmUs: number): number => gaps.reduce((sum, stall) => sum + (stall.positionUs <= filmUs ? stall.us : 0), 0);
+	const stallsBeforeUs = (filmUs: number): number => stalls.reduce((sum, stall) => sum + (stall.positionUs <= filmUs ? stall.durationUs : 0), 0);
 	const parts: FilmPart[] = [];
 	for (const [index, { segment, from }] of segments.entries()) {
 		if (segment !== index) break;
@@ -107,9 +110,9 @@ function buildTimelineParts({ segments, lengthUs }: PlayerState, { plan, positio
 		if (cutUs > fromUs) parts.push({ fromUs: fromUs + stallsBeforeUs(fromUs), toUs: cutUs + stallsBeforeUs(fromUs), city, isPlayed: true });
 		if (toUs > cutUs) parts.push({ fromUs: cutUs + stallsBeforeUs(cutUs), toUs: toUs + stallsBeforeUs(cutUs), city, isPlayed: false });
 	}
-	for (const stall of gaps) {
+	for (const stall of stalls) {
 		const toUs = stall.positionUs + stallsBeforeUs(stall.positionUs);
-		parts.push({ fromUs: toUs - stall.us, toUs, city: null, isPlayed: true });
+		parts.push({ fromUs: toUs - stall.durationUs, toUs, city: null, isPlayed: true });
 	}
 	return parts.sort((a, b) => a.fromUs - b.fromUs || a.toUs - b.toUs);
 }

@@ -2,8 +2,8 @@
 import { audienceStated, cacheStated, filmStalled, playerStated, segmentLoaded, serverChecked } from "../../../os/edge/fact-names.ts";
 import type { PlainValue } from "../../../shared/codec.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
-import { entriesOf } from "../parts/members.ts";
-import { listIn, numberIn, type TypedEntry, textIn } from "../parts/values.ts";
+import { selectFacts } from "../parts/members.ts";
+import { readList, readNumber, readString, type TypedEntry } from "../parts/values.ts";
 import type { ViewProps } from "../view.ts";
 
 export const streamingFacts = [playerStated, segmentLoaded, filmStalled, cacheStated, serverChecked, audienceStated];
@@ -11,12 +11,12 @@ export const streamingFacts = [playerStated, segmentLoaded, filmStalled, cacheSt
 export interface LoadedSegment {
 	readonly segment: number;
 	readonly from: string;
-	readonly tries: number;
+	readonly attempts: number;
 	/** Duration of the successful attempt. */
-	readonly tryUs: number;
+	readonly attemptUs: number;
 	/** The edge that answered, its cache result, and the time at the edge and origin; "" and 0 where not involved. */
 	readonly edge: string;
-	readonly did: string;
+	readonly cacheResult: string;
 	readonly edgeUs: number;
 	readonly originUs: number;
 	/** The origin that served the segment; "" on a cache hit. */
@@ -25,23 +25,23 @@ export interface LoadedSegment {
 	readonly rendition: number;
 	/** Bit rate; 0 if not published. */
 	readonly kilobitsPerSecond: number;
-	readonly index: number;
+	readonly eventIndex: number;
 }
 
 /** A node on a segment's route, with its self time, which excludes later hops. */
 export interface Hop {
-	readonly at: string;
+	readonly nodeName: string;
 	/** "road" (network time, on the player), "passed" (forwarded), a cache result, or "read" (from the origin's disk). */
-	readonly did: string;
+	readonly action: string;
 	/** Null for a forwarding node, whose time is counted as network time. */
 	readonly selfUs: number | null;
 }
 
 export interface Stall {
 	/** Index of the source event. */
-	readonly index: number;
+	readonly eventIndex: number;
 	readonly positionUs: number;
-	readonly us: number;
+	readonly durationUs: number;
 }
 
 export interface PlayerState {
@@ -56,10 +56,10 @@ export interface PlayerState {
 	readonly stalls: number;
 	readonly stalledUs: number;
 	readonly server: string;
-	readonly index: number;
+	readonly eventIndex: number;
 	/** In playback order. */
 	readonly segments: readonly LoadedSegment[];
-	readonly stallsAt: readonly Stall[];
+	readonly stallHistory: readonly Stall[];
 	/** In order of first use. */
 	readonly servers: readonly string[];
 }
@@ -73,11 +73,11 @@ export interface CacheState {
 	readonly capacityBytes: number;
 	readonly hits: number;
 	/** Requests that waited for a pending fetch of the same segment. */
-	readonly joined: number;
+	readonly coalesced: number;
 	readonly misses: number;
 	/** Share of requests that did not reach the origin; null before the first request. */
-	readonly ratio: number | null;
-	readonly index: number;
+	readonly hitRatio: number | null;
+	readonly eventIndex: number;
 }
 
 export interface ServerHealth {
@@ -86,16 +86,16 @@ export interface ServerHealth {
 	readonly healthy: readonly string[];
 	readonly unhealthy: readonly string[];
 	/** Indexes of the source events. */
-	readonly healthyIndexes: readonly number[];
-	readonly unhealthyIndexes: readonly number[];
+	readonly healthyEventIndexes: readonly number[];
+	readonly unhealthyEventIndexes: readonly number[];
 }
 
 type ModelInput = Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf">;
 
-export function playersOf(props: ModelInput): readonly PlayerState[] {
-	const segments = entriesOf(props, segmentLoaded);
-	const stalls = entriesOf(props, filmStalled);
-	return entriesOf(props, playerStated)
+export function readPlayers(props: ModelInput): readonly PlayerState[] {
+	const segments = selectFacts(props, segmentLoaded);
+	const stalls = selectFacts(props, filmStalled);
+	return selectFacts(props, playerStated)
 		.map((state) => readPlayer(state, { segments, stalls, name: props.plan.nodes[state.node]?.name ?? "" }))
 		.sort((a, b) => a.node - b.node);
 }
@@ -106,10 +106,10 @@ interface PlayerFacts {
 	readonly name: string;
 }
 
-function readPlayer({ node, value, index }: TypedEntry<typeof playerStated>, facts: PlayerFacts): PlayerState {
-	const playbackId = textIn(value, "play");
+function readPlayer({ node, value, index: eventIndex }: TypedEntry<typeof playerStated>, facts: PlayerFacts): PlayerState {
+	const playbackId = readString(value, "play");
 	const isOfCurrentPlay = (entry: TypedEntry<typeof segmentLoaded | typeof filmStalled>): boolean =>
-		entry.node === node && textIn(entry.value, "play") === playbackId;
+		entry.node === node && readString(entry.value, "play") === playbackId;
 	const segments = facts.segments
 		.filter(isOfCurrentPlay)
 		.map(toSegment)
@@ -117,71 +117,71 @@ function readPlayer({ node, value, index }: TypedEntry<typeof playerStated>, fac
 	return {
 		node,
 		name: facts.name,
-		film: textIn(value, "film"),
-		phase: textIn(value, "phase"),
-		positionUs: numberIn(value, "positionUs"),
-		bufferedUs: numberIn(value, "bufferedUs"),
-		bufferMaxUs: numberIn(value, "bufferMaxUs"),
-		lengthUs: numberIn(value, "lengthUs"),
-		stalls: numberIn(value, "stalls"),
-		stalledUs: numberIn(value, "stalledUs"),
-		server: textIn(value, "server"),
-		index,
+		film: readString(value, "film"),
+		phase: readString(value, "phase"),
+		positionUs: readNumber(value, "positionUs"),
+		bufferedUs: readNumber(value, "bufferedUs"),
+		bufferMaxUs: readNumber(value, "bufferMaxUs"),
+		lengthUs: readNumber(value, "lengthUs"),
+		stalls: readNumber(value, "stalls"),
+		stalledUs: readNumber(value, "stalledUs"),
+		server: readString(value, "server"),
+		eventIndex,
 		segments,
-		stallsAt: facts.stalls
+		stallHistory: facts.stalls
 			.filter(isOfCurrentPlay)
-			.map((stall): Stall => ({ index: stall.index, positionUs: numberIn(stall.value, "positionUs"), us: numberIn(stall.value, "us") })),
+			.map((stall): Stall => ({ eventIndex: stall.index, positionUs: readNumber(stall.value, "positionUs"), durationUs: readNumber(stall.value, "us") })),
 		servers: [...new Set(segments.map(({ from }) => from))],
 	};
 }
 
-function toSegment({ value, index }: TypedEntry<typeof segmentLoaded>): LoadedSegment {
-	const [edge, origin] = listIn(value, "hops");
-	const isOrigin = (hop: PlainValue | undefined): boolean => textIn(hop, "did") === "read";
+function toSegment({ value, index: eventIndex }: TypedEntry<typeof segmentLoaded>): LoadedSegment {
+	const [edge, origin] = readList(value, "hops");
+	const isOrigin = (hop: PlainValue | undefined): boolean => readString(hop, "did") === "read";
 	return {
-		segment: numberIn(value, "segment"),
-		from: textIn(value, "from"),
-		tries: numberIn(value, "tries"),
-		tryUs: numberIn(value, "tryUs"),
-		edge: isOrigin(edge) ? "" : textIn(edge, "at"),
-		did: isOrigin(edge) ? "" : textIn(edge, "did"),
-		edgeUs: isOrigin(edge) ? 0 : numberIn(edge, "us"),
-		originUs: isOrigin(edge) ? numberIn(edge, "us") : numberIn(origin, "us"),
-		origin: textIn(isOrigin(edge) ? edge : origin, "at"),
-		rendition: numberIn(value, "rendition"),
-		kilobitsPerSecond: numberIn(value, "kilobitsPerSecond"),
-		index,
+		segment: readNumber(value, "segment"),
+		from: readString(value, "from"),
+		attempts: readNumber(value, "tries"),
+		attemptUs: readNumber(value, "tryUs"),
+		edge: isOrigin(edge) ? "" : readString(edge, "at"),
+		cacheResult: isOrigin(edge) ? "" : readString(edge, "did"),
+		edgeUs: isOrigin(edge) ? 0 : readNumber(edge, "us"),
+		originUs: isOrigin(edge) ? readNumber(edge, "us") : readNumber(origin, "us"),
+		origin: readString(isOrigin(edge) ? edge : origin, "at"),
+		rendition: readNumber(value, "rendition"),
+		kilobitsPerSecond: readNumber(value, "kilobitsPerSecond"),
+		eventIndex,
 	};
 }
 
 /** The published route from the player to the node that had the segment. */
-export function hopsOf({ from, edge, did, tryUs, edgeUs, originUs, origin }: LoadedSegment, player: string): readonly Hop[] {
-	const frontDoor: readonly Hop[] = from === edge || from === origin ? [] : [{ at: from, did: "passed", selfUs: null }];
+export function buildRoute({ from, edge, cacheResult, attemptUs, edgeUs, originUs, origin }: LoadedSegment, player: string): readonly Hop[] {
+	const frontDoor: readonly Hop[] = from === edge || from === origin ? [] : [{ nodeName: from, action: "passed", selfUs: null }];
 	return [
-		{ at: player, did: "road", selfUs: Math.max(0, tryUs - Math.max(edgeUs, originUs)) },
+		{ nodeName: player, action: "road", selfUs: Math.max(0, attemptUs - Math.max(edgeUs, originUs)) },
 		...frontDoor,
-		...(edge === "" ? [] : [{ at: edge, did, selfUs: Math.max(0, edgeUs - originUs) }]),
-		...(origin === "" ? [] : [{ at: origin, did: "read", selfUs: originUs }]),
+		...(edge === "" ? [] : [{ nodeName: edge, action: cacheResult, selfUs: Math.max(0, edgeUs - originUs) }]),
+		...(origin === "" ? [] : [{ nodeName: origin, action: "read", selfUs: originUs }]),
 	];
 }
 
-export function cachesOf(props: ModelInput): readonly CacheState[] {
-	return entriesOf(props, cacheStated)
-		.map(({ node, value, index }): CacheState => {
-			const [hits, joined, misses] = [numberIn(value, "hits"), numberIn(value, "joined"), numberIn(value, "misses")];
-			const requests = hits + joined + misses;
-			const common = { node, name: props.plan.nodes[node]?.name ?? "", status: props.statusOf(node), policy: textIn(value, "policy") };
-			const usage = { bytes: numberIn(value, "bytes"), capacityBytes: numberIn(value, "capacityBytes") };
-			return { ...common, ...usage, index, hits, joined, misses, ratio: requests === 0 ? null : (hits + joined) / requests };
+export function readCaches(props: ModelInput): readonly CacheState[] {
+	return selectFacts(props, cacheStated)
+		.map(({ node, value, index: eventIndex }): CacheState => {
+			const [hits, coalesced, misses] = [readNumber(value, "hits"), readNumber(value, "joined"), readNumber(value, "misses")];
+			const requests = hits + coalesced + misses;
+			const common = { node, name: props.plan.nodes[node]?.name ?? "", status: props.statusOf(node), policy: readString(value, "policy") };
+			const usage = { bytes: readNumber(value, "bytes"), capacityBytes: readNumber(value, "capacityBytes") };
+			return { ...common, ...usage, eventIndex, hits, coalesced, misses, hitRatio: requests === 0 ? null : (hits + coalesced) / requests };
 		})
 		.sort((a, b) => a.node - b.node);
 }
 
-export function serverHealthOf(props: ModelInput): readonly ServerHealth[] {
-	const reports = entriesOf(props, serverChecked).filter(({ node }) => props.statusOf(node) === "up");
+export function readServerHealth(props: ModelInput): readonly ServerHealth[] {
+	const reports = selectFacts(props, serverChecked).filter(({ node }) => props.statusOf(node) === "up");
 	const servers = [...new Set(reports.map(({ key }) => key))].sort();
 	const reportsFor = (server: string, isHealthy: boolean): readonly FactEntry[] =>
-		reports.filter(({ key, value }) => key === server && (textIn(value, "state") === "up") === isHealthy);
+		reports.filter(({ key, value }) => key === server && (readString(value, "state") === "up") === isHealthy);
 	const namesOf = (entries: readonly FactEntry[]): readonly string[] => entries.map(({ node }) => props.plan.nodes[node]?.name ?? "");
 	const indexesOf = (entries: readonly FactEntry[]): readonly number[] => entries.map(({ index }) => index);
 	return servers.map((server): ServerHealth => {
@@ -190,8 +190,8 @@ export function serverHealthOf(props: ModelInput): readonly ServerHealth[] {
 			server,
 			healthy: namesOf(healthyReports),
 			unhealthy: namesOf(unhealthyReports),
-			healthyIndexes: indexesOf(healthyReports),
-			unhealthyIndexes: indexesOf(unhealthyReports),
+			healthyEventIndexes: indexesOf(healthyReports),
+			unhealthyEventIndexes: indexesOf(unhealthyReports),
 		};
 	});
 }
@@ -203,19 +203,19 @@ export interface AudienceState {
 	readonly stalled: number;
 	readonly finished: number;
 	readonly stalls: number;
-	readonly index: number;
+	readonly eventIndex: number;
 }
 
-export function audiencesOf(props: ModelInput): readonly AudienceState[] {
-	return entriesOf(props, audienceStated).map(
-		({ node, value, index }): AudienceState => ({
+export function readAudiences(props: ModelInput): readonly AudienceState[] {
+	return selectFacts(props, audienceStated).map(
+		({ node, value, index: eventIndex }): AudienceState => ({
 			name: props.plan.nodes[node]?.name ?? "",
-			viewers: numberIn(value, "viewers"),
-			playing: numberIn(value, "playing"),
-			stalled: numberIn(value, "stalled"),
-			finished: numberIn(value, "finished"),
-			stalls: numberIn(value, "stalls"),
-			index,
+			viewers: readNumber(value, "viewers"),
+			playing: readNumber(value, "playing"),
+			stalled: readNumber(value, "stalled"),
+			finished: readNumber(value, "finished"),
+			stalls: readNumber(value, "stalls"),
+			eventIndex,
 		}),
 	);
 }

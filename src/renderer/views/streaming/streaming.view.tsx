@@ -8,13 +8,13 @@ import { Player } from "./StreamingPlayer.tsx";
 import { Audiences, Caches, ServerHealthList } from "./StreamingServers.tsx";
 import "./streaming.css";
 import type { ServiceView, ViewProps } from "../view.ts";
-import { audiencesOf, cachesOf, playersOf, serverHealthOf, streamingFacts } from "./model.ts";
+import { readAudiences, readCaches, readPlayers, readServerHealth, streamingFacts } from "./model.ts";
 
 function StreamingView(props: ViewProps): ReactElement {
-	const players = playersOf(props);
-	const caches = cachesOf(props);
-	const servers = serverHealthOf(props);
-	const audiences = audiencesOf(props);
+	const players = readPlayers(props);
+	const caches = readCaches(props);
+	const servers = readServerHealth(props);
+	const audiences = readAudiences(props);
 	if (players.length + caches.length + servers.length + audiences.length === 0) return <EmptyView />;
 	return (
 		<div className="view streaming">

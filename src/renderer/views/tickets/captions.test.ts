@@ -3,7 +3,7 @@ import { factTableBuilder } from "../../../../test/support/fact-table.ts";
 import type { Captions } from "../view.ts";
 import { ticketCaptions } from "./captions.ts";
 
-const textsOf = ({ lines }: Captions): readonly string[] => [...lines.values()].map(({ text, tone }) => `${text} ${tone}`);
+const textsOf = ({ byNode }: Captions): readonly string[] => [...byNode.values()].map(({ text, tone }) => `${text} ${tone}`);
 
 test("clients show their last tickets, in red if another client has one of them", () => {
 	const propsFor = factTableBuilder({ a: ["ticket-client"], b: ["ticket-client"], server: ["ticket-server"] });

@@ -10,7 +10,7 @@ import { Grid, type GridColumn, type GridRow } from "../parts/Grid.tsx";
 import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
 import { ticketCaptions } from "./captions.ts";
-import { type Client, clientsOf, type Ticket } from "./model.ts";
+import { type Client, readClients, type Ticket } from "./model.ts";
 import "./tickets.css";
 
 const ticketsMax = 8;
@@ -21,20 +21,20 @@ const columns: readonly GridColumn[] = [
 ];
 
 function TicketsView(props: ViewProps): ReactElement {
-	const clients = clientsOf(props);
+	const clients = readClients(props);
 	const tickets = clients.flatMap((client) => client.tickets);
 	if (tickets.length === 0) return <EmptyView />;
-	const duplicates = new Set(tickets.filter(({ isRepeated }) => isRepeated).map(({ text }) => text));
+	const duplicates = new Set(tickets.filter(({ isDuplicate }) => isDuplicate).map(({ text }) => text));
 	return (
 		<div className="view">
 			<StatusLine>
 				{duplicates.size === 0 ? (
-					<Badge tone="good" icon="check" text={labels.allDifferent(tickets.length)} />
+					<Badge tone="good" icon="check" text={labels.allUnique(tickets.length)} />
 				) : (
-					<Badge tone="bad" icon="cross" text={labels.repeated(duplicates.size)} />
+					<Badge tone="bad" icon="cross" text={labels.duplicates(duplicates.size)} />
 				)}
 			</StatusLine>
-			<Grid label={labels.title} head={labels.client} columns={columns} rows={clients.map(toRow)} />
+			<Grid label={labels.title} rowHeaderTitle={labels.client} columns={columns} rows={clients.map(toRow)} />
 		</div>
 	);
 }
@@ -42,16 +42,16 @@ function TicketsView(props: ViewProps): ReactElement {
 const toRow = ({ name, isAlive, tickets }: Client): GridRow => ({
 	id: name,
 	title: name,
-	...(!isAlive && { look: "dim" }),
+	...(!isAlive && { variant: "dim" }),
 	cells: { count: tickets.length, latest: <Tickets tickets={tickets.slice(-ticketsMax)} /> },
 });
 
 function Tickets({ tickets }: { readonly tickets: readonly Ticket[] }): ReactElement {
 	return (
 		<ul className="tickets">
-			{tickets.map(({ text, index, isRepeated }) => (
-				<li key={index}>
-					<FactLink by={index} className={`ticket ${isRepeated ? "is-repeated" : ""}`}>
+			{tickets.map(({ text, eventIndex, isDuplicate }) => (
+				<li key={eventIndex}>
+					<FactLink sourceEvents={eventIndex} className={`ticket ${isDuplicate ? "is-repeated" : ""}`}>
 						{text}
 					</FactLink>
 				</li>

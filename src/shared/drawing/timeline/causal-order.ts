@@ -1,6 +1,6 @@
 /** A logical time axis: Lamport timestamps spaced evenly by rank. Pure. */
 
-export interface Stamped {
+export interface TimestampedEvent {
 	readonly lamport: number;
 	readonly index: number;
 }
@@ -12,7 +12,7 @@ export interface CausalOrder {
 	ratioOf(lamport: number): number;
 }
 
-export function causalOrder(events: readonly Stamped[]): CausalOrder {
+export function buildCausalOrder(events: readonly TimestampedEvent[]): CausalOrder {
 	const stamps = [...new Set(events.map(({ lamport }) => lamport))].sort((a, b) => a - b);
 	const lastRank = Math.max(1, stamps.length - 1);
 	return {

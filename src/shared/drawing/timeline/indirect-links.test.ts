@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { indirectLinks, type PathMessage } from "./indirect-links.ts";
+import { findIndirectLinks, type PathMessage } from "./indirect-links.ts";
 
 const message = (from: number, to: number, sentIndex: number, endIndex: number): PathMessage => ({
 	from,
@@ -9,7 +9,7 @@ const message = (from: number, to: number, sentIndex: number, endIndex: number):
 	fate: endIndex < 0 ? "underWay" : "delivered",
 });
 const linksWithHiddenLanes = (hidden: readonly number[], messages: readonly PathMessage[]): readonly string[] =>
-	indirectLinks(messages, (node) => !hidden.includes(node)).map(({ first, last }) => `${first.from}@${first.sentIndex} ${last.to}@${last.endIndex}`);
+	findIndirectLinks(messages, (node) => !hidden.includes(node)).map(({ first, last }) => `${first.from}@${first.sentIndex} ${last.to}@${last.endIndex}`);
 
 describe("with a lane hidden", () => {
 	const relayed = [message(0, 1, 0, 3), message(1, 2, 5, 8)];

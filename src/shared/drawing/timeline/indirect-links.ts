@@ -27,7 +27,7 @@ const linksMax = 2_000;
  * @param isVisible whether the node's lane is visible
  * @returns the links in order of arrival
  */
-export function indirectLinks<Message extends PathMessage>(
+export function findIndirectLinks<Message extends PathMessage>(
 	messages: readonly Message[],
 	isVisible: (node: number) => boolean,
 ): readonly IndirectLink<Message>[] {

@@ -2,7 +2,7 @@
 import { doubleLineOffsetPx } from "../duplicate-icon.ts";
 import { isCopy } from "../flights.ts";
 import { arrowheadStroke, crossStrokes, type ShapeStyle, type Stroke, type Surface, textWithBackground } from "../surface.ts";
-import { indirectLinks } from "./indirect-links.ts";
+import { findIndirectLinks } from "./indirect-links.ts";
 import { arrowHighlight, type Highlight, pastDash } from "./timeline-highlight.ts";
 import type { TimelineLayout } from "./timeline-layout.ts";
 import { nameColumnPx, type TimelineScene } from "./timeline-scene.ts";
@@ -145,7 +145,7 @@ function namePositionRatio({ fromY, toY }: ArrowEnds, laneHeightPx: number): num
 function drawNames(surface: Surface, { plan, palette, widthPx, lanes: { laneHeightPx } }: TimelineScene, drawings: readonly ArrowDrawing[]): void {
 	// There is no room for names between narrow lanes.
 	if (laneHeightPx < 2 * nameHeightPx) return;
-	const placedLabels: { readonly x: number; readonly y: number; readonly half: number }[] = [];
+	const placedLabels: { readonly x: number; readonly y: number; readonly halfWidth: number }[] = [];
 	for (const { arrow, ends } of drawings) {
 		const ratio = namePositionRatio(ends, laneHeightPx);
 		const [x, y] = [ends.fromX + (ends.toX - ends.fromX) * ratio, ends.fromY + (ends.toY - ends.fromY) * ratio];
@@ -153,8 +153,8 @@ function drawNames(surface: Surface, { plan, palette, widthPx, lanes: { laneHeig
 		const text = plan.names[arrow.name] ?? "";
 		const halfWidth = surface.widthOf(text, style) / 2 + 4;
 		if (Math.abs(ends.toX - ends.fromX) < namedArrowWidthPxMin || x - halfWidth < nameColumnPx || x + halfWidth > widthPx) continue;
-		if (placedLabels.some((other) => Math.abs(other.x - x) < other.half + halfWidth && Math.abs(other.y - y) < nameHeightPx)) continue;
-		placedLabels.push({ x, y, half: halfWidth });
+		if (placedLabels.some((other) => Math.abs(other.x - x) < other.halfWidth + halfWidth && Math.abs(other.y - y) < nameHeightPx)) continue;
+		placedLabels.push({ x, y, halfWidth });
 		textWithBackground(surface, text, style, palette.surface, 0.88);
 	}
 }
@@ -163,7 +163,7 @@ function drawNames(surface: Surface, { plan, palette, widthPx, lanes: { laneHeig
 export function drawIndirectLinks(surface: Surface, { arrows, lanes, plan, palette }: TimelineScene, layout: TimelineLayout): void {
 	if (lanes.nodes.length === plan.nodes.length) return;
 	const style: ShapeStyle = { stroke: palette.quiet, strokeOpacity: 0.85, widthPx: 1.4 };
-	for (const { first, last } of indirectLinks(arrows, (node) => lanes.yOf(node) !== undefined)) {
+	for (const { first, last } of findIndirectLinks(arrows, (node) => lanes.yOf(node) !== undefined)) {
 		const [fromY, toY] = [lanes.yOf(first.from), lanes.yOf(last.to)];
 		const isPlaced = layout.hasPosition({ index: first.sentIndex }) && layout.hasPosition({ index: last.endIndex });
 		if (fromY === undefined || toY === undefined || !isPlaced) continue;

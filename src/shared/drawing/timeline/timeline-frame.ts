@@ -2,7 +2,7 @@
 
 import { drawingLabels } from "../labels.ts";
 import { diamond, fitText, type Surface, textWithBackground } from "../surface.ts";
-import { ticksOf } from "../time-scale.ts";
+import { computeTicks } from "../time-scale.ts";
 import { stripHeightPx } from "./band-strip.ts";
 import type { TimelineLayout } from "./timeline-layout.ts";
 import { axisPx, isLaneVisible, nameColumnPx, type TimelineScene } from "./timeline-scene.ts";
@@ -54,7 +54,7 @@ export function drawAxis(
 		return;
 	}
 	const ticks: number[][] = [];
-	for (const { label: text, xPx } of ticksOf(scale, tickGapPx)) {
+	for (const { label: text, xPx } of computeTicks(scale, tickGapPx)) {
 		const x = nameColumnPx + xPx;
 		drawTickLabel(text, x);
 		if (x >= nameColumnPx) ticks.push([x + 0.5, axisBottom - 4.5, x + 0.5, axisBottom]);

@@ -5,7 +5,7 @@
  */
 import type { Band } from "../bands.ts";
 import { xOf } from "../time-scale.ts";
-import { causalOrder } from "./causal-order.ts";
+import { buildCausalOrder } from "./causal-order.ts";
 import { isLogicalTimeBase, nameColumnPx, type TimelineScene } from "./timeline-scene.ts";
 import type { DiagramEvent } from "./timeline-types.ts";
 import { vectorClocks, vectorSum } from "./vector-order.ts";
@@ -63,7 +63,7 @@ export class TimelineLayout {
 			const clock = this.vectors.get(index);
 			this.#ranks.set(index, timeBase === "causal" ? lamport : clock === undefined ? 0 : vectorSum(clock));
 		}
-		const order = causalOrder([...this.#ranks].map(([index, lamport]) => ({ index, lamport })));
+		const order = buildCausalOrder([...this.#ranks].map(([index, lamport]) => ({ index, lamport })));
 		this.stamps = isLogical ? order.stamps : null;
 		this.#ratioOf = order.ratioOf;
 		this.#layOutLanes(visible);

@@ -7,7 +7,7 @@ import { drawDivergenceSymbol } from "./timeline-frame.ts";
 import type { TimelineLayout } from "./timeline-layout.ts";
 import type { TimelineScene } from "./timeline-scene.ts";
 
-export const legendPx = 40;
+export const legendHeightPx = 40;
 const symbolWidthPx = 32;
 const gapPx = 22;
 const fontSizePx = 12;

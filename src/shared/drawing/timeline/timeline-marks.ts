@@ -6,7 +6,7 @@ import { eventSchema } from "../../event-schema.ts";
 import { withOpacity } from "../palette.ts";
 import { crossStrokes, diamond, type Surface, textWithBackground, triangle } from "../surface.ts";
 import { stripHeightPx } from "./band-strip.ts";
-import { collapseRuns } from "./local-runs.ts";
+import { groupLocalEvents } from "./local-event-groups.ts";
 import { drawHighlightRing, eventHighlight, groupHighlight, highlightColour } from "./timeline-highlight.ts";
 import type { TimelineLayout } from "./timeline-layout.ts";
 import { axisPx, type EventMark, isLaneVisible, type TimelineScene } from "./timeline-scene.ts";
@@ -114,7 +114,7 @@ function drawLocalEvents(
 	const raisePx = scene.lanes.laneHeightPx >= raisingLaneHeightPxMin ? localRaisePx : 0;
 	let nextMarkIndex = 0;
 	const xs = events.map((event) => layout.xOfEvent(event));
-	for (const { from, to, xPx, count } of collapseRuns(xs, groupGapPx)) {
+	for (const { from, to, xPx, count } of groupLocalEvents(xs, groupGapPx)) {
 		const first = events[from] as DiagramEvent;
 		const indices = count === 1 ? [first.index] : events.slice(from, to + 1).map(({ index }) => index);
 		const highlight = groupHighlight(scene, indices);

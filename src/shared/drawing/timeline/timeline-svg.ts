@@ -11,7 +11,7 @@ import { layOutLanes } from "./lanes.ts";
 import { cutSentence } from "./timeline-cut.ts";
 import { drawTimeline } from "./timeline-drawing.ts";
 import { TimelineLayout } from "./timeline-layout.ts";
-import { drawTimelineLegend, legendPx } from "./timeline-legend.ts";
+import { drawTimelineLegend, legendHeightPx } from "./timeline-legend.ts";
 import { axisPx, isLogicalTimeBase, nameColumnPx, type TimelineScene } from "./timeline-scene.ts";
 import type { TimelineSvgInput } from "./timeline-types.ts";
 
@@ -64,7 +64,7 @@ export function timelineSvg(input: TimelineSvgInput): string {
 	const surface = new SvgSurface(id);
 	drawTimeline(surface, scene, layout);
 	drawTimelineLegend(surface, scene, layout);
-	const heightPx = scene.bottomPx + 2 + legendPx;
+	const heightPx = scene.bottomPx + 2 + legendHeightPx;
 	return svgDocument(
 		{
 			widthPx: scene.widthPx,

@@ -11,7 +11,7 @@ export interface OrderedEvent {
 }
 
 /** A message, from its send event to its delivery event. */
-export interface Edge {
+export interface MessageEdge {
 	readonly sentIndex: number;
 	readonly endIndex: number;
 }
@@ -20,7 +20,7 @@ export interface Edge {
  * @param events in log order
  * @returns the clock of each event by event index, with one entry per node
  */
-export function vectorClocks(events: readonly OrderedEvent[], edges: readonly Edge[], nodeCount: number): ReadonlyMap<number, Uint32Array> {
+export function vectorClocks(events: readonly OrderedEvent[], edges: readonly MessageEdge[], nodeCount: number): ReadonlyMap<number, Uint32Array> {
 	const sendIndexByDelivery = new Map(edges.flatMap(({ sentIndex, endIndex }) => (endIndex < 0 ? [] : [[endIndex, sentIndex] as const])));
 	const clocks = new Map<number, Uint32Array>();
 	const latestClockByNode: (Uint32Array | undefined)[] = [];

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { Plan } from "../../plan.ts";
 import type { LinkView } from "../../projection/snapshot.ts";
-import { commonDelay, linkTexts } from "./link-labels.ts";
+import { commonLinkLabel, linkTexts } from "./link-labels.ts";
 
 const createLinks = (count: number, floorUs = 1_000, lossRatio = 0): Plan["links"] =>
 	Array.from({ length: count }, () => ({ forward: { floorUs, lossRatio } })) as unknown as Plan["links"];
@@ -18,7 +18,7 @@ test("labels show the values that commands have set", () => {
 
 test("the most common latency is omitted from the labels", () => {
 	const links = [...createLinks(20), ...createLinks(1, 50_000)];
-	expect(commonDelay({ links })).toBe("1 ms");
+	expect(commonLinkLabel({ links })).toBe("1 ms");
 	expect(linkTexts({ links }).filter((text) => text !== "")).toEqual(["50 ms"]);
 	const views = links.map((_, i) => (i === 3 ? viewWithChanges("floorUs 2000") : viewWithChanges()));
 	expect(linkTexts({ links }, views)[3]).toBe("2 ms");

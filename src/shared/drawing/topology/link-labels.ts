@@ -24,7 +24,7 @@ function linkLabel({ forward }: Link, view?: LinkView): string {
 }
 
 /** The label that most links share, if there are too many links to repeat it; otherwise empty. */
-export function commonDelay({ links }: Pick<Plan, "links">): string {
+export function commonLinkLabel({ links }: Pick<Plan, "links">): string {
 	if (links.length <= repeatedLabelsMax) return "";
 	const counts = new Map<string, number>();
 	for (const link of links) counts.set(linkLabel(link), (counts.get(linkLabel(link)) ?? 0) + 1);
@@ -34,7 +34,7 @@ export function commonDelay({ links }: Pick<Plan, "links">): string {
 
 /** One label per link; empty for none. Changed links are always labelled. */
 export function linkTexts(plan: Pick<Plan, "links">, views: readonly LinkView[] = []): readonly string[] {
-	const common = commonDelay(plan);
+	const common = commonLinkLabel(plan);
 	const isCrowded = plan.links.length > labelledLinksMax;
 	return plan.links.map((link, index) => {
 		const view = views[index];

@@ -7,7 +7,7 @@ import type { Point } from "../message-path.ts";
 import { loadLimitRatio } from "../node-state.ts";
 
 /** Smaller nodes have no room for a bar. */
-export const barRadiusPx = 11;
+export const loadBarNodeRadiusPxMin = 11;
 
 /** Preferred width, clamped to `widthRatio` times the node radius. */
 const widthPx = 40;
@@ -25,9 +25,9 @@ export interface LoadBar {
 	/** The load up to the limit; zero width if idle. */
 	readonly filled: Box;
 	/** The load above the limit, taller than the bar; undefined if there is none. */
-	readonly over: Box | undefined;
+	readonly overload: Box | undefined;
 	/** The limit line, which protrudes at both ends. */
-	readonly line: { readonly x: number; readonly top: number; readonly bottom: number };
+	readonly limitLine: { readonly x: number; readonly top: number; readonly bottom: number };
 }
 
 /** @param utilisationRatio relative to one processor; clamped to 1 */
@@ -44,7 +44,7 @@ export function loadBar({ x, y }: Point, radius: number, utilisationRatio: numbe
 	return {
 		frame: { left, top, right: left + width, bottom },
 		filled: { left, top, right: isOverloaded ? lineX : left + width * ratio, bottom },
-		over: isOverloaded ? { left: lineX, top: top - overloadOverhangPx, right, bottom: bottom + overloadOverhangPx } : undefined,
-		line: { x: lineX, top: top - limitLineOverhangPx, bottom: bottom + limitLineOverhangPx },
+		overload: isOverloaded ? { left: lineX, top: top - overloadOverhangPx, right, bottom: bottom + overloadOverhangPx } : undefined,
+		limitLine: { x: lineX, top: top - limitLineOverhangPx, bottom: bottom + limitLineOverhangPx },
 	};
 }

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { Plan } from "../../plan.ts";
 import { type Box, overlapArea } from "../boxes.ts";
 import { prioritiseLabels } from "./label-priority.ts";
-import { nameSeries, placeHeading } from "./name-series.ts";
+import { findNameSeries, placeHeading } from "./name-series.ts";
 import { layOutTopology } from "./topology-layout.ts";
 
 const measure = (text: string, sizePx: number): number => text.length * sizePx * 0.6;
@@ -16,7 +16,7 @@ function layOutGrid(names: readonly string[], stepPx: { readonly x: number; read
 const names = Array.from({ length: 200 }, (_, i) => `node-${i + 1}`);
 
 test("three or more names with a common prefix form a series", () => {
-	expect(nameSeries(["crowd", "web-10", "web-9", "store-1", "web-1", "store-2", "7"])).toEqual([
+	expect(findNameSeries(["crowd", "web-10", "web-9", "store-1", "web-1", "store-2", "7"])).toEqual([
 		{ heading: "web-1 … 10", members: [1, 2, 4], numbers: ["10", "9", "1"] },
 	]);
 });

@@ -17,7 +17,7 @@ export interface NameSeries {
 /** Smaller series get no heading. */
 const membersMin = 3;
 
-export function nameSeries(names: readonly string[]): readonly NameSeries[] {
+export function findNameSeries(names: readonly string[]): readonly NameSeries[] {
 	const seriesByPrefix = new Map<string, { readonly members: number[]; readonly numbers: string[] }>();
 	names.forEach((name, index) => {
 		const [, prefix = "", digits = ""] = /^(.*\D)(\d{1,9})$/.exec(name) ?? [];

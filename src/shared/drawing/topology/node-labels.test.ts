@@ -1,25 +1,25 @@
 import { expect, test } from "vitest";
-import { type NodeLabelData, nodeLines, skewText } from "./node-labels.ts";
+import { type NodeLabelData, nodeLabelLines, skewText } from "./node-labels.ts";
 
-const baseData: NodeLabelData = { name: "web-1", state: "up", queue: 0, suspectedBy: 0, clockText: "00:01.000", skewUs: 0 };
+const baseData: NodeLabelData = { name: "web-1", state: "up", queueLength: 0, suspicionCount: 0, clockText: "00:01.000", skewUs: 0 };
 const labelTexts = (changes: Partial<NodeLabelData>, level: 0 | 1 | 2 | 3, hasSpareLine = true): readonly string[] =>
-	nodeLines({ ...baseData, ...changes }, level, hasSpareLine).map(({ runs }) => runs.map(({ text }) => text).join(" "));
+	nodeLabelLines({ ...baseData, ...changes }, level, hasSpareLine).map(({ runs }) => runs.map(({ text }) => text).join(" "));
 
 test("a full label shows name, state, queue, clock and skew", () => {
-	expect(labelTexts({ queue: 3, skewUs: 12_000 }, 3)).toEqual(["web-1", "up queue 3", "00:01.000 +12 ms"]);
+	expect(labelTexts({ queueLength: 3, skewUs: 12_000 }, 3)).toEqual(["web-1", "up queue 3", "00:01.000 +12 ms"]);
 });
 
 test("shorter labels omit details, but always show an abnormal state", () => {
 	expect(labelTexts({}, 2)).toEqual(["web-1", "up"]);
 	expect(labelTexts({}, 1)).toEqual(["web-1"]);
 	expect(labelTexts({ state: "down" }, 1)).toEqual(["web-1", "down"]);
-	expect(nodeLines({ ...baseData, state: "down" }, 1, false)).toEqual([{ face: "name", runs: [{ text: "web-1", tone: "bad" }] }]);
+	expect(nodeLabelLines({ ...baseData, state: "down" }, 1, false)).toEqual([{ face: "name", runs: [{ text: "web-1", tone: "bad" }] }]);
 });
 
 test("a suspected node shows the number of suspecting nodes once", () => {
-	expect(labelTexts({ state: "suspected", suspectedBy: 2 }, 2)).toEqual(["web-1", "suspected by 2"]);
-	expect(labelTexts({ state: "down", suspectedBy: 2 }, 2)).toEqual(["web-1", "down suspected by 2"]);
-	expect(labelTexts({ state: "down", suspectedBy: 2 }, 3)).toEqual(["web-1", "down", "suspected by 2"]);
+	expect(labelTexts({ state: "suspected", suspicionCount: 2 }, 2)).toEqual(["web-1", "suspected by 2"]);
+	expect(labelTexts({ state: "down", suspicionCount: 2 }, 2)).toEqual(["web-1", "down suspected by 2"]);
+	expect(labelTexts({ state: "down", suspicionCount: 2 }, 3)).toEqual(["web-1", "down", "suspected by 2"]);
 });
 
 test("skew is shown if a line is free for it", () => {

@@ -26,9 +26,9 @@ export interface NodeLabelData {
 	readonly name: string;
 	readonly state: NodeState;
 	/** Estimated number of messages waiting for the CPU. */
-	readonly queue: number;
+	readonly queueLength: number;
 	/** Number of nodes that suspect it or consider it dead. */
-	readonly suspectedBy: number;
+	readonly suspicionCount: number;
 	/** Empty if unknown. */
 	readonly clockText: string;
 	readonly skewUs: number;
@@ -45,11 +45,15 @@ export function skewText(skewUs: number): string {
  * The lines of a node's label. With room for only one line, an abnormal state colours the name; otherwise the state is spelled out.
  * @param hasSpareLine whether a level 1 label has room for a second line
  */
-export function nodeLines({ name, state, queue, suspectedBy, clockText, skewUs }: NodeLabelData, level: LabelLevel, hasSpareLine = true): readonly LabelLine[] {
+export function nodeLabelLines(
+	{ name, state, queueLength, suspicionCount, clockText, skewUs }: NodeLabelData,
+	level: LabelLevel,
+	hasSpareLine = true,
+): readonly LabelLine[] {
 	if (level <= 1 && !hasSpareLine) return [{ face: "name", runs: [{ text: name, tone: state === "up" ? "ink" : nodeTones[state] }] }];
 	const warnings: TextRun[] = [];
-	if (suspectedBy > 0) warnings.push({ text: drawingLabels.suspectedBy(suspectedBy), tone: "warning" });
-	if (level >= 2 && queue > 0) warnings.push({ text: drawingLabels.queue(queue), tone: "warning" });
+	if (suspicionCount > 0) warnings.push({ text: drawingLabels.suspectedBy(suspicionCount), tone: "warning" });
+	if (level >= 2 && queueLength > 0) warnings.push({ text: drawingLabels.queue(queueLength), tone: "warning" });
 	const showsState = state !== "suspected" && (level >= 2 || state !== "up");
 	const statusRuns: readonly TextRun[] = showsState ? [{ text: drawingLabels.nodeStates[state], tone: nodeTones[state] }, ...warnings] : warnings;
 	const skew = skewText(skewUs);

@@ -61,15 +61,15 @@ export function nodeSvg(
 }
 
 function loadBarSvg(centre: Point, utilisationRatio: number, palette: DrawingPalette): string {
-	const { frame, filled, over, line } = loadBar(centre, nodeRadius, utilisationRatio);
+	const { frame, filled, overload, limitLine } = loadBar(centre, nodeRadius, utilisationRatio);
 	const box = ({ left, top, right, bottom }: Box, attributes: Parameters<typeof element>[1]): string =>
 		element("rect", { x: left, y: top, width: right - left, height: bottom - top, ...attributes });
-	const limitLinePath = verticalLinePath(line.x, line.top, line.bottom);
+	const limitLinePath = verticalLinePath(limitLine.x, limitLine.top, limitLine.bottom);
 	return (
 		box(frame, { fill: palette.surface }) +
 		box(filled, { fill: palette[loadTone(utilisationRatio)] }) +
-		box(frame, { fill: "none", stroke: over === undefined ? palette.soft : palette.bad, "stroke-width": over === undefined ? 1 : 1.8 }) +
-		(over === undefined ? "" : box(over, { fill: palette.bad })) +
+		box(frame, { fill: "none", stroke: overload === undefined ? palette.soft : palette.bad, "stroke-width": overload === undefined ? 1 : 1.8 }) +
+		(overload === undefined ? "" : box(overload, { fill: palette.bad })) +
 		element("path", { d: limitLinePath, stroke: palette.raised, "stroke-width": 4.6 }) +
 		element("path", { d: limitLinePath, stroke: palette.ink, "stroke-width": 2.4 })
 	);

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import type { Plan } from "../../plan.ts";
 import { overlapArea } from "../boxes.ts";
-import { skewTagCorners, skewTags, skewTagText } from "./skew-tags.ts";
+import { placeSkewTags, skewTagCorners, skewTagText } from "./skew-tags.ts";
 import { layOutTopology } from "./topology-layout.ts";
 
 const measure = (text: string, sizePx: number): number => text.length * sizePx * 0.6;
-const labelData = { name: "web-1", state: "up", queue: 0, suspectedBy: 0, clockText: "00:01.000", skewUs: 12_000 } as const;
+const labelData = { name: "web-1", state: "up", queueLength: 0, suspicionCount: 0, clockText: "00:01.000", skewUs: 12_000 } as const;
 
 function layOutGrid(count: number, stepPx: number, radius: number) {
 	const names = Array.from({ length: count }, (_, i) => `node-${i + 1}`);
@@ -30,7 +30,7 @@ test.each([
 ])("among %i nodes, every skewed clock has a tag, and no tag covers a node's centre or another tag", (count, stepPx, radius) => {
 	const layout = layOutGrid(count, stepPx, radius);
 	const texts = Array.from({ length: count }, (_, i) => (i % 3 === 0 ? "+12 ms" : i % 3 === 1 ? "−340 ms" : ""));
-	const tags = skewTags(layout, texts, new Set([3]), measure);
+	const tags = placeSkewTags(layout, texts, new Set([3]), measure);
 	expect(tags.map(({ node }) => node)).toEqual(texts.flatMap((text, node) => (text === "" ? [] : [node])));
 	for (const tag of tags) {
 		expect(tag.isAhead).toBe(tag.node % 3 === 0);
@@ -43,14 +43,14 @@ test.each([
 test("if most of many tags lack room for the amount, all show only the sign", () => {
 	const layout = layOutGrid(200, 24, 8);
 	const all = layout.circles.map(() => "+12 ms");
-	expect(skewTags(layout, all, new Set(), measure).every(({ text }) => text === "+")).toBe(true);
+	expect(placeSkewTags(layout, all, new Set(), measure).every(({ text }) => text === "+")).toBe(true);
 	const few = all.map((text, node) => (node % 20 === 0 ? text : ""));
-	expect(skewTags(layout, few, new Set(), measure).some(({ text }) => text === "+12 ms")).toBe(true);
+	expect(placeSkewTags(layout, few, new Set(), measure).some(({ text }) => text === "+12 ms")).toBe(true);
 });
 
 test("with enough room a tag shows the amount and points in the direction of the skew", () => {
 	const layout = layOutGrid(3, 200, 8);
-	const [ahead, behind] = skewTags({ ...layout, levels: [0, 0, 0], labels: [] }, ["+12 ms", "−340 ms", ""], new Set(), measure);
+	const [ahead, behind] = placeSkewTags({ ...layout, levels: [0, 0, 0], labels: [] }, ["+12 ms", "−340 ms", ""], new Set(), measure);
 	expect([ahead?.text, behind?.text]).toEqual(["+12 ms", "−340 ms"]);
 	for (const tag of [ahead, behind]) {
 		if (tag === undefined) throw new Error("expected a tag");

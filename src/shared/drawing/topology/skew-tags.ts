@@ -3,7 +3,7 @@
  * amount if there is room. Shared by the window and exports. Pure.
  */
 import { type Box, boxAround, overlapArea } from "../boxes.ts";
-import { type NodeLabelData, nodeLines, skewText } from "./node-labels.ts";
+import { type NodeLabelData, nodeLabelLines, skewText } from "./node-labels.ts";
 import type { MeasureText, TopologyLayout } from "./topology-layout.ts";
 
 export interface SkewTag {
@@ -31,13 +31,13 @@ const queueBadgePx = 6;
 /** Space is reserved for this text, so that tags do not move when the value changes. */
 const sampleText = "+000 ms";
 
-export type SkewTagData = Pick<NodeLabelData, "name" | "state" | "queue" | "suspectedBy" | "clockText" | "skewUs">;
+export type SkewTagData = Pick<NodeLabelData, "name" | "state" | "queueLength" | "suspicionCount" | "clockText" | "skewUs">;
 
 /** The text of a node's tag; empty if there is no skew or the label already shows it. */
 export function skewTagText(data: SkewTagData, level: TopologyLayout["levels"][number], hasSpareLine: boolean): string {
 	const skew = data.state === "down" ? "" : skewText(data.skewUs);
 	if (skew === "" || level === 0) return skew;
-	const isInLabel = nodeLines(data, level, hasSpareLine).some(({ runs }) => runs.some(({ text }) => text === skew));
+	const isInLabel = nodeLabelLines(data, level, hasSpareLine).some(({ runs }) => runs.some(({ text }) => text === skew));
 	return isInLabel ? "" : skew;
 }
 
@@ -46,7 +46,7 @@ export function skewTagText(data: SkewTagData, level: TopologyLayout["levels"][n
  * @param queuedNodes the nodes that have a queue badge in the upper right corner
  * @param overlays boxes that cover the drawing
  */
-export function skewTags(
+export function placeSkewTags(
 	{ circles, labels, levels, headings }: TopologyLayout,
 	texts: readonly string[],
 	queuedNodes: ReadonlySet<number>,

@@ -62,7 +62,7 @@ export function nodeOutlinePath(shape: NodeShape, { x, y }: Point, radius: numbe
 	}
 }
 
-export function octagon(centre: Point, radius: number): string {
+export function octagonPath(centre: Point, radius: number): string {
 	return polylinePath(placeCorners(unitOctagon, centre, radius), true);
 }
 

@@ -17,7 +17,7 @@ import {
 	placeOnLines,
 	type VertexCircle,
 } from "./label-placement.ts";
-import { nameSeries, type PlacedHeading, placeHeading } from "./name-series.ts";
+import { findNameSeries, type PlacedHeading, placeHeading } from "./name-series.ts";
 import { type LabelLevel, type LabelTypography, labelTypography } from "./node-labels.ts";
 import { type RegionBox, regionBoxes } from "./region-boxes.ts";
 
@@ -96,7 +96,9 @@ const regionsOverlapRatio = 0.03;
  */
 function abbreviateToNumbers(placer: LabelPlacer, levels: LabelLevel[], texts: string[], sizeOf: (node: number, text: string) => Size | undefined): void {
 	const isUnlabelled = (node: number): boolean => levels[node] === 0 && sizeOf(node, "") !== undefined;
-	const series = nameSeries(texts).map(({ members, numbers }) => members.flatMap((node, i) => (isUnlabelled(node) ? [{ node, text: numbers[i] ?? "" }] : [])));
+	const series = findNameSeries(texts).map(({ members, numbers }) =>
+		members.flatMap((node, i) => (isUnlabelled(node) ? [{ node, text: numbers[i] ?? "" }] : [])),
+	);
 	const isolated = series.filter(({ length }) => length < abbreviatedMin).flat();
 	const numbered = series.filter(({ length }) => length >= abbreviatedMin).flat();
 	if (numbered.length + isolated.length === 0) return;
@@ -144,7 +146,7 @@ function layOutInsideNumbers(
 	measure: MeasureText,
 ): readonly (InsideNumber | undefined)[] {
 	const numberByNode: (InsideNumber | undefined)[] = names.map(() => undefined);
-	for (const { members, numbers } of nameSeries(names)) {
+	for (const { members, numbers } of findNameSeries(names)) {
 		if (members.filter(isUnlabelled).length < abbreviatedMin) continue;
 		// The whole series uses the font size at which its widest number fits.
 		const widest = Math.max(...numbers.map((text) => measure(text, 1, false)));
@@ -170,7 +172,7 @@ export function placeSeriesHeadings(
 		...regions.map((region) => titleBox(region, measure)),
 		...labels.flatMap((label, vertex) => (label === undefined || levels[vertex] === 0 ? [] : [label.box])),
 	];
-	return nameSeries(names.slice(0, levels.length)).flatMap(({ heading, members }): PlacedHeading[] => {
+	return findNameSeries(names.slice(0, levels.length)).flatMap(({ heading, members }): PlacedHeading[] => {
 		const abbreviated = members.filter(isAbbreviated);
 		if (abbreviated.length < abbreviatedMin) return [];
 		const size = { width: measure(heading, headingFontPx, false) + 12, height: headingFontPx * 1.5 };

@@ -16,12 +16,12 @@ import { clockText } from "../time-scale.ts";
 import type { Line, PlacedLabel } from "./label-placement.ts";
 import { type NodeSignals, notableNodes, prioritiseLabels } from "./label-priority.ts";
 import { linkTexts } from "./link-labels.ts";
-import { type NodeLabelData, nodeLines, runGapRatio } from "./node-labels.ts";
+import { type NodeLabelData, nodeLabelLines, runGapRatio } from "./node-labels.ts";
 import { nodeRadius } from "./node-radius.ts";
 import { nodeSvg } from "./node-svg.ts";
 import { groupDashes, groupLetter, groupOutlines } from "./partition-shapes.ts";
-import { skewTagCorners, skewTags, skewTagText, skewTipPx } from "./skew-tags.ts";
-import { crossIcon, messageIcon, octagon, pauseIcon } from "./topology-icons.ts";
+import { placeSkewTags, skewTagCorners, skewTagText, skewTipPx } from "./skew-tags.ts";
+import { crossIcon, messageIcon, octagonPath, pauseIcon } from "./topology-icons.ts";
 import { layOutTopology, linkIconPosition, placeLinkLabels, type TopologyLayout } from "./topology-layout.ts";
 
 export type TopologyMessage = FlightInfo;
@@ -111,14 +111,14 @@ class TopologyDrawing {
 	}
 
 	#stateOf(node: number, view: NodeView): NodeState {
-		const { leaders, suspectedBy } = this.#input.nodeRoles;
-		return nodeStateOf(view, { isLeader: leaders.has(node), isSuspected: suspectedBy.has(node) });
+		const { leaders, suspicionCounts } = this.#input.nodeRoles;
+		return nodeStateOf(view, { isLeader: leaders.has(node), isSuspected: suspicionCounts.has(node) });
 	}
 
 	#nodeSignals(node: number, nodeView: NodeView): NodeSignals {
 		const { nodeRoles, skewsUs } = this.#input;
 		const { utilisationRatio } = nodeView;
-		const [state, isSuspected, skewUs] = [this.#stateOf(node, nodeView), nodeRoles.suspectedBy.has(node), skewsUs[node] ?? 0];
+		const [state, isSuspected, skewUs] = [this.#stateOf(node, nodeView), nodeRoles.suspicionCounts.has(node), skewsUs[node] ?? 0];
 		return { state, isSuspected, utilisationRatio, skewUs, isFocused: false, isPicked: false };
 	}
 
@@ -214,7 +214,7 @@ class TopologyDrawing {
 				const vertex = plan.nodes.length + index;
 				const [circle, label] = [circles[vertex], labels[vertex]];
 				if (circle === undefined) return "";
-				const icon = element("path", { d: octagon(circle, circle.radius), fill: palette.surface, stroke: palette.soft, "stroke-width": 2.2 });
+				const icon = element("path", { d: octagonPath(circle, circle.radius), fill: palette.surface, stroke: palette.soft, "stroke-width": 2.2 });
 				if (label === undefined || label.overlap > 0) return icon;
 				const x = (label.box.left + label.box.right) / 2;
 				return icon + svgText(names[vertex] ?? planSwitch.name, { x, y: label.box.top + 12.5, size: 11.5, weight: 600, anchor: "middle", fill: palette.soft });
@@ -225,19 +225,19 @@ class TopologyDrawing {
 	#nodes(): string {
 		const { plan, view, palette } = this.#input;
 		const { circles, labels } = this.#layout;
-		const nodeInfo = (node: number): { readonly at: Point; readonly shown: NodeView; readonly state: NodeState } | undefined => {
+		const nodeInfo = (node: number): { readonly at: Point; readonly nodeView: NodeView; readonly state: NodeState } | undefined => {
 			const [at, nodeView] = [circles[node], view.nodes[node]];
-			return at === undefined || nodeView === undefined ? undefined : { at, shown: nodeView, state: this.#stateOf(node, nodeView) };
+			return at === undefined || nodeView === undefined ? undefined : { at, nodeView, state: this.#stateOf(node, nodeView) };
 		};
 		const { levels, insideNumbers, headings } = this.#layout;
 		const nodeElements = plan.nodes.map(({ role }, node) => {
 			const info = nodeInfo(node);
 			const inside = levels[node] === 0 ? insideNumbers[node] : undefined;
-			return info === undefined ? "" : nodeSvg(info.at, shapeForRole(role), info.state, info.shown, inside, palette);
+			return info === undefined ? "" : nodeSvg(info.at, shapeForRole(role), info.state, info.nodeView, inside, palette);
 		});
 		const labelElements = plan.nodes.map((_, node) => {
 			const [info, label] = [nodeInfo(node), labels[node]];
-			return info === undefined || label === undefined ? "" : this.#nodeLabel(node, info.state, info.shown, label);
+			return info === undefined || label === undefined ? "" : this.#nodeLabel(node, info.state, info.nodeView, label);
 		});
 		const headingElements = headings.map(({ text, sizePx, box }) =>
 			svgText(text, {
@@ -262,7 +262,7 @@ class TopologyDrawing {
 			return skewTagText(this.#labelData(node, this.#stateOf(node, nodeView), nodeView), level, level > 1 || hasSpareLine[node] === true);
 		});
 		const queuedNodes = new Set(view.nodes.flatMap((nodeView, node) => (estimateQueueLength(nodeView) > 0 ? [node] : [])));
-		return skewTags(this.#layout, texts, queuedNodes, textWidth)
+		return placeSkewTags(this.#layout, texts, queuedNodes, textWidth)
 			.map((tag) => {
 				const { left, right, top, bottom } = tag.box;
 				const x = (left + right) / 2 + (tag.isAhead ? -1 : 1) * (skewTipPx / 2);
@@ -280,8 +280,8 @@ class TopologyDrawing {
 		return {
 			name: this.#layout.texts[node] ?? nodeView.name,
 			state,
-			queue: estimateQueueLength(nodeView),
-			suspectedBy: nodeRoles.suspectedBy.get(node) ?? 0,
+			queueLength: estimateQueueLength(nodeView),
+			suspicionCount: nodeRoles.suspicionCounts.get(node) ?? 0,
 			clockText: skewsUs.length === 0 ? "" : clockText(view.virtualUs + skewUs).main,
 			skewUs,
 		};
@@ -292,7 +292,7 @@ class TopologyDrawing {
 		const { typography, levels, hasSpareLine } = this.#layout;
 		const level = levels[node] ?? 0;
 		if (level === 0) return "";
-		const lines = nodeLines(this.#labelData(node, state, nodeView), level, level > 1 || hasSpareLine[node] === true);
+		const lines = nodeLabelLines(this.#labelData(node, state, nodeView), level, level > 1 || hasSpareLine[node] === true);
 		const isInRegion = (plan.nodes[node]?.region ?? -1) >= 0;
 		const height = lines.length * typography.lineHeight;
 		const top = side === "below" ? box.top : side === "above" ? box.bottom - height : (box.top + box.bottom - height) / 2;

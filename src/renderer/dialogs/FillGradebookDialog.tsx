@@ -10,7 +10,7 @@ import { strings } from "../strings.ts";
 
 const labels = strings.marking.fill;
 
-export function FillGradebook({ gradebook }: { readonly gradebook: Platform }): ReactElement {
+export function FillGradebookDialog({ gradebook }: { readonly gradebook: Platform }): ReactElement {
 	const app = useApp();
 	const [lastAttempt, setLastAttempt] = useState<{ readonly file: File | null; readonly reply: CallReply<"marking.table"> } | null>(null);
 	const [overwrite, setOverwrite] = useState(false);
@@ -37,13 +37,13 @@ export function FillGradebook({ gradebook }: { readonly gradebook: Platform }): 
 			<ol className="fill-steps">
 				<li>{download}</li>
 				<li>
-					<p>{labels.does}</p>
+					<p>{labels.openHint}</p>
 					<p>
 						<label>
 							<input type="checkbox" checked={overwrite} onChange={({ target }) => setOverwrite(target.checked)} /> {labels.overwrite}
 						</label>
 					</p>
-					<PickButton label={labels.open} accept=".csv" isSingle pick={([file]) => file !== undefined && void save(file)} />
+					<PickButton label={labels.open} accept=".csv" isSingle onPick={([file]) => file !== undefined && void save(file)} />
 					<div role="status">
 						{lastAttempt !== null && <FillResult reply={lastAttempt.reply} selectColumn={(column) => void save(lastAttempt.file, column)} />}
 					</div>
@@ -73,7 +73,7 @@ function FillResult({ reply, selectColumn }: { readonly reply: CallReply<"markin
 		);
 	return (
 		<>
-			<strong>{reply.filled === 0 ? labels.nobody : labels.filled(reply.filled)}</strong>
+			<strong>{reply.filled === 0 ? labels.noneFilled : labels.filled(reply.filled)}</strong>
 			{reply.warnings.map((warning) => (
 				<p key={warning} className="tone-warning">
 					{warning}

@@ -17,7 +17,7 @@ const scale = { fromNs: 1, toNs: 2e9 };
 
 type Report = NonNullable<JobView["coupling"]>;
 
-export function CouplingOnThisComputer(): ReactElement {
+export function CouplingBenchmark(): ReactElement {
 	const app = useApp();
 	const job = useStore(app.store, (state) => state.jobs.findLast(({ kind }) => kind === "coupling"));
 	const isRunning = job?.state === "running";
@@ -27,7 +27,7 @@ export function CouplingOnThisComputer(): ReactElement {
 			aside={
 				!isRunning && (
 					<button type="button" className="button" onClick={() => void app.jobs.measureCoupling()}>
-						{job === undefined ? labels.start : labels.again}
+						{job === undefined ? labels.start : labels.measureAgain}
 					</button>
 				)
 			}
@@ -53,18 +53,18 @@ function Progress({ job: { done, total }, onCancel }: { readonly job: JobView; r
 }
 
 function buildGroup(id: string, head: string, ns: readonly [shared: number, sent: number], isCorrect: boolean): LogGroup {
-	const { box = "", many = "" } = couplingStrings.world;
+	const { box = "", many = "" } = couplingStrings.architectureNames;
 	return {
 		id,
-		head: (
+		heading: (
 			<>
 				{head}
 				{!isCorrect && <Badge tone="bad" icon="cross" text={labels.wrong} />}
 			</>
 		),
 		rows: [
-			{ id: "box", name: box, ns: ns[0], tone: "accent" },
-			{ id: "many", name: many, ns: ns[1], tone: "good", isHatched: true },
+			{ id: "box", name: box, durationNs: ns[0], tone: "accent" },
+			{ id: "many", name: many, durationNs: ns[1], tone: "good", isHatched: true },
 		],
 	};
 }
@@ -77,38 +77,38 @@ function Results({ report: { threads, cores, counter, sum, matrix, death } }: { 
 			<LogBars
 				label={labels.title}
 				scale={scale}
-				axis={couplingStrings.axis}
+				axisLabel={couplingStrings.axis}
 				groups={[
 					buildGroup("touch", labels.access, [atomic.nanosecondsEach, roundTrip.nanosecondsEach], true),
 					buildGroup("sum", labels.sum(sum.items), [sum.sharedMs * 1e6, sum.sentMs * 1e6], sum.isRight),
 					buildGroup("matrix", labels.matrix(matrix.order), [matrix.sharedMs * 1e6, matrix.sentMs * 1e6], matrix.isRight),
 				]}
 			/>
-			<Section title={labels.race} aside={<span className="soft number">{labels.hardware(threads, cores)}</span>}>
+			<Section title={labels.raceTitle} aside={<span className="soft number">{labels.hardware(threads, cores)}</span>}>
 				<div className="coupling-race">
 					<span>{labels.withAtomics}</span>
-					<Bar label={labels.withAtomics} ratio={countedRatio(atomic.counted)} text={labels.counted(1 - countedRatio(atomic.counted))} />
+					<Bar label={labels.withAtomics} ratio={countedRatio(atomic.counted)} text={labels.lostUpdates(1 - countedRatio(atomic.counted))} />
 					<span>{labels.withoutAtomics}</span>
 					<Bar
 						label={labels.withoutAtomics}
 						ratio={countedRatio(plain.counted)}
-						text={labels.counted(plain.lostRatio)}
+						text={labels.lostUpdates(plain.lostRatio)}
 						tone={plain.lostRatio > 0 ? "bad" : "quiet"}
 					/>
 				</div>
 				{plain.lostRatio === 0 && <p className="soft">{labels.noneLost}</p>}
 			</Section>
-			<Section title={labels.crash}>
+			<Section title={labels.crashTitle}>
 				<p className="coupling-crash">
 					<Badge
 						tone={death.shared.isLockFree ? "good" : "bad"}
 						icon={death.shared.isLockFree ? "check" : "lock"}
-						text={labels.shared(death.shared.isLockFree, death.shared.waitedMs)}
+						text={labels.sharedMemoryCrash(death.shared.isLockFree, death.shared.waitedMs)}
 					/>
 					<Badge
 						tone={death.messages.isAnswered ? "good" : "bad"}
 						icon={death.messages.isAnswered ? "check" : "cross"}
-						text={labels.messages(death.messages.isAnswered)}
+						text={labels.messagePassingCrash(death.messages.isAnswered)}
 					/>
 				</p>
 			</Section>

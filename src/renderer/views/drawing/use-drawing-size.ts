@@ -6,7 +6,7 @@ import type { Size } from "./cluster-layout.ts";
 const baseSize: Size = { width: 760, height: 400 };
 const zoomMax = 1.5;
 
-export function useUnits(containerRef: RefObject<Element | null>): Size | null {
+export function useDrawingSize(containerRef: RefObject<Element | null>): Size | null {
 	const [size, setSize] = useState<Size | null>(null);
 	useEffect(() => {
 		const element = containerRef.current;

@@ -4,7 +4,7 @@
  */
 import { type ReactElement, useEffect, useRef } from "react";
 
-export function PaperPage({ html }: { readonly html: string }): ReactElement {
+export function PrintPreview({ html }: { readonly html: string }): ReactElement {
 	const hostRef = useRef<HTMLDivElement>(null);
 	useEffect(() => {
 		const { current } = hostRef;

@@ -9,7 +9,7 @@ import { strings } from "../strings.ts";
 
 const labels = strings.marking.correction;
 
-export function CorrectKey(): ReactElement | null {
+export function AnswerKeyCorrectionDialog(): ReactElement | null {
 	const app = useApp();
 	const state = useStore(app.marking.store, ({ opened }) => opened);
 	const [selectedId, setSelectedId] = useState(`${state?.questions[state.open?.question ?? 0]?.name} 0`);
@@ -115,7 +115,7 @@ function CorrectionForm({ question: { name, points, cases }, index, submit }: Co
 			<div className="marking-expected">
 				<PlainText text={[text, "", ...options.map((option, position) => `${position + 1}. ${option}`)].join("\n")} />
 			</div>
-			{renderField("answer", options.length > 0 ? labels.numbers : strings.marking.expected, answer)}
+			{renderField("answer", options.length > 0 ? labels.expectedOptionNumbers : strings.marking.expected, answer)}
 			<div className="marking-actions">
 				{renderField("tolerance", labels.tolerance, tolerance)}
 				{renderField("points", strings.marking.points, String(points))}

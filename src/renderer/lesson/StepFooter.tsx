@@ -2,10 +2,10 @@
 import { ArrowRight, Check, Hand, LoaderCircle, type LucideIcon, Play, RotateCcw, SkipForward } from "lucide-react";
 import type { ReactElement } from "react";
 import type { LessonBlock } from "../../shared/lesson/lesson.ts";
-import { isTaskBlock, openBlockOf } from "../../shared/lesson/progress.ts";
+import { findOpenBlock, isTaskBlock } from "../../shared/lesson/progress.ts";
 import { useApp } from "../parts/context.ts";
 import { isAtEnd, type LessonState, mainAction } from "../state/lesson/lesson-state.ts";
-import { openPosition } from "../state/lesson/step-view.ts";
+import { openBlockIndex } from "../state/lesson/step-view.ts";
 import { strings } from "../strings.ts";
 import { useLesson, useLessonState } from "./context.ts";
 import { singleClick } from "./single-click.ts";
@@ -37,15 +37,15 @@ function describeMainButton(state: LessonState): { readonly text: string; readon
 	return { text: (isAssigned ? undefined : submitLabels[block.kind]) ?? go.give, icon: Check };
 }
 
-export function StepFoot(): ReactElement {
+export function StepFooter(): ReactElement {
 	const app = useApp();
 	const lesson = useLesson();
 	const state = useLessonState((lessonState) => lessonState);
 	const { step, activity, isAssigned } = state;
 	const { text, icon: Icon, isDisabled = false } = describeMainButton(state);
 	const action = mainAction(state);
-	const openBlock = openBlockOf(step);
-	const hasTask = step.blocks.slice(0, openPosition(step) + 1).some(({ block }) => isTaskBlock(block));
+	const openBlock = findOpenBlock(step);
+	const hasTask = step.blocks.slice(0, openBlockIndex(step) + 1).some(({ block }) => isTaskBlock(block));
 	const isQuestion = openBlock !== undefined && openBlock.block.kind in submitLabels;
 	const canSkip = isTaskBlock(openBlock?.block) || (isQuestion && isAssigned);
 	const isAnimating = activity === "running" && openBlock?.clock == null;
@@ -56,7 +56,7 @@ export function StepFoot(): ReactElement {
 				className={isDisabled ? "button go" : "button go is-ready"}
 				aria-disabled={isDisabled || activity !== "idle"}
 				aria-busy={activity !== "idle"}
-				onClick={singleClick(() => (isAssigned && isAtEnd(state) ? app.lessons.leave() : lesson.act()))}
+				onClick={singleClick(() => (isAssigned && isAtEnd(state) ? app.lessons.leave() : lesson.performMainAction()))}
 			>
 				{Icon !== ArrowRight && <Icon className={Icon === LoaderCircle ? "turning" : ""} aria-hidden="true" />} {text}
 				{Icon === ArrowRight && <Icon aria-hidden="true" />}
@@ -81,7 +81,7 @@ export function StepFoot(): ReactElement {
 				</div>
 			)}
 			{isQuestion && openBlock.verdict !== null && (
-				<button type="button" className="button quiet" onClick={singleClick(() => lesson.showMe())}>
+				<button type="button" className="button quiet" onClick={singleClick(() => lesson.revealSolution())}>
 					{labels.showAnswer}
 				</button>
 			)}

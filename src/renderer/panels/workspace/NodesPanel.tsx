@@ -3,7 +3,7 @@
  * screen reader.
  */
 import { type KeyboardEvent, type ReactElement, useCallback, useState } from "react";
-import { ActionMenu, type MenuTarget } from "../../actions/ActionMenu.tsx";
+import { ActionMenu, type MenuAnchor } from "../../actions/ActionMenu.tsx";
 import { useApp, useRun } from "../../parts/context.ts";
 import { strings } from "../../strings.ts";
 import { GroupTable } from "./GroupTable.tsx";
@@ -28,11 +28,11 @@ function moveFocus(event: KeyboardEvent): void {
 	event.stopPropagation();
 }
 
-export function Workspace(): ReactElement {
+export function NodesPanel(): ReactElement {
 	const app = useApp();
 	const run = useRun();
 	const [filter, setFilter] = useState("");
-	const [menu, setMenu] = useState<MenuTarget | null>(null);
+	const [menu, setMenu] = useState<MenuAnchor | null>(null);
 	const onMenu = useCallback<OpenMenu>((target, at) => setMenu({ target, ...at }), []);
 	const tableProps: TableProps = { filter: filter.trim(), onMenu };
 	return (

@@ -1,12 +1,12 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { HintClock } from "./hint-clock.ts";
+import { HintTimer } from "./hint-timer.ts";
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
 test('offers a hint every 30 seconds, then "Show me"', () => {
 	const offered: (number | string)[] = [];
-	const timer = new HintClock({ onHint: (shownCount) => offered.push(shownCount), onCanShow: () => offered.push("show me") });
+	const timer = new HintTimer({ onHint: (shownCount) => offered.push(shownCount), onSolutionAvailable: () => offered.push("show me") });
 	timer.start(2);
 	vi.advanceTimersByTime(29_999);
 	expect(offered).toEqual([]);
@@ -18,7 +18,7 @@ test('offers a hint every 30 seconds, then "Show me"', () => {
 
 test("offers nothing after it is stopped", () => {
 	const offered: number[] = [];
-	const timer = new HintClock({ onHint: (shownCount) => offered.push(shownCount), onCanShow: () => offered.push(0) });
+	const timer = new HintTimer({ onHint: (shownCount) => offered.push(shownCount), onSolutionAvailable: () => offered.push(0) });
 	timer.start(1);
 	timer.stop();
 	vi.advanceTimersByTime(120_000);

@@ -36,7 +36,7 @@ function parseLine(line: string, plan: Plan): Command | QuorateError {
 	}
 }
 
-export function Palette({ line: initial }: { readonly line: string }): ReactElement {
+export function CommandPalette({ line: initial }: { readonly line: string }): ReactElement {
 	const app = useApp();
 	const run = useRun();
 	const isViewingPast = useRunState((state) => state.cursorUs !== null);

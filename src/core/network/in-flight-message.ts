@@ -8,7 +8,7 @@ import { type ByteRange, emptyRange } from "../../shared/byte-range.ts";
 import type { Delivery } from "../executor.ts";
 
 /** Why the message will be dropped at the end of its current link, or `none`. */
-export type FlightFate = "none" | "corruption" | "nodeDown";
+export type PendingDrop = "none" | "corruption" | "nodeDown";
 
 export class InFlightMessage implements Delivery {
 	// --- filled by the sender (the kernel) before Network.send
@@ -34,41 +34,41 @@ export class InFlightMessage implements Delivery {
 	/** Arrival time at the end of the current link; Infinity while a clogged (stalled) link holds the message. */
 	atUs = 0;
 	/** Orders arrivals at the same time; random if the plan sets `exploreRaces`, otherwise 0. */
-	tie = 0;
+	tieBreaker = 0;
 	/** Copy number: 0 for the original. A duplicate of copy `c` made on hop `h` is `c + 2^h`, so copy numbers are unique. */
 	copy = 0;
 	/** Index of the current link direction: link * 2, plus 1 if backward. */
-	direction = -1;
+	directionIndex = -1;
 	/** The node or switch at the end of the current link, as a vertex index of the network graph. */
-	vertex = -1;
+	nextVertex = -1;
 	/** Number of links crossed before the current one. */
-	hops = 0;
+	hopCount = 0;
 	/** Time at which the message entered the current link. */
 	enteredUs = 0;
-	fate: FlightFate = "none";
+	pendingDrop: PendingDrop = "none";
 	/** While held: the travel time left when the link clogged, or -1 if the message entered afterwards. */
 	remainingUs = -1;
 	/** Extra delay from `delay` commands, applied when a held message is released. */
-	extraUs = 0;
+	extraDelayUs = 0;
 }
 
 /** Compares by (next vertex, tie-breaker, sender, sequence, copy number); negative if `a` comes first. */
 export function compareAtSameTime(a: InFlightMessage, b: InFlightMessage): number {
-	if (a.vertex !== b.vertex) return a.vertex - b.vertex;
-	if (a.tie !== b.tie) return a.tie - b.tie;
+	if (a.nextVertex !== b.nextVertex) return a.nextVertex - b.nextVertex;
+	if (a.tieBreaker !== b.tieBreaker) return a.tieBreaker - b.tieBreaker;
 	if (a.from !== b.from) return a.from - b.from;
 	if (a.sequence !== b.sequence) return a.sequence - b.sequence;
 	return a.copy - b.copy;
 }
 
 /** Total order over in-flight messages: by arrival time, then as `compareAtSameTime`. */
-export function compareFlights(a: InFlightMessage, b: InFlightMessage): number {
+export function compareByArrival(a: InFlightMessage, b: InFlightMessage): number {
 	if (a.atUs !== b.atUs) return a.atUs < b.atUs ? -1 : 1;
 	return compareAtSameTime(a, b);
 }
 
 /** Creates a duplicate with the given copy number. */
-export function copyFlight(original: InFlightMessage, copyNumber: number): InFlightMessage {
+export function cloneMessage(original: InFlightMessage, copyNumber: number): InFlightMessage {
 	const duplicate = new InFlightMessage();
 	duplicate.from = original.from;
 	duplicate.to = original.to;
@@ -84,6 +84,6 @@ export function copyFlight(original: InFlightMessage, copyNumber: number): InFli
 	duplicate.spanSequence = original.spanSequence;
 	duplicate.body = original.body;
 	duplicate.copy = copyNumber;
-	duplicate.hops = original.hops;
+	duplicate.hopCount = original.hopCount;
 	return duplicate;
 }

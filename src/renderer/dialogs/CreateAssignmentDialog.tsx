@@ -23,7 +23,7 @@ interface CustomLesson {
 
 const parseTitle = (text: string): string | undefined => /^title:(.*)$/m.exec(text)?.[1]?.trim();
 
-export function MakeAssignment(): ReactElement {
+export function CreateAssignmentDialog(): ReactElement {
 	const app = useApp();
 	const lessons = lessonPath(useStore(app.store, (state) => state.lessons));
 	const [selectedIds, setSelectedIds] = useState<readonly string[]>([]);
@@ -113,9 +113,9 @@ export function MakeAssignment(): ReactElement {
 							</label>
 						))}
 					</fieldset>
-					{selectedIds.length > 0 && <p className="soft">{labels.open}</p>}
+					{selectedIds.length > 0 && <p className="soft">{labels.practiceOnly}</p>}
 					<button type="button" className="button" onClick={() => fileInputRef.current?.click()}>
-						<FilePlus2 aria-hidden="true" /> {labels.own}
+						<FilePlus2 aria-hidden="true" /> {labels.addCustomLesson}
 					</button>
 					<input
 						ref={fileInputRef}

@@ -6,7 +6,7 @@ import { type Heading, withMetadata } from "../../shared/drawing/svg.ts";
 import { isLogicalTimeBase } from "../../shared/drawing/timeline/timeline-scene.ts";
 import { timelineSvg } from "../../shared/drawing/timeline/timeline-svg.ts";
 import { topologySvg } from "../../shared/drawing/topology/topology-svg.ts";
-import { buildExportMetadata, type ExportScope, metadataAscii } from "../../shared/export-metadata.ts";
+import { buildExportMetadata, type ExportScope, serialiseMetadataAscii } from "../../shared/export-metadata.ts";
 import { formatTime } from "../../shared/projection/event-text.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { shownUs } from "../state/run-state.ts";
@@ -28,11 +28,11 @@ function formatClockReading(us: number): string {
 function withExportMetadata(svg: string, { plan, state: { run } }: RunController, format: string, scope: ExportScope): string {
 	const { seed, session, branch, events, virtualUs, finished } = run;
 	const facts = { format, seed, session, branch, sessionEvents: events, sessionUntilUs: virtualUs, sessionFinished: finished };
-	return withMetadata(svg, metadataAscii(buildExportMetadata(plan, facts, scope)));
+	return withMetadata(svg, serialiseMetadataAscii(buildExportMetadata(plan, facts, scope)));
 }
 
 /** Null if the topology is not mounted. */
-export function topologyPicture(run: RunController): string | null {
+export function renderTopologySvg(run: RunController): string | null {
 	const positions = positionRegistry.read(run.id);
 	const { shown, nodeRoles } = run.state;
 	if (positions === null || shown === null) return null;
@@ -50,7 +50,7 @@ export function topologyPicture(run: RunController): string | null {
 }
 
 /** Null if the timeline is not mounted or has no data yet. */
-export function timelinePicture(run: RunController): string | null {
+export function renderTimelineSvg(run: RunController): string | null {
 	const timeline = timelineRegistry.read(run.id);
 	if (timeline === null || timeline.visible === null) return null;
 	const { scale, visible } = timeline;

@@ -6,7 +6,7 @@ import { strings } from "../strings.ts";
 
 const labels = strings.library;
 
-export function EmptyTrash({ sessions, bytes }: { readonly sessions: number; readonly bytes: number }): ReactElement {
+export function EmptyTrashDialog({ sessions, bytes }: { readonly sessions: number; readonly bytes: number }): ReactElement {
 	const app = useApp();
 	const close = (): void => app.openDialog(null);
 	const emptyTrash = async (): Promise<void> => {

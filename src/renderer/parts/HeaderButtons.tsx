@@ -6,7 +6,7 @@ import { strings } from "../strings.ts";
 import { useApp } from "./context.ts";
 import { TextSizeButton } from "./TextSizeButton.tsx";
 
-export function HeadButtons({ hasHelpLabel = false }: { readonly hasHelpLabel?: boolean }): ReactElement {
+export function HeaderButtons({ hasHelpLabel = false }: { readonly hasHelpLabel?: boolean }): ReactElement {
 	const app = useApp();
 	const theme = useStore(app.store, (state) => state.theme);
 	const themeLabel = strings.app.themeButton(strings.app.theme[theme]);

@@ -6,7 +6,7 @@ import { readUs, recordAtWord } from "../../shared/event-record.ts";
 import type { ActiveIntervals } from "./active-intervals.ts";
 import type { Matcher } from "./matcher.ts";
 
-export class MatchedEvents {
+export class CheckEventFilter {
 	readonly kindIds: ReadonlySet<number>;
 	readonly intervals: ActiveIntervals;
 	readonly #matcher: Matcher;
@@ -21,15 +21,15 @@ export class MatchedEvents {
 	 * Updates the intervals and tests the event. Call for every event of `kindIds`, in log order.
 	 * @returns the event's time if it matches, otherwise -1
 	 */
-	accept(words: Int32Array, start: number): number {
+	matchTimeUs(words: Int32Array, start: number): number {
 		const kind = words[start] as number;
-		if (this.intervals.watches(kind)) this.intervals.onEvent(words, start);
+		if (this.intervals.isRelevantKind(kind)) this.intervals.onEvent(words, start);
 		if (kind !== this.#matcher.kindId || !this.#matcher.matches(words, start)) return -1;
 		const atUs = readUs(words, start + recordAtWord);
 		return this.intervals.contains(atUs) ? atUs : -1;
 	}
 
-	clone(): MatchedEvents {
-		return new MatchedEvents(this.#matcher, this.intervals.clone());
+	clone(): CheckEventFilter {
+		return new CheckEventFilter(this.#matcher, this.intervals.clone());
 	}
 }

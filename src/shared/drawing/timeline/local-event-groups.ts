@@ -1,6 +1,6 @@
 /** Groups consecutive local events whose marks would overlap. Pure. */
 
-export interface LocalRun {
+export interface LocalEventGroup {
 	/** Inclusive index range in the input. */
 	readonly from: number;
 	readonly to: number;
@@ -13,8 +13,8 @@ export interface LocalRun {
  * @param xs ascending
  * @param gapPx neighbours closer than this belong to the same group
  */
-export function collapseRuns(xs: readonly number[], gapPx: number): readonly LocalRun[] {
-	const groups: LocalRun[] = [];
+export function groupLocalEvents(xs: readonly number[], gapPx: number): readonly LocalEventGroup[] {
+	const groups: LocalEventGroup[] = [];
 	let from = 0;
 	for (let i = 1; i <= xs.length; i++) {
 		const previousX = xs[i - 1] as number;

@@ -1,21 +1,21 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { compareFlights, InFlightMessage } from "./flight.ts";
-import { InFlightHeap } from "./flight-heap.ts";
+import { InFlightHeap } from "./in-flight-heap.ts";
+import { compareByArrival, InFlightMessage } from "./in-flight-message.ts";
 
-type Key = Pick<InFlightMessage, "atUs" | "vertex" | "tie" | "from" | "sequence" | "copy">;
+type Key = Pick<InFlightMessage, "atUs" | "nextVertex" | "tieBreaker" | "from" | "sequence" | "copy">;
 
 /** Small ranges, so that every key component gets to break a tie. */
 const key = fc.record({
 	atUs: fc.constantFrom(0, 1, 2_147_483_648, 9_007_199_254_740_991),
-	vertex: fc.integer({ min: 0, max: 2 }),
-	tie: fc.constantFrom(0, 5, 4_294_967_295),
+	nextVertex: fc.integer({ min: 0, max: 2 }),
+	tieBreaker: fc.constantFrom(0, 5, 4_294_967_295),
 	from: fc.integer({ min: 0, max: 2 }),
 	sequence: fc.integer({ min: 1, max: 3 }),
 	copy: fc.integer({ min: 0, max: 1 }),
 });
 
-const keyToTuple = ({ atUs, vertex, tie, from, sequence, copy }: Key): number[] => [atUs, vertex, tie, from, sequence, copy];
+const keyToTuple = ({ atUs, nextVertex, tieBreaker, from, sequence, copy }: Key): number[] => [atUs, nextVertex, tieBreaker, from, sequence, copy];
 const distinctKeys = fc.uniqueArray(key, { selector: (messageKey) => keyToTuple(messageKey).join(), maxLength: 80 });
 
 function drain(heap: InFlightHeap): number[][] {
@@ -50,7 +50,7 @@ test("extract leaves the remaining messages in order", () => {
 			const heap = new InFlightHeap();
 			for (const messageKey of keys) heap.push(Object.assign(new InFlightMessage(), messageKey));
 			const extracted = heap.extract((message) => message.sequence === sequence);
-			expect(extracted.sort(compareFlights).map(keyToTuple)).toEqual(
+			expect(extracted.sort(compareByArrival).map(keyToTuple)).toEqual(
 				keys
 					.filter((messageKey) => messageKey.sequence === sequence)
 					.map(keyToTuple)

@@ -3,7 +3,7 @@ import type { RecordedCommand } from "../../core/kernel.ts";
 import type { Session } from "../session-store/reader.ts";
 
 /** Together with the plan and the seed, these commands reproduce the branch. */
-export function givenCommands(session: Session, branch: number): RecordedCommand[] {
+export function externalCommands(session: Session, branch: number): RecordedCommand[] {
 	const commands: RecordedCommand[] = [];
 	for (const { atUs, line, origin } of session.commands(branch)) if (origin !== "lab") commands.push({ atUs, line, origin });
 	return commands;

@@ -2,23 +2,23 @@
 
 const hintIntervalMs = 30_000;
 
-export interface HintClockDependencies {
+export interface HintTimerDependencies {
 	onHint(shownCount: number): void;
-	onCanShow(): void;
+	onSolutionAvailable(): void;
 }
 
-export class HintClock {
-	readonly #dependencies: HintClockDependencies;
+export class HintTimer {
+	readonly #dependencies: HintTimerDependencies;
 	#timer: ReturnType<typeof setTimeout> | undefined;
 
-	constructor(dependencies: HintClockDependencies) {
+	constructor(dependencies: HintTimerDependencies) {
 		this.#dependencies = dependencies;
 	}
 
 	start(hintCount: number): void {
 		this.stop();
 		const offer = (shownCount: number): void => {
-			if (shownCount > hintCount) this.#dependencies.onCanShow();
+			if (shownCount > hintCount) this.#dependencies.onSolutionAvailable();
 			else {
 				this.#dependencies.onHint(shownCount);
 				this.#timer = setTimeout(() => offer(shownCount + 1), hintIntervalMs);

@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { tinyPlan } from "../../../test/support/tiny-plan.ts";
 import type { FactEntry } from "../../shared/projection/latest-facts.ts";
-import { membershipFacts, readMembers, summaryOf } from "./membership/model.ts";
+import { membershipFacts, readMembers, summariseMembership } from "./membership/model.ts";
 import { isConflict, pairFacts, readPair } from "./pair/model.ts";
 import { quorumFacts, readQuorum } from "./quorum-store/model.ts";
 
@@ -29,7 +29,7 @@ describe("membership", () => {
 
 	test("member states are indexed by observer and subject", () => {
 		const [a, b] = readMembers(propsFor(facts));
-		expect([a?.opinions.get(1)?.state, a?.opinions.get(2)?.state, b?.opinions.get(2)?.state, b?.opinions.get(0)]).toEqual([
+		expect([a?.peerStates.get(1)?.state, a?.peerStates.get(2)?.state, b?.peerStates.get(2)?.state, b?.peerStates.get(0)]).toEqual([
 			"suspected",
 			"dead",
 			"alive",
@@ -38,8 +38,8 @@ describe("membership", () => {
 	});
 
 	test("ignores crashed observers and reports undetected crashes and false positives", () => {
-		expect(summaryOf(readMembers(propsFor(facts, 2)))).toEqual({ suspicions: 1, falselyDead: [], undetected: [{ name: "c", by: 1 }] });
-		expect(summaryOf(readMembers(propsFor(facts))).falselyDead).toEqual(["a", "c"]);
+		expect(summariseMembership(readMembers(propsFor(facts, 2)))).toEqual({ suspicions: 1, falselyDead: [], undetected: [{ name: "c", observerCount: 1 }] });
+		expect(summariseMembership(readMembers(propsFor(facts))).falselyDead).toEqual(["a", "c"]);
 	});
 });
 
@@ -63,7 +63,7 @@ describe("the pair", () => {
 			["record-10", true],
 		]);
 		expect(records[1]?.lostOrders).toEqual(["ann#7"]);
-		expect(fenced).toMatchObject({ by: "a", token: 1, newest: 2 });
+		expect(fenced).toMatchObject({ by: "a", token: 1, newestToken: 2 });
 	});
 
 	test("a crashed server has no role, regardless of its last fact", () => {
@@ -85,7 +85,7 @@ describe("the quorum store", () => {
 
 	test("compares each replica with the most common version set", () => {
 		const [cart] = readQuorum(propsFor(facts)).keys;
-		expect(cart?.copies.map(({ name, isLikeOthers, missing }) => [name, isLikeOthers, missing])).toEqual([
+		expect(cart?.replicas.map(({ name, isInSync, missingCount }) => [name, isInSync, missingCount])).toEqual([
 			["a", true, 0],
 			["b", true, 0],
 			["c", false, 1],
@@ -94,8 +94,8 @@ describe("the quorum store", () => {
 
 	test("an item is lost if it was dropped and no replica has it", () => {
 		const { losses, hints } = readQuorum(propsFor(facts));
-		expect(losses).toMatchObject([{ item: "eggs", of: "cart", winner: "bob", wasAcknowledged: true }]);
-		expect(hints).toMatchObject([{ node: "b", key: "cart", owner: "c", items: 1 }]);
+		expect(losses).toMatchObject([{ item: "eggs", key: "cart", winner: "bob", wasAcknowledged: true }]);
+		expect(hints).toMatchObject([{ node: "b", key: "cart", owner: "c", itemCount: 1 }]);
 	});
 });
 

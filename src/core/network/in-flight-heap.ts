@@ -3,7 +3,7 @@
  * comparisons touch no object. The order is total, so it does not depend on insertion order.
  */
 import { assert } from "../../shared/errors.ts";
-import { compareAtSameTime, InFlightMessage } from "./flight.ts";
+import { compareAtSameTime, InFlightMessage } from "./in-flight-message.ts";
 
 /** Fills unused slots, so that popped messages can be garbage-collected. */
 const placeholder = new InFlightMessage();
@@ -52,7 +52,7 @@ export class InFlightHeap {
 	}
 
 	/** All messages, in heap order. */
-	flights(): InFlightMessage[] {
+	toArray(): InFlightMessage[] {
 		return this.#messages.slice(0, this.#size);
 	}
 

@@ -9,7 +9,7 @@ import type { Store } from "./store.ts";
 
 const saveDelayMs = 600;
 
-export class Arrangement {
+export class LayoutController {
 	readonly #client: LabClient;
 	readonly #plan: Plan;
 	readonly #store: Store<RunState>;

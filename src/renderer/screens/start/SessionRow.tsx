@@ -44,7 +44,7 @@ function formatDate(ms: number): string {
 }
 
 /** @param isShort show only the date and how far the run got */
-export function Session({ view, isShort = false }: { readonly view: SessionView; readonly isShort?: boolean }): ReactElement {
+export function SessionRow({ view, isShort = false }: { readonly view: SessionView; readonly isShort?: boolean }): ReactElement {
 	const app = useApp();
 	const { session, content, problem } = view;
 	const mode = useStore(app.store, ({ runs }) => runs.find((run) => run.session === session && canAdvance(run))?.mode);

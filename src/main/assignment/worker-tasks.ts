@@ -13,7 +13,7 @@ const planOf = createPlanCache();
 /** Students with the same seed share its cached results. */
 const simulator = new LessonSimulator(planOf);
 
-export const work = {
+export const workerTasks = {
 	/** Returns the lesson's claims that do not hold with this seed. */
 	testSeed({ lesson, seed }: { readonly lesson: LessonText; readonly seed: number }): readonly Finding[] {
 		return walkLesson(parseWithLabs(lesson, planOf), { seed, planOf });
@@ -32,4 +32,4 @@ export const work = {
 	},
 } as const;
 
-export type Work = typeof work;
+export type WorkerTasks = typeof workerTasks;

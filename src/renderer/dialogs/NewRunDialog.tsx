@@ -22,7 +22,7 @@ const seedDigitsMax = 15;
  * The `RunOptions` props are the initial field values.
  * @param like ID of a run or user lab file whose lab to use instead of the bundled lab of that name
  */
-export function NewRun({ lab, like, ...initial }: { readonly lab: string; readonly like?: string } & Partial<RunOptions>): ReactElement {
+export function NewRunDialog({ lab, like, ...initial }: { readonly lab: string; readonly like?: string } & Partial<RunOptions>): ReactElement {
 	const app = useApp();
 	const [describeReply, setDescribeReply] = useState<CallReply<"labs.describe"> | null>(null);
 	const [variant, setVariant] = useState(initial.variant ?? "");
@@ -91,7 +91,7 @@ export function NewRun({ lab, like, ...initial }: { readonly lab: string; readon
 					<small id="variant-breaks" className="soft">
 						{failingCheck !== undefined &&
 							failingCheck !== "" &&
-							labels.breaks(description?.checks.find(({ id }) => id === failingCheck)?.shows ?? failingCheck)}
+							labels.failsCheck(description?.checks.find(({ id }) => id === failingCheck)?.shows ?? failingCheck)}
 					</small>
 				</div>
 				<div className="field">
@@ -149,7 +149,7 @@ export function NewRun({ lab, like, ...initial }: { readonly lab: string; readon
 					{warnings.length > 0 && (
 						<div className="run-remarks" role="alert">
 							<p className="label">
-								<TriangleAlert size={17} aria-hidden="true" /> {strings.parameters.remarks}
+								<TriangleAlert size={17} aria-hidden="true" /> {strings.parameters.warningsHeading}
 							</p>
 							<ul>
 								{warnings.map((warning) => (
@@ -159,7 +159,7 @@ export function NewRun({ lab, like, ...initial }: { readonly lab: string; readon
 						</div>
 					)}
 					<button type="button" className="button" disabled={description === undefined} onClick={() => void start(true)}>
-						<SlidersHorizontal size={17} aria-hidden="true" /> {labels.setUp}
+						<SlidersHorizontal size={17} aria-hidden="true" /> {labels.startPaused}
 					</button>
 					<button type="submit" className="button primary" disabled={description === undefined}>
 						<Play size={17} aria-hidden="true" /> {warnings.length > 0 ? strings.parameters.startAnyway : labels.start}

@@ -4,7 +4,7 @@ import { formatTime } from "../../../shared/projection/event-text.ts";
 import { useRun } from "../../parts/context.ts";
 import { strings } from "../../strings.ts";
 
-export interface NeighbourItem {
+export interface RelatedEvent {
 	readonly index: number;
 	readonly atUs: number;
 	readonly text: string;
@@ -12,7 +12,7 @@ export interface NeighbourItem {
 	readonly relation?: keyof typeof strings.inspect.relations;
 }
 
-export function Neighbours({ title, items }: { readonly title: string; readonly items: readonly NeighbourItem[] }): ReactElement {
+export function RelatedEvents({ title, items }: { readonly title: string; readonly items: readonly RelatedEvent[] }): ReactElement {
 	const run = useRun();
 	return (
 		<section className="block">

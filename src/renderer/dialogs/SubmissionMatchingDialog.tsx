@@ -1,6 +1,6 @@
 /** Dialog that matches submitted files to students: lists the status of each, and lets the teacher assign a file to its authors. */
 import { type ReactElement, useState } from "react";
-import { type ClassResults, type FileResult, fileStatuses, labelOf, statusCounts, studentStatuses } from "../../shared/marking/class-results.ts";
+import { type ClassResults, type FileResult, fileStatuses, formatStatusCounts, studentLabel, studentStatuses } from "../../shared/marking/class-results.ts";
 import { markingLimits, type Student } from "../../shared/marking/records.ts";
 import { useApp } from "../parts/context.ts";
 import { Dialog } from "../parts/Dialog.tsx";
@@ -13,7 +13,7 @@ const labels = strings.marking.reconciliation;
 const statusesByUrgency: readonly FileResult["status"][] = ["unmatched", "unreadable", "superseded", "marked", "skipped"];
 const rowsMax = 2_000;
 
-export function Reconciliation(): ReactElement | null {
+export function SubmissionMatchingDialog(): ReactElement | null {
 	const app = useApp();
 	const results = useStore(app.marking.store, ({ opened }) => opened?.results);
 	const [editedFile, setEditedFile] = useState<string | null>(null);
@@ -29,16 +29,16 @@ export function Reconciliation(): ReactElement | null {
 		<Dialog title={labels.title} onClose={() => app.openDialog(null)}>
 			<div className="marking-form">
 				<div role="status">
-					<p>{labels.students(statusCounts(students, studentStatuses))}</p>
-					<p>{labels.files(statusCounts(files, fileStatuses))}</p>
-					{missingStudents.length > 0 && <p className="tone-warning">{labels.absent(missingStudents.map(labelOf))}</p>}
+					<p>{labels.students(formatStatusCounts(students, studentStatuses))}</p>
+					<p>{labels.files(formatStatusCounts(files, fileStatuses))}</p>
+					{missingStudents.length > 0 && <p className="tone-warning">{labels.absent(missingStudents.map(studentLabel))}</p>}
 				</div>
 				<div className="marking-actions">
 					<PickButton
 						label={labels.openRoster}
 						accept=".csv"
 						isSingle
-						pick={(picked) => void openRoster(picked).catch((error: unknown) => app.fail(error, { isOfDialog: true }))}
+						onPick={(picked) => void openRoster(picked).catch((error: unknown) => app.fail(error, { isOfDialog: true }))}
 					/>
 					<span className="soft">{labels.rosterHint}</span>
 				</div>
@@ -62,8 +62,8 @@ export function Reconciliation(): ReactElement | null {
 							{editedFile === file && (
 								<AuthorPicker
 									results={results}
-									current={attempt.group.map(({ student }) => student.id)}
-									decide={(authors) => {
+									initialIds={attempt.group.map(({ student }) => student.id)}
+									onConfirm={(authors) => {
 										app.marking.decide({ kind: "authors", attempt: attempt.id, students: authors });
 										setEditedFile(null);
 									}}
@@ -80,12 +80,12 @@ export function Reconciliation(): ReactElement | null {
 
 interface AuthorPickerProps {
 	readonly results: ClassResults;
-	readonly current: readonly string[];
-	decide(students: readonly Student[] | null): void;
+	readonly initialIds: readonly string[];
+	onConfirm(students: readonly Student[] | null): void;
 }
 
-function AuthorPicker({ results: { students }, current, decide }: AuthorPickerProps): ReactElement {
-	const [ids, setIds] = useState(current);
+function AuthorPicker({ results: { students }, initialIds, onConfirm }: AuthorPickerProps): ReactElement {
+	const [ids, setIds] = useState(initialIds);
 	const toggle = (id: string): void => setIds(ids.includes(id) ? ids.filter((other) => other !== id) : [...ids, id].slice(0, markingLimits.groupSize));
 	return (
 		<div className="marking-form">
@@ -93,16 +93,16 @@ function AuthorPicker({ results: { students }, current, decide }: AuthorPickerPr
 				<legend>{labels.authors}</legend>
 				{students.map((result) => (
 					<label key={result.student.id}>
-						<input type="checkbox" checked={ids.includes(result.student.id)} onChange={() => toggle(result.student.id)} /> {labelOf(result)}{" "}
+						<input type="checkbox" checked={ids.includes(result.student.id)} onChange={() => toggle(result.student.id)} /> {studentLabel(result)}{" "}
 						<span className="soft">{result.status}</span>
 					</label>
 				))}
 			</fieldset>
 			<div className="marking-actions">
-				<button type="button" className="button go" onClick={() => decide(students.map(({ student }) => student).filter(({ id }) => ids.includes(id)))}>
+				<button type="button" className="button go" onClick={() => onConfirm(students.map(({ student }) => student).filter(({ id }) => ids.includes(id)))}>
 					{ids.length === 0 ? labels.exclude : labels.confirm}
 				</button>
-				<button type="button" className="button quiet" onClick={() => decide(null)}>
+				<button type="button" className="button quiet" onClick={() => onConfirm(null)}>
 					{labels.automatic}
 				</button>
 			</div>

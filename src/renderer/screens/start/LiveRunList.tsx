@@ -11,7 +11,7 @@ import { strings } from "../../strings.ts";
 const labels = strings.start;
 const pollIntervalMs = 2_000;
 
-export function Running(): ReactElement | null {
+export function LiveRunList(): ReactElement | null {
 	const app = useApp();
 	const runs = useStore(app.store, (state) => state.runs);
 	const liveRuns = runs.filter(canAdvance);
