@@ -36,7 +36,8 @@ const compiler = packaged("typescript/bin/tsc");
 
 const staticChecks = [
 	{ name: "lint", command: [packaged("@biomejs/biome/bin/biome"), "check", "--error-on-warnings", "--diagnostic-level=warn", "."] },
-	...["pure", "node", "web"].map((layer) => ({ name: `types (${layer})`, command: [compiler, "-p", `tsconfig.${layer}.json`] })),
+	// The tests occupy all cores, and parallel checkers take twice the CPU time.
+	...["pure", "node", "web"].map((layer) => ({ name: `types (${layer})`, command: [compiler, "-p", `tsconfig.${layer}.json`, "--singleThreaded"] })),
 ];
 
 /** @param {number} fromMs */
