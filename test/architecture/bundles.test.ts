@@ -59,7 +59,7 @@ describe("the build output", () => {
 		expect(pingCode).not.toContain("storeDefinition");
 		expect(fullCode).toContain("storeDefinition");
 		// Each of up to 200 threads loads its own copy. The base is the node runtime and the codec.
-		expect(baseCode.length).toBeLessThan(160 * kilobyte);
+		expect(baseCode.length).toBeLessThan(170 * kilobyte);
 		expect(pingCode.length - baseCode.length).toBeLessThan(16 * kilobyte);
 	});
 

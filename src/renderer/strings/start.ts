@@ -37,7 +37,6 @@ export const startStrings = {
 			`Quorate ${version}, engine ${engine}. MIT licence. The licences of its libraries and fonts are in THIRD-PARTY-NOTICES.txt.`,
 		aboutButton: "About Quorate",
 		home: "All labs and sessions",
-		savedHeading: "Saved",
 		advice: "What to do",
 	},
 	start: {
