@@ -6,6 +6,7 @@ import { globSync, readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
+import { BaseSequencer, type TestSpecification } from "vitest/node";
 
 const root = import.meta.dirname;
 
@@ -39,6 +40,16 @@ function project(
 	return { extends: true, test: { name, ...options, include: include.map(withSuffix), exclude: [...exclude.map(withSuffix), ...otherTier] } };
 }
 
+/** Without timings from an earlier run, Vitest starts the largest files first. These are small but long, and would run alone at the end. */
+const longFiles = /(every-lesson|all-labs|student-model|views|documented-commands|teacher|tasks)\.slow\.test/;
+
+class LongFirstSequencer extends BaseSequencer {
+	override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+		const rank = ({ moduleId }: TestSpecification): number => (longFiles.test(moduleId) ? 0 : 1);
+		return (await super.sort(files)).toSorted((a, b) => rank(a) - rank(b));
+	}
+}
+
 /** Timeouts only catch hangs, so they are long enough for an overloaded machine. */
 const timeoutMs = 300_000;
 
@@ -47,6 +58,7 @@ export default defineConfig({
 		pool: "forks",
 		// One more than the cores, because browser tests spend part of their time waiting.
 		maxWorkers: Math.min(4, availableParallelism() + 1),
+		sequence: { sequencer: LongFirstSequencer },
 		testTimeout: timeoutMs,
 		hookTimeout: timeoutMs,
 		expect: { poll: { timeout: 60_000 } },
