@@ -50,8 +50,8 @@ test("the tarball contains only runtime files", () => {
 test("installed from the tarball, the package runs, saves, verifies, exports and serves", async () => {
 	const folder = emptyFolder("from archive");
 	install(folder, archive);
-	expect(quorate(folder, "run", "front-door", "--save", "monday.quorate")).toMatch(/again +npx quorate run front-door --seed 1/);
-	expect(quorate(folder, "verify", "monday.quorate")).toMatch(/\b123,\d{3} events|same|PASS/);
+	expect(quorate(folder, "run", "ping", "--save", "monday.quorate")).toMatch(/again +npx quorate run ping --seed 1/);
+	expect(quorate(folder, "verify", "monday.quorate")).toMatch(/^PASS: \d+ events match/);
 	expect(quorate(folder, "export", "monday.quorate", "--format", "html")).toMatch(/^<!DOCTYPE html>/);
 	const server = await serveAsUser(folder, "npx", ["--no", "quorate", "serve", "--no-open", "--library", "library"]);
 	expect((await fetch(server.address, { redirect: "manual" })).status).toBeLessThan(400);
@@ -98,5 +98,5 @@ test("installed from git, the package builds to the same files as the tarball, a
 	install(folder, `git+${pathToFileURL(createRepository())}`, env);
 	const isDifferent = (path: string): boolean => !readFileSync(join(folder, "node_modules/quorate", path)).equals(readFileSync(join(rootDirectory, path)));
 	expect(paths.filter((path) => !["package.json", "README.md"].includes(path)).filter(isDifferent)).toEqual([]);
-	expect(runAsUser(folder, "npx", ["--no", "quorate", "run", "front-door"], env)).toMatch(/digest/);
+	expect(runAsUser(folder, "npx", ["--no", "quorate", "run", "ping"], env)).toMatch(/digest/);
 });

@@ -57,7 +57,7 @@ describe.runIf(isLinux)("the unpacked portable folder for Linux", () => {
 		const zip = runAsUser(rootDirectory, process.execPath, ["scripts/portable/make.ts", "linux-x64"]).trim();
 		runAsUser(folder, "unzip", ["-q", zip]);
 		installFolder = join(folder, readdirSync(folder)[0] ?? "");
-		expect(runAsUser(home, join(installFolder, "Quorate.sh"), ["run", "front-door"], env)).toMatch(/again +sh Quorate\.sh run front-door/);
+		expect(runAsUser(home, join(installFolder, "Quorate.sh"), ["run", "ping"], env)).toMatch(/again +sh Quorate\.sh run ping/);
 
 		const server = await serveAsUser(home, join(installFolder, "Quorate.sh"), [], env);
 		const browser = await openBrowser();
