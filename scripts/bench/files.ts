@@ -12,6 +12,7 @@ import { type BenchResult, printResult, rounded } from "./result.ts";
 const virtualSeconds = 2;
 /** Covers leader election and the registration of storage nodes. */
 const warmUpSeconds = 3;
+/** Storage layout: replication, or `code` for Reed-Solomon erasure coding. */
 type Layout = "3 copies" | "1 copy" | "code";
 
 function labText(layout: Layout): string {
@@ -42,9 +43,10 @@ links:
 `;
 }
 
+/** Totals after the warm-up. The file service calls a write "save" and a read "open". */
 interface Throughput {
-	readonly savedMb: number;
-	readonly openedMb: number;
+	readonly writtenMb: number;
+	readonly readMb: number;
 	readonly cpuSeconds: number;
 }
 
@@ -66,7 +68,7 @@ function measureThroughput(layout: Layout): Throughput {
 	const startCpu = process.cpuUsage();
 	kernel.advance({ untilUs: plan.untilUs });
 	const { user, system } = process.cpuUsage(startCpu);
-	return { savedMb: bytes["files-user.savedBytes"] / 1e6, openedMb: bytes["files-user.openedBytes"] / 1e6, cpuSeconds: (user + system) / 1e6 };
+	return { writtenMb: bytes["files-user.savedBytes"] / 1e6, readMb: bytes["files-user.openedBytes"] / 1e6, cpuSeconds: (user + system) / 1e6 };
 }
 
 export async function benchFiles(): Promise<BenchResult> {
@@ -74,7 +76,7 @@ export async function benchFiles(): Promise<BenchResult> {
 	const oneCopy = measureThroughput("1 copy");
 	const erasureCoded = measureThroughput("code");
 	const results = [["3 copies", threeCopies] as const, ["1 copy", oneCopy] as const, ["code", erasureCoded] as const];
-	const totalMb = ({ savedMb, openedMb }: Throughput): number => savedMb + openedMb;
+	const totalMb = ({ writtenMb, readMb }: Throughput): number => writtenMb + readMb;
 	return {
 		name: "files",
 		metrics: {
@@ -86,7 +88,7 @@ export async function benchFiles(): Promise<BenchResult> {
 		isTargetMet: totalMb(threeCopies) > 0,
 		note: results
 			.map(([layout, throughput]) => {
-				const perVirtual = `${rounded(throughput.savedMb / virtualSeconds)} MB saved and ${rounded(throughput.openedMb / virtualSeconds)} MB opened per simulated second`;
+				const perVirtual = `${rounded(throughput.writtenMb / virtualSeconds)} MB saved and ${rounded(throughput.readMb / virtualSeconds)} MB opened per simulated second`;
 				return `${layout}: ${perVirtual}, ${rounded(totalMb(throughput) / throughput.cpuSeconds)} MB per CPU second`;
 			})
 			.join("; "),

@@ -5,6 +5,7 @@ import { LabClient } from "../../src/shared/contract/client.ts";
 
 export interface WindowTask {
 	readonly port: MessagePort;
+	/** The workload to measure. */
 	readonly work:
 		| { readonly kind: "open"; readonly session: string; readonly seekCount: number }
 		| { readonly kind: "run"; readonly durationMs: number; readonly servers: number }
@@ -27,7 +28,7 @@ parent.once("message", ({ port, work }: WindowTask) => {
 	});
 });
 
-async function runWorkload(port: MessagePort, work: WindowTask["work"]): Promise<ClientMetrics> {
+async function runWorkload(port: MessagePort, workload: WindowTask["work"]): Promise<ClientMetrics> {
 	const client = new LabClient({
 		send: (frame) => port.postMessage(frame),
 		onFrame: (listener) => port.on("message", (frame: Uint8Array) => listener(frame)),
@@ -35,8 +36,8 @@ async function runWorkload(port: MessagePort, work: WindowTask["work"]): Promise
 		close: () => {},
 	});
 	await client.welcome;
-	if (work.kind === "contended") return measureContendedQueries(client, work);
-	return work.kind === "open" ? measureOpen(client, work) : measureBusyRun(client, work);
+	if (workload.kind === "contended") return measureContendedQueries(client, workload);
+	return workload.kind === "open" ? measureOpen(client, workload) : measureBusyRun(client, workload);
 }
 
 /** Times the calls with which a window opens a session, then a seek to the end, then `seekCount` scattered seeks. */
@@ -93,8 +94,8 @@ async function startBusyRun(client: LabClient, servers: number): Promise<string>
 async function measureBusyRun(client: LabClient, { durationMs, servers }: { readonly durationMs: number; readonly servers: number }): Promise<ClientMetrics> {
 	let statusPushes = 0;
 	client.on("status", () => statusPushes++);
-	const started = await startBusyRun(client, servers);
-	await client.call("runs.watch", { run: started });
+	const runId = await startBusyRun(client, servers);
+	await client.call("runs.watch", { run: runId });
 	const untilMs = performance.now() + durationMs;
 	let polls = 0;
 	while (performance.now() < untilMs) {
@@ -103,8 +104,8 @@ async function measureBusyRun(client: LabClient, { durationMs, servers }: { read
 		polls++;
 		await new Promise((resolve) => setTimeout(resolve, 250));
 	}
-	const { run: stopped } = await client.call("runs.stop", { run: started });
-	return { statusPushes, polls, events: stopped.events };
+	const { run: stoppedRun } = await client.call("runs.stop", { run: runId });
+	return { statusPushes, polls, events: stoppedRun.events };
 }
 
 async function measureContendedQueries(
@@ -126,9 +127,9 @@ async function measureContendedQueries(
 		return [latenciesMs[queryCount >> 1] as number, latenciesMs.at(-1) as number];
 	};
 	const [aloneMedianMs, aloneMaxMs] = await measureQueries();
-	const started: string[] = [];
-	for (let other = 0; other < otherRunCount; other++) started.push(await startBusyRun(client, 5));
+	const otherRunIds: string[] = [];
+	for (let other = 0; other < otherRunCount; other++) otherRunIds.push(await startBusyRun(client, 5));
 	const [contendedMedianMs, contendedMaxMs] = await measureQueries();
-	for (const runId of [watchedRunId, ...started]) await client.call("runs.stop", { run: runId });
+	for (const runId of [watchedRunId, ...otherRunIds]) await client.call("runs.stop", { run: runId });
 	return { aloneMedianMs, aloneMaxMs, contendedMedianMs, contendedMaxMs };
 }

@@ -20,17 +20,17 @@ const labs: readonly (readonly [lab: string, untilUs: number])[] = [
 	["movie-night", 30_000_000],
 ];
 
-const traced = ProgramContext.prototype.startSpan;
+const realStartSpan = ProgramContext.prototype.startSpan;
 const noSpan: Span = { sequence: 0, finish: () => undefined };
-const untraced = (): Span => noSpan;
+const noopStartSpan = (): Span => noSpan;
 
-function measureRun(plan: Plan, startSpan: typeof traced): { readonly cpuMs: number; readonly events: number } {
+function measureRun(plan: Plan, startSpan: typeof realStartSpan): { readonly cpuMs: number; readonly events: number } {
 	ProgramContext.prototype.startSpan = startSpan;
-	const started = process.cpuUsage();
+	const startCpu = process.cpuUsage();
 	const kernel = new Kernel({ plan, seed: 1, executor: new InlineExecutor(registry) });
 	kernel.advance({ untilUs: plan.untilUs });
-	const { user, system } = process.cpuUsage(started);
-	ProgramContext.prototype.startSpan = traced;
+	const { user, system } = process.cpuUsage(startCpu);
+	ProgramContext.prototype.startSpan = realStartSpan;
 	return { cpuMs: (user + system) / 1_000, events: kernel.log.eventCount };
 }
 
@@ -39,9 +39,9 @@ export function benchTracing(): Promise<BenchResult> {
 	const notes: string[] = [];
 	for (const [lab, untilUs] of labs) {
 		const { plan } = compileLab({ text: labText(lab), fileName: `${lab}.yaml`, services: registry.values(), overrides: { untilUs } });
-		measureRun(plan, traced);
-		measureRun(plan, untraced);
-		const costs = Array.from({ length: pairCount }, () => ({ on: measureRun(plan, traced), off: measureRun(plan, untraced) }));
+		measureRun(plan, realStartSpan);
+		measureRun(plan, noopStartSpan);
+		const costs = Array.from({ length: pairCount }, () => ({ on: measureRun(plan, realStartSpan), off: measureRun(plan, noopStartSpan) }));
 		const ratio = median(costs.map(({ on, off }) => on.cpuMs / off.cpuMs));
 		metrics[`${lab}: spans on over off`] = rounded(ratio);
 		const first = costs[0] as (typeof costs)[number];

@@ -25,13 +25,16 @@ export const recordLamportWord = 5;
 
 const twoTo32 = 4_294_967_296;
 
-/** Writes a signed 53-bit integer as two words. */
+/**
+ * Writes a signed 53-bit integer as two words, low half first. Used for every field of type `us`: times, but also other large values
+ * such as measurements.
+ */
 export function writeUs(words: Int32Array, offset: number, value: number): void {
 	words[offset] = value | 0;
 	words[offset + 1] = Math.floor(value / twoTo32);
 }
 
-/** Reads a signed 53-bit integer from two words. */
+/** Reads a signed 53-bit integer written by `writeUs`. */
 export function readUs(words: Int32Array, offset: number): number {
 	const high = words[offset + 1] as number;
 	const low = (words[offset] as number) >>> 0;

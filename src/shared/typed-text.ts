@@ -1,6 +1,6 @@
 /**
- * Handles the Unicode look-alikes that editors, word processors, web pages and international keyboards substitute for ASCII.
- * Unambiguous ones are normalised; for the others, error messages name the character and its replacement. Pure.
+ * Tolerant handling of text that users type or paste: normalises Unicode spaces, hyphens, line endings and unit spellings, splits
+ * text into content lines, and builds error hints for look-alike characters and misformatted numbers. Pure.
  */
 
 /** Line endings other than LF and CR LF. */

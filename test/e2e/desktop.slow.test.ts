@@ -17,20 +17,20 @@ import { WindowDriver } from "./window-driver.ts";
 
 const frameChannel = "quorate:frame";
 const pageUrl = "app://quorate/";
-/** Copied from src/main/window/quit-handlers.ts, which only Electron can load. */
-const endSwitch = "--end-quorate";
-const hello = writeFrame({ kind: "hello", contractVersion });
+/** Makes a second instance quit the first. Copied from src/main/window/quit-handlers.ts, which only Electron can load. */
+const quitFlag = "--end-quorate";
+const helloFrame = writeFrame({ kind: "hello", contractVersion });
 
 let browser: Browser;
 let folder: string;
-let homework: string;
+let homeworkPath: string;
 let desktop: DesktopStandIn;
 
 beforeAll(async () => {
 	browser = await openBrowser();
 	folder = mkdtempSync(join(tmpdir(), "quorate-desktop-"));
-	homework = join(folder, "homework.quorate");
-	await quorate(["run", "ping", "--save", homework, "--speed", "max"]);
+	homeworkPath = join(folder, "homework.quorate");
+	await quorate(["run", "ping", "--save", homeworkPath, "--speed", "max"]);
 });
 afterAll(async () => {
 	await browser.close();
@@ -76,7 +76,7 @@ describe("the renderer", () => {
 	});
 
 	test("can send only byte frames within the size limit", async () => {
-		const before = await desktop.sentSoFar();
+		const messagesToPageBefore = await desktop.sentSoFar();
 		await page.evaluate((bytes) => {
 			interface BridgeGlobals {
 				readonly quorate: { send(frame: unknown): void };
@@ -84,7 +84,7 @@ describe("the renderer", () => {
 			const { quorate: bridge } = globalThis as unknown as BridgeGlobals;
 			for (const frame of ["hello", 5, null, {}, [1, 2, 3], new Uint8Array(bytes)]) bridge.send(frame);
 		}, windowFrameBytesMax + 1);
-		expect(await desktop.sentSoFar()).toBe(before);
+		expect(await desktop.sentSoFar()).toBe(messagesToPageBefore);
 	});
 
 	test("is served by a custom scheme that exposes only the page's files", async () => {
@@ -172,12 +172,12 @@ describe("the renderer", () => {
 	});
 
 	test("can reload itself, as it must after losing the connection", async () => {
-		const isLoaded = page.waitForEvent("load");
+		const pageLoad = page.waitForEvent("load");
 		await page.evaluate(() => {
 			const { location } = globalThis as unknown as { readonly location: { reload(): void } };
 			location.reload();
 		});
-		await isLoaded;
+		await pageLoad;
 		await page.locator(".card").first().waitFor();
 		expect(await desktop.isPrevented("will-navigate", `${pageUrl}assets/`)).toBe(true);
 	});
@@ -207,17 +207,17 @@ describe("the renderer", () => {
 		["a page of another origin", { url: "https://evil.example/app://quorate/", isMain: true }],
 		["a page of another host of the scheme", { url: "app://quorate.evil/", isMain: true }],
 	])("cannot be impersonated by %s", async (_, frame) => {
-		const before = await desktop.sentSoFar();
-		desktop.forge(frameChannel, [hello], frame);
-		expect(await desktop.sentSoFar()).toBe(before);
+		const messagesToPageBefore = await desktop.sentSoFar();
+		desktop.forge(frameChannel, [helloFrame], frame);
+		expect(await desktop.sentSoFar()).toBe(messagesToPageBefore);
 	});
 
 	test("gets a reply to a valid frame, and none to other messages", async () => {
-		const before = await desktop.sentSoFar();
-		for (const content of ["hello", 5, null, { kind: "hello" }, [hello]]) desktop.forge(frameChannel, [content], { url: pageUrl, isMain: true });
-		expect(await desktop.sentSoFar()).toBe(before);
-		desktop.forge(frameChannel, [hello], { url: pageUrl, isMain: true });
-		expect(await desktop.sentSoFar()).toBe(before + 1);
+		const messagesToPageBefore = await desktop.sentSoFar();
+		for (const content of ["hello", 5, null, { kind: "hello" }, [helloFrame]]) desktop.forge(frameChannel, [content], { url: pageUrl, isMain: true });
+		expect(await desktop.sentSoFar()).toBe(messagesToPageBefore);
+		desktop.forge(frameChannel, [helloFrame], { url: pageUrl, isMain: true });
+		expect(await desktop.sentSoFar()).toBe(messagesToPageBefore + 1);
 	});
 });
 
@@ -225,9 +225,9 @@ describe("opening files", () => {
 	afterEach(() => desktop.close());
 
 	test("opens a file given on the command line", async () => {
-		const page = await start(["--some-switch", homework]);
+		const page = await start(["--some-switch", homeworkPath]);
 		await waitForSession(page);
-		expect((await desktop.state()).recent).toEqual([homework]);
+		expect((await desktop.state()).recent).toEqual([homeworkPath]);
 	});
 
 	test("opens a file passed to a second instance, relative to its working directory", async () => {
@@ -240,13 +240,13 @@ describe("opening files", () => {
 
 	test("opens a file URL, as Linux desktops pass it", async () => {
 		const oddPath = join(folder, "Ada's 1st run.quorate");
-		cpSync(homework, oddPath);
+		cpSync(homeworkPath, oddPath);
 		await waitForSession(await start([pathToFileURL(oddPath).href]));
 		expect((await desktop.state()).recent).toEqual([oddPath]);
 	});
 
 	test("opens a file that the OS sends before the app is ready", async () => {
-		await waitForSession(await start([], { launchFile: homework }));
+		await waitForSession(await start([], { launchFile: homeworkPath }));
 		expect(desktop.pages).toHaveLength(1);
 	});
 
@@ -264,13 +264,13 @@ describe("opening files", () => {
 		await desktop.clickMenu("File", "New Window");
 		const pages = [await desktop.page(0), await desktop.focusedPage(1)] as const;
 		for (const page of pages) await page.locator(".card").first().waitFor();
-		desktop.openFile(homework);
+		desktop.openFile(homeworkPath);
 		await waitForSession(pages[1]);
 		expect(await pages[0].locator(".lab").count()).toBe(0);
 	});
 
 	test("Open Recent reopens a file until the list is cleared", async () => {
-		const page = await start([homework]);
+		const page = await start([homeworkPath]);
 		await waitForSession(page);
 		await page.getByRole("button", { name: "All labs and sessions" }).click();
 		await page.locator(".card").first().waitFor();
@@ -291,7 +291,7 @@ describe("opening files", () => {
 	});
 
 	test("menu items act on the front window", async () => {
-		const page = await start([homework]);
+		const page = await start([homeworkPath]);
 		await waitForSession(page);
 		await desktop.clickMenu("File", "Export…");
 		await page.getByRole("dialog", { name: "Export" }).waitFor();
@@ -305,7 +305,7 @@ test("the packaged files suffice to open a session and run a lab", async () => {
 	const root = join(folder, "packed");
 	const files = packagedFiles(readBuilderConfig(), process.platform === "darwin" ? "mac" : process.platform === "win32" ? "win" : "linux", process.arch);
 	for (const path of files) cpSync(join(rootDirectory, path), join(root, path));
-	const page = await start([homework], { root });
+	const page = await start([homeworkPath], { root });
 	await waitForSession(page);
 	await page.getByRole("button", { name: "All labs and sessions" }).click();
 	const driver = new WindowDriver(page);
@@ -356,7 +356,7 @@ describe("shutdown", () => {
 	});
 
 	test("a quit request from a second instance, as sent by the Windows launcher, closes recordings and exits", async () => {
-		expect(await desktop.startSecondInstance([endSwitch], folder)).toBe(0);
+		expect(await desktop.startSecondInstance([quitFlag], folder)).toBe(0);
 		expect(await desktop.ended).toBe(0);
 		await expectClosed();
 	});
@@ -376,9 +376,9 @@ describe("shutdown", () => {
 	});
 
 	test("a crashed renderer reloads and shows the live run, up to a retry limit", async () => {
-		const isLoaded = page.waitForEvent("load");
+		const pageLoad = page.waitForEvent("load");
 		desktop.crash();
-		await isLoaded;
+		await pageLoad;
 		await page.getByRole("button", { name: "Pause", exact: true }).waitFor();
 		await driver.waitForRowRate("web-1", /^[1-9]/);
 		for (let i = 0; i < 10; i++) desktop.crash();

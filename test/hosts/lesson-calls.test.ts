@@ -1,4 +1,4 @@
-/** Lab service calls that lessons use: values and charts of a run. */
+/** The lab service's `log.chart` call, which supplies the data for lesson charts. */
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import type { LabClient } from "../../src/shared/contract/client.ts";
 import { type TestLab, testLab } from "../support/lab-window.ts";
@@ -23,9 +23,9 @@ describe("log.chart", () => {
 		const { series, stepUs } = await client.call("log.chart", { run, fromUs: 0, toUs: 5_000_000, points: 5, expressions });
 		expect(stepUs).toBe(1_000_000);
 		expect(series[0]).toEqual({ unit: "count", numbers: [0, 1, 0, 1, null], problem: "" });
-		const point = { setup: { lab: "front-door", variant: null, parameters: {}, commands: story }, seed, commands: [], atUs: 4_000_000 };
+		const runPoint = { setup: { lab: "front-door", variant: null, parameters: {}, commands: story }, seed, commands: [], atUs: 4_000_000 };
 		const { values } = await client.call("lessons.simulate", {
-			query: { kind: "values", point, expressions: ["throughput of visit between 1s and 1999999us"] },
+			query: { kind: "values", point: runPoint, expressions: ["throughput of visit between 1s and 1999999us"] },
 			watch: [],
 		});
 		expect(series[1]?.numbers[1]).toBeCloseTo(values[0]?.number ?? Number.NaN);

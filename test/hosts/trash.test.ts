@@ -28,6 +28,7 @@ afterEach(async () => {
 
 const moveToSystemTrash = async (path: string): Promise<void> => renameSync(path, join(systemTrash, basename(path)));
 
+/** @param kind `own` uses the library's trash folder, `outside` the system's trash */
 async function connect(kind: "own" | "outside"): Promise<LabClient> {
 	lab = testLab(library, kind === "own" ? {} : { trashFile: moveToSystemTrash });
 	const client = lab.connectClient();

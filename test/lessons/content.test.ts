@@ -9,7 +9,8 @@ import { defaultLessonSeed } from "../../src/shared/lesson/simulation.ts";
 
 /**
  * Saved work refers to step indices, question ids and option indices, so lessons may only grow at the end.
- * Steps are separated by `|`, `=` gives the index of the right option, and `#` starts the optional part.
+ * Legend: `|` separates steps; `id=N` is a multiple-choice question whose right option has index N; `wait` is a wait block; any
+ * other word is a block id; `-` is a step with none of these; `#` marks the first optional step.
  */
 const releasedOutlines: { readonly [lesson: string]: string } = {
 	"who-has-my-file": "- | crash=1 | wait | wait | name | # - | repair",

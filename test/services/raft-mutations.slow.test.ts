@@ -1,7 +1,7 @@
 /**
- * Mutation tests: removes Raft's rules one by one and shows that the property behind each then fails, on random walks of the pure
- * core (checked against the servers' logs) and in store runs under faults (checked by the lab invariants). Covers the rules of
- * src/os/raft/safety.ts, of the disk and of reads.
+ * Mutation tests: breaks one Raft rule at a time and shows that the property that depends on it then fails, on random walks of the
+ * pure core (checked against the servers' logs), in store runs under faults (checked by the lab invariants) or in a scripted
+ * scenario. The mutations replace rules of src/os/raft/safety.ts, shrink the quorum, overwrite log entries or lose persisted state.
  */
 import { afterEach, expect, test, vi } from "vitest";
 import { entriesAppended, type Link } from "../../src/os/raft/fact-names.ts";
@@ -34,8 +34,13 @@ afterEach(() => {
 });
 
 /** Whether a property is the first to fail on one of the random walks. */
-function failsOnWalks(property: string, walks: number, options: Partial<RaftOptions> = {}, walkOptions: Mutations & { readonly steps?: number } = {}): boolean {
-	for (let seed = 1; seed <= walks; seed++) if (walk(seed, { ...options, unsafe: true }, walkOptions)?.startsWith(`${property}:`)) return true;
+function failsOnWalks(
+	property: string,
+	walkCount: number,
+	options: Partial<RaftOptions> = {},
+	walkOptions: Mutations & { readonly steps?: number } = {},
+): boolean {
+	for (let seed = 1; seed <= walkCount; seed++) if (walk(seed, { ...options, unsafe: true }, walkOptions)?.startsWith(`${property}:`)) return true;
 	return false;
 }
 
@@ -52,8 +57,8 @@ function violatedInvariants(seed: number, lab: StoreLab, kinds: readonly FaultKi
 }
 
 /** Whether one of the runs violates the invariant. */
-function failsInRuns(invariant: string, runs: number, store: NonNullable<StoreLab["store"]>, kinds: readonly FaultKind[]): boolean {
-	for (let seed = 1; seed <= runs; seed++) if (violatedInvariants(seed, { store }, kinds).includes(invariant)) return true;
+function failsInRuns(invariant: string, runCount: number, store: NonNullable<StoreLab["store"]>, kinds: readonly FaultKind[]): boolean {
+	for (let seed = 1; seed <= runCount; seed++) if (violatedInvariants(seed, { store }, kinds).includes(invariant)) return true;
 	return false;
 }
 
@@ -73,7 +78,7 @@ test("election safety fails, and is detected, when half of the votes are enough 
 	expect(failsInRuns("raft.electionSafety", 60, { ...timing, quorum: 1, preVote: "off" }, networkFaults)).toBe(true);
 });
 
-test.each([false, true])("election safety fails, and is detected, when a vote is lost in a crash (thesis 3.8): %s", (losesVote) => {
+test.each([false, true])("election safety fails only if a crash loses a vote (thesis 3.8); vote lost: %s", (losesVote) => {
 	const cluster = new RaftCluster(["a", "b", "c"], { preVote: false, unsafe: true });
 	cluster.nowUs = 100;
 	cluster.timeOut("a");
@@ -204,7 +209,7 @@ test("an acknowledged write is lost, and this is detected, when servers vote for
 	expect(failsInRuns("store.linearizable", 100, withoutAssertions, allFaults)).toBe(true);
 });
 
-test("with all rules the same walks and runs violate no invariant", () => {
+test("control: with no rule broken, random walks and store runs violate no invariant", () => {
 	for (let seed = 1; seed <= 200; seed++) expect(walk(seed, { unsafe: true }), `walk ${seed}`).toBeNull();
 	for (let seed = 1; seed <= 20; seed++) expect(violatedInvariants(seed, { store: withoutAssertions }, allFaults), `run ${seed}`).toEqual([]);
 });

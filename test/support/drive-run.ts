@@ -1,4 +1,7 @@
-/** Runs drive nodes and their coordinator on the real kernel, and reads the actual contents of the drives. */
+/**
+ * Runs drive nodes and their coordinator on the real kernel, and reads the actual contents of the drives. Data is stored in stripes,
+ * each made of several units (replicas or erasure-coded fragments).
+ */
 import type { InvariantMonitor } from "../../src/core/invariants.ts";
 import type { Kernel } from "../../src/core/kernel.ts";
 import type { PlainValue } from "../../src/core/node-api.ts";
@@ -13,22 +16,31 @@ export const dayUs = 86_400_000_000;
 const registry = registryOf(coordinatorDefinition, driveNodeDefinition);
 
 export interface DriveRunOptions {
+	/** Number of drive nodes, named m1, m2 and so on. */
 	readonly machines?: number;
+	/** Drives per node. */
 	readonly drives?: number;
+	/** Redundancy scheme: a replica count such as "3", or an erasure code such as "6+3". */
 	readonly copies?: CodeName;
+	/** Expected failures per drive-year. */
 	readonly annualFailures?: number;
+	/** Fraction of drives that fail to start after their node was down. */
 	readonly startFailureRatio?: number;
 	readonly untilUs?: number;
 	readonly seed?: number;
+	/** Config overrides for the coordinator. */
 	readonly coordinator?: { readonly [key: string]: PlainValue };
+	/** Config overrides for each drive node. */
 	readonly node?: { readonly [key: string]: PlainValue };
+	/** Fault schedule: timed simulator commands. */
 	readonly story?: readonly (readonly [atUs: number, line: string])[];
+	/** Link model overrides. */
 	readonly physics?: { readonly lossRatio?: number; readonly bitsPerSecond?: number; readonly queueBytes?: number };
 	/** Collects all events in `list`. */
 	readonly collectEvents?: boolean;
 }
 
-/** One node per region, all linked to the coordinator and to each other. */
+/** A completed run. Node 0, `boss`, is the coordinator. */
 export class DriveRun {
 	readonly kernel: Kernel;
 	readonly list: EventList;
@@ -75,7 +87,7 @@ export class DriveRun {
 		return this.#invariants.verdicts().every(({ violation }) => violation === null);
 	}
 
-	/** Units by node and drive, according to the synced catalogues only. */
+	/** The units stored on each drive, according to its synced catalogue file. */
 	catalogues(): { readonly machine: string; readonly drive: number; readonly units: ReadonlySet<number> }[] {
 		return this.kernel.plan.nodes.flatMap(({ name }, node) => {
 			if (node === 0) return [];
@@ -98,7 +110,10 @@ export class DriveRun {
 		});
 	}
 
-	/** Counts from the actual drive contents: lost stripes, stripes with missing units, and duplicated units. */
+	/**
+	 * Counts from the actual drive contents. `lost`: stripes with too few units to be read; `missing`: stripes that lack any unit;
+	 * `duplicated`: surplus copies of units.
+	 */
 	actualCounts(): { readonly lost: number; readonly missing: number; readonly duplicated: number } {
 		const { units, needed } = codes[this.#copies];
 		const storedUnits = this.catalogues().flatMap((drive) => [...drive.units]);

@@ -40,7 +40,7 @@ export function referenceDigest(commands: readonly RecordedCommand[] = [], until
 	return kernel.log.digest();
 }
 
-/** In-memory recorder. Fails with "disk-full" from block `failsAt` on. */
+/** In-memory recorder. Fails with "disk-full" from block number `failsAtBlock` on. */
 class MemoryRecorder implements SessionRecorder {
 	path = "memory";
 	readonly branch = 0;
@@ -54,11 +54,11 @@ class MemoryRecorder implements SessionRecorder {
 	/** While set, `committedEvents` does not advance, as with a stalled disk. */
 	isStuck = false;
 	#committed = 0;
-	readonly #failsAt: number;
+	readonly #failsAtBlock: number;
 
-	constructor(target: RecordingTarget, failsAt: number) {
+	constructor(target: RecordingTarget, failsAtBlock: number) {
 		this.target = target;
-		this.#failsAt = failsAt;
+		this.#failsAtBlock = failsAtBlock;
 	}
 
 	get committedEvents(): number {
@@ -67,7 +67,7 @@ class MemoryRecorder implements SessionRecorder {
 	}
 
 	onBlock({ block, eventCount, complete }: LogBlock): void {
-		if (block >= this.#failsAt) this.failure = new QuorateError("disk-full", "no room");
+		if (block >= this.#failsAtBlock) this.failure = new QuorateError("disk-full", "no room");
 		else this.blocks.set(block, { eventCount, complete });
 	}
 
@@ -131,6 +131,7 @@ export class DriverHarness {
 		});
 	}
 
+	/** The messages of this kind that the driver has posted. */
 	of<K extends FromCluster["kind"]>(kind: K): Extract<FromCluster, { readonly kind: K }>[] {
 		return this.posted.filter((message): message is Extract<FromCluster, { readonly kind: K }> => message.kind === kind);
 	}

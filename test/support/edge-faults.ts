@@ -24,12 +24,14 @@ export const regions: { readonly [name in "chicago" | "ohio"]: FaultTargets } = 
 
 interface TimedCommand {
 	readonly atUs: number;
+	/** A simulator command, such as `crash ohio-door`. */
 	readonly line: string;
 }
 
 export interface FaultOptions {
 	readonly fromUs: number;
 	readonly untilUs: number;
+	/** Number of faults. */
 	readonly faults: number;
 	readonly durationUsMax: number;
 	readonly isPartialPartition?: boolean;
@@ -47,6 +49,7 @@ export class EdgeFaults {
 		this.#philox = new Philox(seed);
 	}
 
+	/** Draws a random integer in [0, count). */
 	below(count: number): number {
 		this.#philox.draw(scenarioPurpose, ++this.#draws, 0, 0);
 		return wordToIntBelow(this.#philox.w0, count);
@@ -83,6 +86,7 @@ export class EdgeFaults {
 		return this;
 	}
 
+	/** The fault schedule as scenario lines, in time order. */
 	get story(): readonly string[] {
 		return [...this.#commands].sort((a, b) => a.atUs - b.atUs).map(({ atUs, line }) => `${atUs}us ${line}`);
 	}

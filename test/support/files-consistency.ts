@@ -1,4 +1,4 @@
-/** Consistency check of the file system's metadata (names, blocks and space usage) in the database once the cluster is idle. */
+/** Consistency check of the file system's metadata (file records, blocks and space usage) in the database once the cluster is idle. */
 import { folderOf } from "../../src/os/files/names.ts";
 import { type BlockRecord, type FileRecord, keys, type UsageRecord } from "../../src/os/files/records.ts";
 import { entriesWithPrefix, type ProbeEntries } from "./probe.ts";

@@ -19,20 +19,26 @@ import { probeDefinition } from "./probe.ts";
 import { registryOf, type TinyNode, tinyPlan } from "./tiny-plan.ts";
 
 type Config = { readonly [key: string]: PlainValue };
+/** Timed simulator commands, such as `crash m1`. */
 export type Scenario = readonly (readonly [atUs: number, line: string])[];
 
 export interface FilesLab {
 	/** Number of block servers, distributed over three regions. */
 	readonly machines?: number;
+	/** Drives per block server. */
 	readonly drives?: number;
 	readonly capacityBytes?: number;
+	/** Config overrides for the block servers. */
 	readonly blocks?: Config;
+	/** Config overrides for the stewards. */
 	readonly steward?: Config;
 	/** Config of the simulated users. If omitted, there are none. */
 	readonly user?: Config;
+	/** Fault schedule and other timed commands. */
 	readonly story?: Scenario;
 	readonly untilUs?: number;
 	readonly lossRatio?: number;
+	/** Probability that a crash leaves an unsynced write half written. */
 	readonly tornRatio?: number;
 	readonly readErrorRatio?: number;
 	/** A test service to run on the node `user` instead of the shell and the simulated users. */
@@ -43,7 +49,10 @@ export interface FilesLab {
 
 const regions = ["texas", "ireland", "tokyo"] as const;
 
-/** Service configs with short timeouts for fast tests. `FilesLab` can override those of blocks and steward. */
+/**
+ * Service configs with short timeouts for fast tests; src/os/files/config.ts explains the keys. `FilesLab` can override `blocks` and
+ * `steward`.
+ */
 export const fastFilesConfig = {
 	blocks: { beat: "150ms", report: "600ms", scrub: "150ms", idle: "1s" },
 	steward: {
@@ -106,6 +115,7 @@ function userServices({ user }: FilesLab): TinyNode["services"] {
 export interface FilesRun {
 	readonly kernel: Kernel;
 	readonly plan: Plan;
+	/** Results of the invariants. */
 	readonly verdicts: readonly InvariantResult[];
 	/** A service's inspector state. */
 	inspect(node: string, service: string): { readonly [field: string]: PlainValue };

@@ -1,6 +1,6 @@
 /**
- * Runs jobs under faults: three database nodes, three workers that store checkpoints on two drives each, and a user at a shell.
- * Without the file system (`hasFiles` false), checkpoints go to the database. The database contents are checked at the end.
+ * Runs jobs under faults on three database nodes (k1 to k3), three worker nodes (m1 to m3) and a user's shell. At the end, a probe
+ * node dumps the database so that its contents can be checked.
  */
 import type { EventObserver } from "../../src/core/log-sink.ts";
 import { effectKey, type JobRecord } from "../../src/os/jobs/records.ts";
@@ -15,43 +15,49 @@ import { entriesWithPrefix, parseProbeAnswer, probeDefinition } from "./probe.ts
 import { type TinyNode, tinyPlan } from "./tiny-plan.ts";
 
 export interface JobsFaultLab {
+	/** Shell commands that the user types, with their times. */
 	readonly lines: Scenario;
+	/** Fault schedule: timed simulator commands such as `crash m1`. */
 	readonly story: Scenario;
+	/** Config overrides for the `jobs` service. */
 	readonly jobs?: { readonly [option: string]: PlainValue };
+	/** Whether checkpoints go to the distributed file system, on the workers' drives. Otherwise they go to the database. */
 	readonly hasFiles: boolean;
 	readonly untilUs: number;
 	readonly lossRatio?: number;
+	/** Probability that a crash leaves an unsynced write half written. */
 	readonly tornRatio?: number;
 	readonly readErrorRatio?: number;
+	/** Capacity of each worker drive. */
 	readonly capacityBytes?: number;
 }
 
 export interface JobsFaultRun {
 	/** Descriptions of everything that went wrong. */
 	readonly problems: readonly string[];
-	/** The user's commands with their answers. */
+	/** The user's shell commands (`line`) and their answers; null if unanswered. */
 	readonly exchanges: readonly { readonly line: string; readonly answer: string | null }[];
-	/** How often a job continued without its checkpoint. */
+	/** Number of times that a job recomputed steps because its checkpoint was unavailable. */
 	readonly lostCheckpoints: number;
 }
 
 export const jobsRegistry = new Map([...builtInServices, ["probe", probeDefinition]]);
 
 export const machines = ["m1", "m2", "m3"] as const;
-const storeNodes = ["k1", "k2", "k3"] as const;
+const databaseNodes = ["k1", "k2", "k3"] as const;
 
 export function jobsPlan(lab: JobsFaultLab): Plan {
 	const { hasFiles, lossRatio = 0, tornRatio = 0, readErrorRatio = 0, capacityBytes = 1_000_000 } = lab;
 	const disk = { drives: 2, capacityBytes, writeUs: 20, readUs: 50, syncUs: 1_000, bytesPerSecond: 0, readErrorRatio, tornRatio };
-	const store = { service: "store", config: fastFilesConfig.store };
-	const metadataNode: TinyNode = {
-		services: hasFiles ? [{ service: "files-steward", config: { ...fastFilesConfig.steward, copies: 2 } }, store] : [store],
+	const storeService = { service: "store", config: fastFilesConfig.store };
+	const databaseNode: TinyNode = {
+		services: hasFiles ? [{ service: "files-steward", config: { ...fastFilesConfig.steward, copies: 2 } }, storeService] : [storeService],
 		disk: { ...disk, drives: 1, capacityBytes: 64_000_000, readErrorRatio: 0 },
 		bootDelayUs: 20_000,
 	};
-	const jobs = { service: "jobs", config: { beat: "100ms", silence: "400ms", sweep: "500ms", ...lab.jobs } };
-	const machine: TinyNode = {
-		services: hasFiles ? [{ service: "files-blocks", config: fastFilesConfig.blocks }, jobs] : [jobs],
+	const jobsService = { service: "jobs", config: { beat: "100ms", silence: "400ms", sweep: "500ms", ...lab.jobs } };
+	const workerNode: TinyNode = {
+		services: hasFiles ? [{ service: "files-blocks", config: fastFilesConfig.blocks }, jobsService] : [jobsService],
 		disk,
 		bootDelayUs: 20_000,
 	};
@@ -64,8 +70,8 @@ export function jobsPlan(lab: JobsFaultLab): Plan {
 	return tinyPlan(
 		{
 			nodes: {
-				...Object.fromEntries(storeNodes.map((name) => [name, metadataNode])),
-				...Object.fromEntries(machines.map((name) => [name, machine])),
+				...Object.fromEntries(databaseNodes.map((name) => [name, databaseNode])),
+				...Object.fromEntries(machines.map((name) => [name, workerNode])),
 				user: { services: [{ service: "shell", config: {} }] },
 				probe: { services: ["probe"] },
 			},
@@ -83,11 +89,11 @@ const answeredId = kindId("answered");
 const answerSequenceOffset = offsetOf("answered", "askSequence");
 const crashedId = kindId("nodeCrashed");
 const crashReasonOffset = offsetOf("nodeCrashed", "reason");
-const lineId = kindId("logLine");
+const logLineId = kindId("logLine");
 
 class JobsObserver implements EventObserver {
-	readonly kindIds = new Set([askedId, answeredId, crashedId, lineId]);
-	/** By request sequence number. */
+	readonly kindIds = new Set([askedId, answeredId, crashedId, logLineId]);
+	/** The user's commands and answers, by request sequence number. */
 	readonly exchanges = new Map<number, { readonly line: string; readonly answer: string | null }>();
 	readonly problems: string[] = [];
 	databaseDump = "";
@@ -105,7 +111,7 @@ class JobsObserver implements EventObserver {
 		if (words[start] === askedId && node === "user") this.exchanges.set(words[start + askSequenceOffset] as number, { line: body(), answer: null });
 		if (words[start] === answeredId && node === "user") this.#recordAnswer(words[start + answerSequenceOffset] as number, body());
 		if (words[start] === answeredId && node === "probe") this.databaseDump = body();
-		if (words[start] === lineId && body().includes("is not available")) this.lostCheckpoints++;
+		if (words[start] === logLineId && body().includes("is not available")) this.lostCheckpoints++;
 	}
 
 	#recordAnswer(sequence: number, answer: string): void {
@@ -113,10 +119,13 @@ class JobsObserver implements EventObserver {
 	}
 }
 
-/** Checks the probe's dump of the database for differences from a fault-free run. */
-export function checkFinalState(answer: string): readonly string[] {
-	const entries = parseProbeAnswer(answer);
-	if (entries === null) return [`no database dump at the end: ${answer || "the probe did not answer"}`];
+/**
+ * Checks the probe's database dump: no checkpoint is left, every job is done or killed, each completed step took effect exactly
+ * once, and a job that is done completed all its steps.
+ */
+export function checkFinalState(databaseDump: string): readonly string[] {
+	const entries = parseProbeAnswer(databaseDump);
+	if (entries === null) return [`no database dump at the end: ${databaseDump || "the probe did not answer"}`];
 	const leftovers = entriesWithPrefix(entries, "jobs/").filter(([rest]) => rest !== "last");
 	return [
 		...leftovers.map(([rest]) => `checkpoint ${rest} was left behind`),
@@ -140,7 +149,10 @@ export function runJobsFaults(lab: JobsFaultLab, seed: number): JobsFaultRun {
 	return { problems: [...observer.problems, ...violations, ...checkFinalState(databaseDump)], exchanges: [...exchanges.values()], lostCheckpoints };
 }
 
-/** Time to detect a crash, for the reservation of a writer and the lease of a steward to expire, and to finish the work. */
+/**
+ * Time allowed for recovery after the last fault is healed. Covers detecting a crash, the expiry of a file's write lease and of the
+ * active metadata server's lease, and the remaining work.
+ */
 export const jobsBoundUs = 4_000_000;
 
 /** Valid answers by command prefix. Faults must not be visible to the user. */
@@ -153,13 +165,13 @@ const validAnswers: { readonly [line: string]: RegExp } = {
 	ls: /^no files$/,
 };
 
-/** Wrong and missing answers. */
+/** Describes each wrong or missing answer. */
 export function wrongAnswers(exchanges: readonly { readonly line: string; readonly answer: string | null }[]): readonly string[] {
-	const isKilling = exchanges.some(({ line }) => line === "kill 2");
+	const hasKillCommand = exchanges.some(({ line }) => line === "kill 2");
 	return exchanges.flatMap(({ line, answer }) => {
 		if (answer === null) return [`${line} was not answered within ${jobsBoundUs / 1_000_000} s of the healing`];
 		const pattern = Object.entries(validAnswers).find(([prefix]) => line.startsWith(prefix))?.[1];
-		if (isKilling && line.startsWith("run") && answer === "job 2: stopped by its user") return [];
+		if (hasKillCommand && line.startsWith("run") && answer === "job 2: stopped by its user") return [];
 		return pattern?.test(answer) ? [] : [`${line} was answered ${answer}`];
 	});
 }

@@ -1,4 +1,4 @@
-/** A database, workers and a laptop on the real kernel, for tests of jobs. */
+/** Runs jobs on the real kernel: three database nodes, worker nodes, and a laptop with a shell. */
 import type { PlainValue } from "../../src/core/node-api.ts";
 import { registry } from "../../src/os/registry.ts";
 import { runWithInvariants } from "./checked-run.ts";
@@ -6,18 +6,23 @@ import { EventList } from "./event-list.ts";
 import { tinyPlan } from "./tiny-plan.ts";
 
 export interface JobsLab {
-	/** Commands typed at the laptop's shell. */
+	/** Shell commands typed at the laptop, with their times. */
 	readonly lines: readonly (readonly [atUs: number, line: string])[];
+	/** Fault schedule: timed simulator commands such as `crash w1`. */
 	readonly story?: readonly (readonly [atUs: number, line: string])[];
 	readonly workers?: number;
+	/** CPU cores per worker. */
 	readonly cores?: number;
+	/** Config of the `jobs` service. */
 	readonly jobs?: { readonly [option: string]: PlainValue };
 	readonly untilUs?: number;
 	readonly seed?: number;
 }
 
 export interface JobsRun {
+	/** All events of the run. */
 	readonly list: EventList;
+	/** The shell's answers to the commands. */
 	readonly answers: readonly unknown[];
 	/** Decoded facts with the given name. */
 	facts(name: string): readonly { readonly node: string; readonly atUs: number; readonly value: { readonly [field: string]: PlainValue } }[];

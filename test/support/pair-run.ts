@@ -20,6 +20,7 @@ export const pairRegistry = registryOf(
 	customerDefinition,
 );
 
+/** `pair`, `database`, `witness`, `power` (the power switch) and `customer` are config overrides for those services. */
 export interface PairLab {
 	readonly seed?: number;
 	readonly pair?: Config;
@@ -27,8 +28,10 @@ export interface PairLab {
 	readonly witness?: Config;
 	readonly power?: Config;
 	readonly customer?: Config;
+	/** Fault schedule: timed simulator commands. */
 	readonly story?: Scenario;
 	readonly untilUs?: number;
+	/** Link model overrides. */
 	readonly physics?: TinyPlan["physics"];
 	readonly disk?: Partial<DiskPlan>;
 	readonly observers?: readonly EventObserver[];
@@ -41,10 +44,13 @@ export interface PairRun extends ClusterRun {
 	acknowledged(fromUs: number): number;
 }
 
-/** Nodes s1, s2, db, w, b1, b2, pw, c1, c2; b1 controls the power of s1, b2 that of s2; c1 prefers s1, c2 prefers s2. */
+/**
+ * Nodes: servers s1 and s2, database db, witness w, management controllers b1 and b2 (which control the power of s1 and s2), power
+ * switch pw, and customers c1 and c2 (which prefer s1 and s2).
+ */
 export function pairCluster(lab: PairLab): TinyPlan {
 	const disk = { ...plainDisk, ...lab.disk };
-	const customer = (prefers: number): Config => ({ prefers, think: "60ms", timeout: "100ms", ...lab.customer });
+	const customerConfig = (prefers: number): Config => ({ prefers, think: "60ms", timeout: "100ms", ...lab.customer });
 	const server = { services: [{ service: "pair", config: { timeout: "300ms", period: "50ms", drain: "60ms", ...lab.pair } }, "power-supply"], disk };
 	const nodes = {
 		s1: server,
@@ -54,8 +60,8 @@ export function pairCluster(lab: PairLab): TinyPlan {
 		b1: { services: ["bmc"] },
 		b2: { services: ["bmc"] },
 		pw: { services: [{ service: "power-switch", config: lab.power ?? {} }] },
-		c1: { services: [{ service: "pair-customer", config: customer(1) }] },
-		c2: { services: [{ service: "pair-customer", config: customer(2) }] },
+		c1: { services: [{ service: "pair-customer", config: customerConfig(1) }] },
+		c2: { services: [{ service: "pair-customer", config: customerConfig(2) }] },
 	};
 	const physics = { jitter: { kind: "uniform", maxUs: 1_000 }, fifo: true, ...lab.physics } as const;
 	return { nodes, physics, story: lab.story ?? [], untilUs: lab.untilUs ?? 6_000_000 };

@@ -9,12 +9,16 @@ import { plainDisk, registryOf, type TinyPlan } from "./tiny-plan.ts";
 
 export interface QuorumLab {
 	readonly seed?: number;
+	/** Config overrides for the store nodes. */
 	readonly store?: Config;
+	/** Config overrides for the shoppers (simulated users) on both client nodes. */
 	readonly client?: Config;
 	/** Config overrides for the shoppers on c2. */
 	readonly secondClient?: Config;
+	/** Fault schedule: timed simulator commands. */
 	readonly story?: Scenario;
 	readonly untilUs?: number;
+	/** Link model overrides. */
 	readonly physics?: TinyPlan["physics"];
 	readonly disk?: Partial<DiskPlan>;
 	readonly observers?: readonly EventObserver[];
@@ -29,7 +33,7 @@ export const quorumStores = ["s1", "s2", "s3", "s4", "s5"];
 
 export const quorumRegistry = registryOf(quorumStoreDefinition, quorumClientDefinition);
 
-/** Nodes s1 to s5, c1 and c2; clients stop more than a second before the end. */
+/** Store nodes s1 to s5 and client nodes c1 and c2. By default, the clients stop 1.5 s before the end. */
 export function quorumCluster(lab: QuorumLab): TinyPlan {
 	const untilUs = lab.untilUs ?? 5_000_000;
 	const store = {

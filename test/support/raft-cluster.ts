@@ -185,6 +185,7 @@ export class RaftCluster {
 		return position !== null;
 	}
 
+	/** Proposes a membership change. @returns the rejection reason, or null if accepted */
 	change(name: string, change: MemberChange): string | null {
 		const rejection = this.server(name).raft.changeMembers(change);
 		this.flush(name);

@@ -54,11 +54,12 @@ class Scenario {
 		handler(name, second, args);
 	}
 
+	/** Handlers by command name. Each receives the first argument, the second, and all arguments. */
 	readonly #handlers: { readonly [word: string]: (name: string, second: string, args: readonly string[]) => void } = {
 		cluster: (_name, _second, args) => this.#createCluster(args),
 		timeout: (name) => this.#cluster.timeOut(name),
 		deliver: (from, to) => this.#deliver(from, to),
-		lose: (from, to) => this.#lose(from, to),
+		lose: (from, to) => this.#dropMessages(from, to),
 		wait: (duration) => {
 			this.#cluster.nowUs += Number(duration);
 		},
@@ -81,7 +82,7 @@ class Scenario {
 		compact: (name) => this.#cluster.compact(name),
 		crash: (name) => this.#cluster.crash(name),
 		restart: (name) => this.#cluster.restart(name),
-		show: () => this.#show(),
+		show: () => this.#printServers(),
 	};
 
 	#change(name: string, change: MemberChange): void {
@@ -140,11 +141,11 @@ class Scenario {
 		for (const envelope of selected) if (this.#isDeliverable(envelope)) this.#cluster.deliver(envelope);
 	}
 
-	#lose(from: string, to: string): void {
+	#dropMessages(from: string, to: string): void {
 		this.#cluster.inFlight = this.#cluster.inFlight.filter((envelope) => !((from === "*" || envelope.from === from) && (to === "*" || envelope.to === to)));
 	}
 
-	#show(): void {
+	#printServers(): void {
 		for (const [name, { raft, up }] of this.#cluster.servers) {
 			const { voters, learners } = raft.members;
 			const members = learners.length > 0 ? `${voters.join("")}+${learners.join("")}` : voters.join("");

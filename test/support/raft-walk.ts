@@ -16,6 +16,7 @@ export interface Mutations {
 	readonly leaderOverwrites?: boolean;
 }
 
+/** Philox purpose word for the walk's draws; distinct from the kernel's purposes. */
 const walkPurpose = 98;
 const inFlightMax = 120;
 
@@ -27,18 +28,19 @@ class RaftWalk {
 	readonly cluster: RaftCluster;
 	readonly names: readonly string[];
 	readonly #randomBelow: (count: number) => number;
-	readonly #leaders = new Map<number, string>();
+	/** The leader of each term. */
+	readonly #leaderByTerm = new Map<number, string>();
 	/** Each leader's last log entry at the previous check. */
 	readonly #leaderLogEnds = new Map<string, { readonly leaderTerm: number; readonly index: number; readonly term: number }>();
 	/** The first entry that any server applied at each index. */
 	readonly #applied = new Map<number, string>();
-	#proposals = 0;
+	#proposalCount = 0;
 	/** The first violated property. */
 	violation: string | null = null;
 
 	readonly #mutations: Mutations;
 
-	constructor(seed: number, servers: number, options: Partial<RaftOptions> = {}, mutations: Mutations = {}) {
+	constructor(seed: number, serverCount: number, options: Partial<RaftOptions> = {}, mutations: Mutations = {}) {
 		this.#mutations = mutations;
 		const philox = new Philox(seed);
 		let draws = 0;
@@ -46,7 +48,7 @@ class RaftWalk {
 			philox.draw(walkPurpose, ++draws, 0, 0);
 			return wordToIntBelow(philox.w0, count);
 		};
-		this.names = Array.from({ length: servers }, (_, i) => String.fromCharCode(97 + i));
+		this.names = Array.from({ length: serverCount }, (_, i) => String.fromCharCode(97 + i));
 		this.cluster = new RaftCluster(this.names, options, this.#randomBelow);
 		this.cluster.onReady = (name, { committed }) => {
 			for (const entry of committed) this.#checkStateMachineSafety(name, entry);
@@ -68,7 +70,7 @@ class RaftWalk {
 			raft.tick(cluster.nowUs);
 			cluster.flush(name);
 		} else if (choice < 80) cluster.timeOut(name);
-		else if (choice < 92) cluster.propose(name, `p${++this.#proposals}`);
+		else if (choice < 92) cluster.propose(name, `p${++this.#proposalCount}`);
 		else if (choice < 95) cluster.crash(name);
 		else if (choice < 96) this.#compact(name);
 		else if (choice < 97) this.#changeMembers(name);
@@ -76,11 +78,11 @@ class RaftWalk {
 			raft.transfer(this.names[this.#randomBelow(this.names.length)] as string);
 			cluster.flush(name);
 		}
-		if (this.#mutations.leaderOverwrites === true && raft.role === "leader") this.#overwrite(name);
+		if (this.#mutations.leaderOverwrites === true && raft.role === "leader") this.#maybeOverwriteLastEntry(name);
 		this.#checkLeaders();
 	}
 
-	#overwrite(name: string): void {
+	#maybeOverwriteLastEntry(name: string): void {
 		const { raft } = this.cluster.server(name);
 		const [last] = raft.log.slice(raft.log.lastIndex, raft.log.lastIndex);
 		if (last !== undefined && last.index > raft.commit && this.#randomBelow(10) === 0) (raft.log as RaftLog).merge([{ ...last, term: last.term - 1 }]);
@@ -153,10 +155,10 @@ class RaftWalk {
 			const { raft, up } = this.cluster.server(name);
 			if (!up || raft.role !== "leader") continue;
 			this.#checkLeaderAppendOnly(name);
-			const other = this.#leaders.get(raft.term);
+			const other = this.#leaderByTerm.get(raft.term);
 			if (other === name) continue;
 			if (other !== undefined) this.#fail(`election safety: ${other} and ${name} lead term ${raft.term}`);
-			this.#leaders.set(raft.term, name);
+			this.#leaderByTerm.set(raft.term, name);
 			this.#checkLeaderCompleteness(name);
 			this.#checkLogMatching();
 		}
@@ -205,8 +207,8 @@ export function walk(
 	options: Partial<RaftOptions> = {},
 	{ steps = 400, ...mutations }: Mutations & { readonly steps?: number } = {},
 ): string | null {
-	const servers = 3 + (seed % 3);
-	const randomWalk = new RaftWalk(seed, servers, { batchEntries: 1 + (seed % 4), preVote: seed % 2 === 0, ...options }, mutations);
+	const serverCount = 3 + (seed % 3);
+	const randomWalk = new RaftWalk(seed, serverCount, { batchEntries: 1 + (seed % 4), preVote: seed % 2 === 0, ...options }, mutations);
 	for (let i = 0; i < steps && randomWalk.violation === null; i++) randomWalk.step();
 	const livenessFailure = randomWalk.violation === null && options.unsafe !== true ? randomWalk.settle(150) : null;
 	return randomWalk.violation ?? (livenessFailure === null ? null : `liveness: ${livenessFailure}`);

@@ -14,15 +14,20 @@ export const storeRegistry = registryOf(storeDefinition, storeLoadDefinition);
 
 export interface StoreLab {
 	readonly servers?: number;
+	/** Number of load generator nodes, named c1, c2 and so on. */
 	readonly loads?: number;
+	/** Config of the store servers. */
 	readonly store?: { readonly [key: string]: PlainValue };
+	/** Config of the load generators. */
 	readonly load?: { readonly [key: string]: PlainValue };
+	/** Fault schedule: timed simulator commands. */
 	readonly story?: readonly (readonly [atUs: number, line: string])[];
 	readonly untilUs?: number;
 	readonly lossRatio?: number;
+	/** Probability that a crash leaves an unsynced write half written. */
 	readonly tornRatio?: number;
 	readonly readErrorRatio?: number;
-	/** Duration of a sync. */
+	/** Duration of a disk sync. */
 	readonly syncUs?: number;
 	readonly capacityBytes?: number;
 }
@@ -40,6 +45,7 @@ export function storePlan(lab: StoreLab): Plan {
 
 export interface StoreRun {
 	readonly kernel: Kernel;
+	/** Results of the invariants. */
 	readonly verdicts: readonly InvariantResult[];
 	readonly plan: Plan;
 	/** The inspector state of a server's store. */

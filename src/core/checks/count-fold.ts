@@ -28,7 +28,7 @@ export class CountFold implements CheckFold {
 	#count = 0;
 	/** Activity required for a count of 0 to be meaningful; null if none is required. */
 	readonly #precondition: CountPrecondition | null;
-	#preconditionCount = 0;
+	#isPreconditionMet = false;
 
 	constructor({ id, expression }: CheckPlan, check: Check & { readonly subject: CountedSubject }, plan: Plan, services: ServiceRegistry) {
 		this.id = id;
@@ -47,11 +47,11 @@ export class CountFold implements CheckFold {
 	onEvent(words: Int32Array, start: number, index: number): void {
 		if (this.#filter.intervals.isResetBy(words, start)) {
 			this.#count = 0;
-			this.#preconditionCount = 0;
+			this.#isPreconditionMet = false;
 			this.#evidence = new EvidenceList();
 		}
 		const atUs = this.#filter.matchTimeUs(words, start);
-		if (this.#preconditionCount === 0 && this.#precondition?.isMetBy(words, start, this.#filter.intervals)) this.#preconditionCount++;
+		if (!this.#isPreconditionMet && this.#precondition?.isMetBy(words, start, this.#filter.intervals)) this.#isPreconditionMet = true;
 		if (atUs < 0) return;
 		this.#count++;
 		if (this.#count < this.#evidenceFrom || this.#evidence.isFull) return;
@@ -63,16 +63,14 @@ export class CountFold implements CheckFold {
 		copy.#filter = this.#filter.clone();
 		copy.#evidence = new EvidenceList(this.#evidence.items);
 		copy.#count = this.#count;
-		copy.#preconditionCount = this.#preconditionCount;
+		copy.#isPreconditionMet = this.#isPreconditionMet;
 		return copy;
 	}
 
 	/** Why there is no data: no interval was active, or the precondition was not met. Otherwise empty. */
 	#noDataReason(endUs: number): string {
 		const inactiveReason = this.#filter.intervals.inactiveReason(endUs);
-		return inactiveReason !== "" || this.#count > 0 || this.#precondition === null || this.#preconditionCount > 0
-			? inactiveReason
-			: this.#precondition.unmetReason;
+		return inactiveReason !== "" || this.#count > 0 || this.#precondition === null || this.#isPreconditionMet ? inactiveReason : this.#precondition.unmetReason;
 	}
 
 	value(endUs: number): number {

@@ -1,6 +1,6 @@
 /**
- * Deterministic ln and exp built from + - * / only. `Math.log` and `Math.exp` may differ in the last bit between platforms, which
- * could change a delay by a microsecond.
+ * ln and exp built from + - * / only. "Exact" means bit-identical on every platform, not correctly rounded: the error is about 2
+ * ulp. `Math.log` and `Math.exp` may differ in the last bit between platforms, which could change a delay by a microsecond.
  */
 import { assert } from "../../shared/errors.ts";
 
@@ -24,7 +24,10 @@ export function naturalLog(x: number): number {
 	return exponent * ln2High + (exponent * ln2Low + 2 * s * (1 + sum));
 }
 
-/** e^x, accurate to about 2 ulp; 0 or Infinity outside the range of a double. */
+/**
+ * e^x, accurate to about 2 ulp. Returns Infinity for x > 709 and 0 for x < -708, slightly before a double would overflow or become
+ * subnormal.
+ */
 export function exponential(x: number): number {
 	if (x > 709) return Number.POSITIVE_INFINITY;
 	if (x < -708) return 0;

@@ -15,7 +15,7 @@ test.each([
 	expect(Math.abs(normalQuantile(p) - expected)).toBeLessThanOrEqual(1e-13 * Math.max(1, Math.abs(expected)));
 });
 
-test("is monotonic, symmetric and continuous across its three formulas", () => {
+test("normalQuantile is increasing and symmetric, and continuous where its two tail formulas meet", () => {
 	let previous = Number.NEGATIVE_INFINITY;
 	for (let i = 1; i < 100_000; i++) {
 		const z = normalQuantile(i / 100_000);

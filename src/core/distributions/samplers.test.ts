@@ -3,13 +3,17 @@ import { describe, expect, test } from "vitest";
 import type { JitterModel } from "../../shared/plan.ts";
 import { createJitterSampler, JitterSamplers, sampleExponential, sampleNormal } from "./samplers.ts";
 
+/**
+ * A sampler maps a "word", a uniformly random 32-bit unsigned integer, to a sample. Each word stands for one of 2^32 equal
+ * probability intervals.
+ */
 const wordCount = 4_294_967_296;
 /** Large scales, so that rounding to whole numbers does not hide the tables' own error. */
 const scale = 1_000_000_000;
 
 const probabilityToWord = (probability: number): number => Math.floor(probability * wordCount);
 
-/** Mean of a sampler over the midpoints of `steps` equal cells. */
+/** Mean of a sampler by the midpoint rule, over `steps` equal intervals of the word range. */
 function computeMean(sampler: (word: number) => number, steps = 1 << 18): number {
 	let sum = 0;
 	for (let i = 0; i < steps; i++) sum += sampler(Math.floor(((i + 0.5) / steps) * wordCount));
@@ -61,7 +65,7 @@ describe("quantiles against closed forms, within 1 part in 10,000", () => {
 		expect(createJitterSampler({ kind: "empirical", quantilesUs: [0, 1_000 * scale] })(wordCount - 1)).toBe(1_000 * scale);
 	});
 
-	test("the extreme words map to the midpoints of their cells", () => {
+	test("the smallest and largest words map to the midpoints of their probability intervals", () => {
 		expect(sampleExponential(scale, wordCount - 1)).toBe(Math.round(33 * Math.LN2 * scale));
 		// The normal quantile at 2^-33.
 		expect(sampleNormal(0, scale, 0)).toBe(-6_337_957_755);
@@ -72,7 +76,7 @@ describe("quantiles against closed forms, within 1 part in 10,000", () => {
 		for (let i = 0; i < 1_000; i++) expect(Object.is(sampleNormal(0, 1, probabilityToWord(i / 1_000)), -0)).toBe(false);
 	});
 
-	test("a constant model ignores the word", () => {
+	test("a constant model ignores the random word", () => {
 		expect([0, wordCount - 1].map(createJitterSampler({ kind: "constant", us: 42 }))).toEqual([42, 42]);
 	});
 });
@@ -127,7 +131,7 @@ test("every sampler is monotonic and returns non-negative integers", () => {
 	);
 });
 
-test("samplers are monotonic across every octave boundary of the tables", () => {
+test("samplers are monotonic at every power-of-two boundary of their lookup tables", () => {
 	const samplers = [
 		(sampleWord: number) => sampleExponential(scale * 1_000, sampleWord),
 		(sampleWord: number) => sampleNormal(0, scale * 1_000, sampleWord),

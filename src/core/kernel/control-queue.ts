@@ -1,10 +1,11 @@
 /**
- * Queue of boots, drive wear-outs and commands, ordered by (atUs, rank, insertion order). Its next entry caps the current window, so
- * each entry applies at its exact time.
+ * Queue of boots, drive wear-outs and commands, ordered by (atUs, rank, insertion order). The kernel advances the nodes in windows
+ * of simulation time, and ends a window at this queue's next entry, so each entry applies at its exact time.
  */
 import { assert } from "../../shared/errors.ts";
 import type { CommandOrigin } from "../../shared/event-schema.ts";
 
+/** A boot is skipped if its `bootToken` differs from the node's current one, which means that a later crash or restart superseded it. */
 export type ControlEntry =
 	| { readonly kind: "boot"; readonly atUs: number; readonly node: number; readonly bootToken: number }
 	| { readonly kind: "wear"; readonly atUs: number; readonly node: number; readonly drive: number }

@@ -60,6 +60,7 @@ export class Machine {
 		return this.philox.w0;
 	}
 
+	/** Schedules an event that is not a timer, so its `deadlineMonoUs` and `nameIndex` are -1. */
 	schedule(event: {
 		readonly atUs: number;
 		readonly rank: number;
@@ -143,7 +144,7 @@ export class Machine {
 	/** @param factorMilli slowdown factor in thousandths; 1,000 is normal speed */
 	slow(factorMilli: number, atUs: number): void {
 		this.cpu.setSlowdown(factorMilli, atUs);
-		this.events.rebuild((event) => this.#retimeWork(event));
+		this.events.rebuild((event) => this.#retimeIfCpuWork(event));
 	}
 
 	/** Delays pending CPU and disk completions by the length of a pause. */
@@ -151,7 +152,7 @@ export class Machine {
 		this.cpu.delayRunningWork(delayUs);
 		for (const drive of this.drives) drive.delayPendingOperations(delayUs);
 		this.events.rebuild((event) => {
-			if (!this.#retimeWork(event) && event.rank === eventRanks.completion) event.atUs += delayUs;
+			if (!this.#retimeIfCpuWork(event) && event.rank === eventRanks.completion) event.atUs += delayUs;
 		});
 	}
 
@@ -173,7 +174,8 @@ export class Machine {
 		this.tasks.settle(work, undefined);
 	};
 
-	#retimeWork(event: LocalEvent): boolean {
+	/** Moves a CPU completion event to its work's current finish time. @returns false, and changes nothing, for any other event */
+	#retimeIfCpuWork(event: LocalEvent): boolean {
 		if (!(event.target instanceof CpuWork)) return false;
 		event.atUs = event.target.finishUs;
 		return true;

@@ -17,7 +17,7 @@ function toPath(arg: string): string {
 
 export const isLabFile = (path: string): boolean => /\.ya?ml$/i.test(path);
 
-/** Selects files by extension and makes their paths absolute. @param args may include unrelated flags */
+/** Selects session and lab files by extension and makes their paths absolute. @param args may include unrelated flags */
 export function sessionFilesInArgs(args: readonly string[], cwd: string): readonly string[] {
 	return args
 		.filter((arg) => !arg.startsWith("-"))
@@ -27,10 +27,11 @@ export function sessionFilesInArgs(args: readonly string[], cwd: string): readon
 }
 
 /**
- * Validates explicitly named files before start-up, whatever their extension. A damaged session is accepted, because the window can
- * show its intact part.
+ * Validates explicitly named files before start-up, whatever their extension. A damaged session is accepted if part of it is intact,
+ * because the window can show that part.
  * @returns absolute paths
- * @throws QuorateError `session-not-found`, `session-damaged` if a file is not a session, `session-unsupported`
+ * @throws QuorateError `session-not-found` for a missing file, `session-unsupported` if it is not a session of a supported format,
+ * `session-damaged` if it is too damaged to open
  */
 export function validateFileArgs(args: readonly string[], cwd: string): readonly string[] {
 	return args.map((arg) => {

@@ -9,9 +9,9 @@ import { Database, isUnreadable, needsCopy, translateError } from "./database.ts
 import { sidecarSuffixes } from "./identity.ts";
 
 /**
- * Produces a single file that includes the journal of a killed run. Falls back to a byte copy for an invalid database or a read-only
- * location, where this process cannot hold a lock.
- *
+ * Produces a single file: a journal or WAL left by a killed run is applied to the copy. Falls back to a byte copy if SQLite cannot
+ * read the file in place (in a read-only location, for example) or the database is corrupt. The byte copy of a corrupt database
+ * keeps its journal files beside it.
  * @param target must not exist
  * @throws QuorateError `disk-full`, `session-locked` or `session-not-found`; the partial copy is removed
  */

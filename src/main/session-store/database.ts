@@ -75,7 +75,7 @@ export function isBusy(error: unknown): boolean {
 	return error instanceof Sqlite.SqliteError && error.code.startsWith("SQLITE_BUSY");
 }
 
-/** Whether the file is corrupt or not a database. */
+/** Whether SQLite reports that the file is corrupt or not a database. */
 export function isUnreadable(error: unknown): boolean {
 	return error instanceof Sqlite.SqliteError && /^SQLITE_(CORRUPT|NOTADB)/.test(error.code);
 }

@@ -16,7 +16,11 @@ export interface SessionLock {
 
 const attemptsMax = 8;
 
-function tryLock(path: string): Database | "busy" | "moved" {
+/**
+ * @returns the connection that holds the lock; "busy" if another writer holds it; "retry" if the lock file was created, deleted or
+ * replaced during the attempt
+ */
+function tryLock(path: string): Database | "busy" | "retry" {
 	const identityBefore = readFileIdentity(path);
 	const database = Database.open(path, "create");
 	try {
@@ -29,7 +33,7 @@ function tryLock(path: string): Database | "busy" | "moved" {
 	// The previous holder may have deleted the file between our open and our lock.
 	if (identityBefore !== "" && readFileIdentity(path) === identityBefore) return database;
 	database.close();
-	return "moved";
+	return "retry";
 }
 
 function release(path: string, database: Database): void {
@@ -53,7 +57,7 @@ export function lockSession(sessionPath: string): SessionLock {
 	for (let attempt = 0; attempt < attemptsMax; attempt++) {
 		const outcome = tryLock(path);
 		if (outcome === "busy") break;
-		if (outcome === "moved") continue;
+		if (outcome === "retry") continue;
 		let isHeld = true;
 		return {
 			release: () => {

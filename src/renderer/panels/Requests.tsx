@@ -119,7 +119,7 @@ function Waterfall({ spans, messages }: TraceDetail): ReactElement {
 						name={name}
 						durationText={span.finishedUs < 0 ? labels.open : shortDuration(span.finishedUs - span.startedUs)}
 						variant={span.status}
-						isDim={causality !== null}
+						hasSelectedEvent={causality !== null}
 						side={coneSideOfWork(causality, span)}
 						onPress={() => inspect(span.finishIndex >= 0 ? span.finishIndex : Math.max(0, span.startIndex))}
 					/>
@@ -137,7 +137,7 @@ function Waterfall({ spans, messages }: TraceDetail): ReactElement {
 							name={labels.stay}
 							durationText={durationText}
 							variant="stay"
-							isDim={causality !== null}
+							hasSelectedEvent={causality !== null}
 							side={coneSideOfWork(causality, { startIndex: step.received.endIndex, finishIndex: step.received.endIndex })}
 							onPress={() => inspect(step.received.endIndex)}
 						/>
@@ -151,7 +151,7 @@ function Waterfall({ spans, messages }: TraceDetail): ReactElement {
 						name={plan.names[message.name] ?? ""}
 						durationText={message.fate === "delivered" ? durationText : labels.fates[message.fate]}
 						variant={message.fate}
-						isDim={causality !== null}
+						hasSelectedEvent={causality !== null}
 						side={coneSideOfWork(causality, { startIndex: message.sentIndex, finishIndex: message.endIndex })}
 						onPress={() => inspect(message.endIndex >= 0 ? message.endIndex : message.sentIndex)}
 					/>
@@ -170,18 +170,20 @@ interface BarProps extends Extent {
 	readonly nodeLabel: string;
 	readonly name: string;
 	readonly durationText: string;
+	/** Selects the bar's style. A `stay` is the time that a node spends between receiving a message and sending the next. */
 	readonly variant: SpanView["status"] | ArrowView["fate"] | "stay";
 	readonly depth?: number;
-	/** An event is selected, so bars outside its causal cone are dimmed. */
-	readonly isDim: boolean;
+	/** Whether an event is selected. If so, bars outside its causal cone (its causes and effects) are dimmed. */
+	readonly hasSelectedEvent: boolean;
+	/** Position in the causal cone; undefined if outside. */
 	readonly side: ConeSide | undefined;
 	onPress(): void;
 }
 
-function WaterfallBar({ nodeLabel, name, durationText, variant, depth = 0, isDim, side, leftRatio, widthRatio, onPress }: BarProps): ReactElement {
+function WaterfallBar({ nodeLabel, name, durationText, variant, depth = 0, hasSelectedEvent, side, leftRatio, widthRatio, onPress }: BarProps): ReactElement {
 	const isLabelOnLeft = leftRatio + widthRatio > 0.75;
 	return (
-		<div className={isDim && side === undefined ? "span dim" : "span"}>
+		<div className={hasSelectedEvent && side === undefined ? "span dim" : "span"}>
 			<span style={{ paddingInlineStart: `${depth * 0.9}rem` }}>
 				<strong>{nodeLabel}</strong> <span className="soft">{name}</span>
 				{side !== undefined && <ConeSign side={side} />}

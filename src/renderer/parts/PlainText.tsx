@@ -1,4 +1,7 @@
-/** Renders lesson text outside the lesson page: Markdown without links or interpolated values. */
+/**
+ * Renders a lesson's Markdown outside the lesson page. "Plain" means non-interactive: formatting is kept, but links become text and
+ * values are not interpolated.
+ */
 import type { ReactElement } from "react";
 import { Markdown } from "./Markdown.tsx";
 

@@ -4,7 +4,11 @@ import type { Lesson } from "../../shared/lesson/lesson.ts";
 import { foldLog } from "../../shared/lesson/lesson-work.ts";
 import { findBlockingLesson } from "./blocking-lesson.ts";
 
-const review = {
+/**
+ * A lesson that asks about a run's hidden fault. Until it is answered, the lesson "blocks" the run: the run cannot be opened outside
+ * the lesson.
+ */
+const reviewLesson = {
 	title: "Review",
 	steps: [
 		{
@@ -16,7 +20,7 @@ const review = {
 		},
 	],
 } as unknown as Lesson;
-const readLesson = async (id: string) => (id === "review" ? review : undefined);
+const readLesson = async (id: string) => (id === "review" ? reviewLesson : undefined);
 const run = { hasHiddenFault: true, labId: "shopping-cart" };
 
 type Logs = { readonly [lesson: string]: ActionLog };

@@ -16,7 +16,7 @@ export interface ChartOptions {
 	readonly fromUs: number;
 	readonly toUs: number;
 	readonly lines: readonly ChartLine[];
-	/** Lower bound for the top of the value axis. */
+	/** The value axis starts at 0 and extends at least to this value, even if all data is smaller. */
 	readonly valueMin: number;
 	readonly valueText: (value: number) => string;
 	/** A labelled horizontal threshold line. */
@@ -40,9 +40,9 @@ function roundUp(value: number): number {
 
 export function chartSvg({ id, title, description, fromUs, toUs, lines, valueMin, valueText, limit, palette }: ChartOptions): string {
 	const drawnLines = lines.slice(0, chartLinesMax);
-	let valueMax = valueMin;
-	for (const { values } of drawnLines) for (let i = 0; i < values.length; i++) if ((values[i] as number) > valueMax) valueMax = values[i] as number;
-	const axisMax = roundUp(valueMax);
+	let largestValue = valueMin;
+	for (const { values } of drawnLines) for (let i = 0; i < values.length; i++) if ((values[i] as number) > largestValue) largestValue = values[i] as number;
+	const axisMax = roundUp(largestValue);
 	const scale = { fromUs, toUs: Math.max(toUs, fromUs + 1), widthPx: widthPx - marginLeft - marginRight };
 	const yOf = (value: number): number => heightPx - marginBottom - (value / axisMax) * (heightPx - marginTop - marginBottom);
 	const grid = [0, 0.25, 0.5, 0.75, 1].map((ratio) => {

@@ -107,7 +107,10 @@ export class ThreadPool {
 		return thread;
 	}
 
-	/** Asks an idle or exited thread to exit. */
+	/**
+	 * Gracefully stops an idle thread; the supervisor terminates it after a grace period. Also safe for a thread that has already
+	 * exited.
+	 */
 	dismiss(thread: NodeThread): void {
 		this.#release(thread);
 		thread.memory.requestExit();
@@ -147,6 +150,7 @@ export class ThreadPool {
 		this.#freeSlots.push(thread.slot);
 	}
 
+	/** Posts a command to the supervisor; `order` is the command's kind. */
 	#send(command: SupervisorCommand): void {
 		this.#supervisor.postMessage(command);
 	}

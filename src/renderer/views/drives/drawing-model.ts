@@ -19,7 +19,10 @@ export interface RackModel {
 
 export interface DriveRacks {
 	readonly regions: readonly { readonly name: string; readonly racks: readonly RackModel[] }[];
-	/** From the coordinator's latest sample; null before the first. */
+	/**
+	 * Stripe counts from the coordinator's latest sample; null before the first. `blocks`: all stripes; `missing`: those that lack a
+	 * replica or fragment; `lost`: those with too few left to be read.
+	 */
 	readonly health: { readonly blocks: number; readonly missing: number; readonly lost: number } | null;
 }
 

@@ -1,6 +1,7 @@
 /**
- * Reads fields of facts. A session file may contain anything under the name of a fact, so each field is checked when it is
- * read. If the fact has a declared type, the compiler accepts only its fields. Pure.
+ * Type-safe readers for the fields of facts (values that services publish). A session file is untrusted, so the readers for numbers,
+ * strings, booleans and lists check the type at run time and fall back to a default; `readField` and the items of `readList` stay
+ * unchecked. If the fact has a declared type, the compiler accepts only its field names. Pure.
  */
 import type { PlainValue } from "../../../shared/codec.ts";
 import type { FactName } from "../../../shared/fact.ts";
@@ -23,7 +24,7 @@ type FieldName<Value, Field> = NonNullable<Value> extends Unchecked<infer Declar
 /** The type of a field, or of the items of a list. */
 type FieldType<Value, Name> =
 	NonNullable<Value> extends Unchecked<infer Declared>
-		? Unchecked<Declared extends { readonly [Key in Name & string]?: infer Part } ? NonNullable<Part> : never>
+		? Unchecked<Declared extends { readonly [Key in Name & string]?: infer FieldValue } ? NonNullable<FieldValue> : never>
 		: PlainValue;
 type ItemType<List> = List extends Unchecked<infer Declared> ? Unchecked<Declared extends readonly (infer Item)[] ? Item : never> : PlainValue;
 

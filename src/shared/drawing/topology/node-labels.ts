@@ -7,7 +7,10 @@ import { drawingLabels } from "../labels.ts";
 import { type NodeState, nodeTones, type Tone } from "../node-state.ts";
 import { shortDuration } from "../time-scale.ts";
 
-/** The number of label lines that there is room for. */
+/**
+ * Level of detail. 0: no label fits; 1: the name, plus an abnormal status or the clock skew if there is a spare line; 2: also a
+ * normal status, the queue length and the skew; 3: also the local clock.
+ */
 export type LabelLevel = 0 | 1 | 2 | 3;
 
 /** A part of a line that has one colour. */
@@ -17,7 +20,7 @@ export interface TextRun {
 }
 
 export interface LabelLine {
-	/** Selects the font size in `LabelTypography`. */
+	/** The line's text style, a key of `LabelTypography`: `name` for the node's name, `word` for its status, `digits` for its clock. */
 	readonly face: "name" | "word" | "digits";
 	readonly runs: readonly TextRun[];
 }
