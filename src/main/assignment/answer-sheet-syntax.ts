@@ -1,6 +1,7 @@
 /**
- * Parses an answer sheet. It is YAML, except that students need not quote their answers: YAML would cut a sentence at ` #`, and
- * refuse one with `: `. So each answer is read on its own, and quoted before the sheet is parsed.
+ * Parses an answer sheet, the text file in which a student lists answers by lesson and question. It is YAML, except that answers
+ * need no quotes: YAML would cut a sentence at ` #`, and reject one with `: `. So each answer is read on its own, and quoted before
+ * the sheet is parsed.
  */
 import { Lexer, Parser, parseDocument } from "yaml";
 import { z } from "../../shared/contract/schema.ts";
@@ -16,6 +17,7 @@ export interface SheetAnswer {
 	readonly text: string;
 }
 
+/** By lesson id, then by question id. */
 export type SheetAnswers = ReadonlyMap<string, ReadonlyMap<string, SheetAnswer>>;
 
 const linesMax = 10_000;
@@ -35,8 +37,8 @@ const foldLines = (lines: readonly string[]): string =>
 		.trim()
 		.replaceAll(/\n(\n*)/g, (_, blankLines: string) => blankLines || " ");
 
-/** @returns undefined for a nested value */
-function flatText(value: unknown): string | undefined {
+/** Converts a scalar or a flat list to text. @returns undefined for a nested value */
+function flattenToText(value: unknown): string | undefined {
 	const items = [value ?? ""].flat();
 	return items.every((item) => typeof item === "string") ? items.join(", ") : undefined;
 }
@@ -69,7 +71,7 @@ function readAnswer(lines: readonly string[], fileName: string): SheetAnswer {
 	// A comment on its own is no answer, but "#3 has crashed" is.
 	const text = uncommented === "" && /^#(\s|$)/.test(foldLines(lines)) ? "" : foldLines(lines);
 	const { value: entry } = /^(["'|>[]|- |!!)/.test(uncommented) ? parseYaml(`answer: ${lines.join("\n")}`, fileName) : {};
-	const value = isMap(entry) ? flatText(entry.answer) : undefined;
+	const value = isMap(entry) ? flattenToText(entry.answer) : undefined;
 	if (value === undefined) return { value: uncommented, text };
 	const isQuoted = /^(["'|>]|!!)/.test(uncommented) && !/^(["']).*\1\s+#[^\s"'][^"']*$/.test(text);
 	return { value, text: isQuoted ? value : text };
@@ -87,8 +89,8 @@ function findAnswerEnd(lines: readonly string[], start: number): number {
 	return end;
 }
 
-/** Keeps line numbers, anchors, aliases, and lessons that are written in braces. */
-function withQuotedAnswers(lines: readonly string[], fileName: string): string {
+/** Rewrites each answer as a JSON `SheetAnswer`. Preserves line numbers, anchors, aliases, and lessons that are written in braces. */
+function quoteAnswers(lines: readonly string[], fileName: string): string {
 	const quoted = [...lines];
 	const firstEntryLine = lines.find((line) => !isBlankOrComment(line) && !/^(---|%)/.test(line)) ?? "";
 	let isInLesson = false;
@@ -122,10 +124,10 @@ export function parseAnswerSheet(source: string, fileName: string): SheetAnswers
 		.replaceAll(/^```\w*[ \t]*$/gm, "")
 		.split(/\r?\n/);
 	if (lines.length > linesMax) reject(`the limit is ${formatThousands(linesMax)} lines`);
-	const { value: lessons, problem } = parseYaml(withQuotedAnswers(lines, fileName), fileName);
+	const { value: lessons, problem } = parseYaml(quoteAnswers(lines, fileName), fileName);
 	if (!isMap(lessons)) return reject(problem ?? "expected the names of lessons, each with its answers below it");
 	const toSheetAnswer = (question: string, rawAnswer: unknown): SheetAnswer => {
-		const text = flatText(rawAnswer);
+		const text = flattenToText(rawAnswer);
 		return text === undefined ? (quotedAnswer.safeParse(rawAnswer).data ?? reject(`put the answer to ${question} in quotation marks`)) : { value: text, text };
 	};
 	return new Map(

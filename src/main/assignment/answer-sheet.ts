@@ -1,12 +1,12 @@
 /**
- * Answers that a student writes into a text file, for work without the window:
+ * An answer sheet: the text file in which a student lists answers by lesson and question, to do an assignment on the command line.
  *
  *     load-balancer:
  *       spare: 2
  *       balancer: They see errors.
  *       step 6: crash web-1; crash web-2
  *
- * Options and items are named by their numbers. Commands of a step or a task have semicolons between them.
+ * Options and items to order are given by their numbers. The commands for a step or a task are separated by semicolons.
  */
 
 import { QuorateError } from "../../shared/errors.ts";

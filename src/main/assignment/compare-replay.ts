@@ -7,6 +7,7 @@ import { recordLengthWord } from "../../shared/event-record.ts";
 import type { Plan } from "../../shared/plan.ts";
 import { sha256 } from "../session-store/seal.ts";
 
+/** An encoded event: its record begins at offset `start` of `words`. */
 export interface RecordedEvent {
 	readonly index: number;
 	readonly words: Int32Array;
@@ -16,7 +17,10 @@ export interface RecordedEvent {
 /** The stored events and digests of a run. */
 export interface RecordedLog {
 	readonly eventCount: number;
-	/** Digest chain value after each block, in hex; the last block may be partial. */
+	/**
+	 * Events are hashed in blocks of `blockEvents`. This is the chained digest after each block, in hex; the last block may be
+	 * partial.
+	 */
 	readonly digests: readonly string[];
 	/** Stored events, in index order. */
 	readonly events: Iterator<RecordedEvent>;
@@ -37,7 +41,7 @@ function isSameEvent({ words, start }: RecordedEvent, otherWords: Int32Array, ot
 	return true;
 }
 
-const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString("hex");
+const toHex = (bytes: Uint8Array): string => Buffer.from(bytes).toString("hex");
 
 /** @returns the index of the first differing event (or of the start of its block), or null if the runs match */
 export function findFirstDifference({ plan, seed, commands, recorded }: RunToReplay): number | null {
@@ -48,18 +52,18 @@ export function findFirstDifference({ plan, seed, commands, recorded }: RunToRep
 	const compareDigest = (block: number, digest: string): void => {
 		if (firstMismatchIndex === null && digests[block] !== digest) firstMismatchIndex = block * blockEvents;
 	};
-	let next = stored.next();
+	let nextStored = stored.next();
 	const fullBlockCount = Math.floor(eventCount / blockEvents);
 	log.addSink({
 		onBlock({ block, digest, complete }) {
-			if (complete && block < fullBlockCount) compareDigest(block, hex(digest));
+			if (complete && block < fullBlockCount) compareDigest(block, toHex(digest));
 		},
 	});
 	log.observe({
 		onEvent(words, start, index) {
-			if (next.done !== true && next.value.index === index) {
-				if (!isSameEvent(next.value, words, start)) firstMismatchIndex ??= index;
-				next = stored.next();
+			if (nextStored.done !== true && nextStored.value.index === index) {
+				if (!isSameEvent(nextStored.value, words, start)) firstMismatchIndex ??= index;
+				nextStored = stored.next();
 			}
 			// The final partial block is compared at the last recorded event.
 			if (index === eventCount - 1 && eventCount % blockEvents > 0) compareDigest(fullBlockCount, log.digest());

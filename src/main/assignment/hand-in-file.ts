@@ -1,4 +1,7 @@
-/** Opens a hand-in file and flags damage, tampering and unsupported versions. Simulates nothing. */
+/**
+ * Opens a hand-in, the session file that a student submits. Damage, tampering and unsupported versions are returned as flags
+ * (warnings for the teacher). The "seal" is the file's checksum of its answers. Simulates nothing.
+ */
 import { closeSync, fstatSync, openSync, readSync } from "node:fs";
 import { type HandIn, handInField, handInSchema, handInVersion } from "../../shared/assignment/hand-in.ts";
 import type { Flag } from "../../shared/assignment/marked-hand-in.ts";
@@ -10,6 +13,7 @@ import { applicationId, schemaVersion } from "../session-store/schema.ts";
 
 export interface OpenedHandIn {
 	readonly session: Session | null;
+	/** The student's identity and answers; null if they are missing or unreadable. */
 	readonly handIn: HandIn | null;
 	readonly flags: readonly Flag[];
 }
@@ -27,15 +31,15 @@ interface FileHeader {
 /** @returns null if the file is not a Quorate session */
 function readFileHeader(path: string): FileHeader | null {
 	const header = Buffer.alloc(headerBytes);
-	const file = openSync(path, "r");
+	const descriptor = openSync(path, "r");
 	try {
-		if (readSync(file, header, 0, headerBytes, 0) < headerBytes || header.readInt32BE(applicationIdOffset) !== applicationId) return null;
+		if (readSync(descriptor, header, 0, headerBytes, 0) < headerBytes || header.readInt32BE(applicationIdOffset) !== applicationId) return null;
 		return {
 			format: header.readInt32BE(versionOffset),
-			isComplete: fstatSync(file).size >= header.readUInt16BE(pageSizeOffset) * header.readUInt32BE(pageCountOffset),
+			isComplete: fstatSync(descriptor).size >= header.readUInt16BE(pageSizeOffset) * header.readUInt32BE(pageCountOffset),
 		};
 	} finally {
-		closeSync(file);
+		closeSync(descriptor);
 	}
 }
 

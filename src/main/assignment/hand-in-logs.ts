@@ -1,4 +1,7 @@
-/** The action log of a lesson in a hand-in. A format 1 hand-in has answers instead, which are migrated here. */
+/**
+ * Reads a lesson's action log (the student's answers and commands, in order) from a hand-in, the file that a student submits. The
+ * legacy format 1 has no log, only answers with a time in a recorded run; these are migrated to a log here.
+ */
 
 import type { LoggedLesson } from "../../shared/assignment/answers.ts";
 import { readFormat1Number } from "../../shared/assignment/format-1-marks.ts";
@@ -12,6 +15,7 @@ import { atUsOf } from "../session-store/log-location.ts";
 import { openSession, type Session } from "../session-store/reader.ts";
 import type { Recordings } from "./recordings.ts";
 
+/** Locates a recording in the hand-in: the index of the run, and a branch of that run. */
 export interface RunReference {
 	readonly run: number;
 	readonly branch: number;
@@ -29,7 +33,7 @@ export interface HandInSource {
 	readonly handIn: HandIn;
 }
 
-type StoredAnswer = Extract<HandIn, { version: 1 }>["answers"][number];
+type StoredFormat1Answer = Extract<HandIn, { version: 1 }>["answers"][number];
 
 export function readHandInLog({ recordings, handIn }: HandInSource, assigned: AssignedCase): HandInLog {
 	const { lesson } = assigned;
@@ -43,21 +47,24 @@ export function readHandInLog({ recordings, handIn }: HandInSource, assigned: As
 			runs: new Map(runs.filter(({ run }) => run < recordings.count).map(({ question, run }) => [question, { run, branch: 0 }])),
 		};
 	}
-	const stored = handIn.answers.filter((answer) => answer.lesson === lesson.id);
-	const recovered = new Map<StoredAnswer, Recovery | null>();
-	for (const [run, answers] of Map.groupBy(stored, (answer) => answer.run)) {
+	const storedAnswers = handIn.answers.filter((answer) => answer.lesson === lesson.id);
+	const recovered = new Map<StoredFormat1Answer, RecoveredAnswerRun | null>();
+	for (const [run, answers] of Map.groupBy(storedAnswers, (answer) => answer.run)) {
 		if (run === null || run >= recordings.count) continue;
 		withAllCommands(recordings, run, (session) => {
 			for (const group of Map.groupBy(answers, ({ branch, atUs, text }) => `${branch} ${atUs} ${selectedEventPattern.exec(text)?.[1]}`).values()) {
-				const recovery = recoverAnswerRun(session, group[0] as StoredAnswer);
+				const recovery = recoverAnswerRun(session, group[0] as StoredFormat1Answer);
 				for (const answer of group) recovered.set(answer, recovery);
 			}
 		});
 	}
-	return migrateFormat1Answers(assigned, stored, recovered);
+	return migrateFormat1Answers(assigned, storedAnswers, recovered);
 }
 
-/** The intact prefix of a damaged run can lack commands, so such a run is read without checking its events. */
+/**
+ * Calls `read` with a session that has all commands of the run. The intact prefix of a damaged run can lack some, so such a run is
+ * read without checking its events.
+ */
 function withAllCommands(recordings: Recordings, run: number, read: (session: Session) => void): void {
 	if (recordings.use(run, ({ damage }) => damage === null)) {
 		recordings.use(run, read);
@@ -73,21 +80,23 @@ function withAllCommands(recordings: Recordings, run: number, read: (session: Se
 
 const selectedEventPattern = /^event (\d{1,15})$/;
 
-interface Recovery {
+/** The run in which a format 1 answer was given, reconstructed from its recording. */
+interface RecoveredAnswerRun {
 	readonly reference: RunReference;
 	readonly run: RecoveredRun;
+	/** End time of the recording. */
 	readonly endUs: number;
 }
 
-function recoverAnswerRun(session: Session, answer: StoredAnswer): Recovery | null {
+function recoverAnswerRun(session: Session, answer: StoredFormat1Answer): RecoveredAnswerRun | null {
 	const { branch } = answer;
 	if (!session.branches.some((candidate) => candidate.branch === branch)) return null;
-	const run = recoverRun(session, { branch, atUs: Math.max(answer.atUs, selectedEventUs(session, answer)) });
+	const run = recoverRun(session, { branch, atUs: Math.max(answer.atUs, findSelectedEventUs(session, answer)) });
 	return run === null ? null : { reference: { run: session.run, branch }, run, endUs: session.head(branch).untilUs };
 }
 
 /** Format 1 accepted any event of the recording, also one after the time of the answer. */
-function selectedEventUs(session: Session, { branch, text }: StoredAnswer): number {
+function findSelectedEventUs(session: Session, { branch, text }: StoredFormat1Answer): number {
 	const index = selectedEventPattern.exec(text)?.[1];
 	if (index === undefined) return 0;
 	try {
@@ -101,16 +110,17 @@ function selectedEventUs(session: Session, { branch, text }: StoredAnswer): numb
 
 function migrateFormat1Answers(
 	{ lesson, seed }: AssignedCase,
-	stored: readonly StoredAnswer[],
-	recovered: ReadonlyMap<StoredAnswer, Recovery | null>,
+	storedAnswers: readonly StoredFormat1Answer[],
+	recovered: ReadonlyMap<StoredFormat1Answer, RecoveredAnswerRun | null>,
 ): HandInLog {
 	const answers = new Map<string, ActionOf<"restore">["answers"][string]>();
 	const runs = new Map<string, RunReference>();
 	const timesUs: number[] = [];
-	// After a `try` block without a value, the stored answers refer to an earlier run, not to the run that their questions are about.
+	// A `try` block reruns the lab with a value that the student enters. If none was entered, later answers refer to an earlier run,
+	// not to the run that their questions are about.
 	let hasRun = false;
 	const migrateBlock = (block: LessonBlock): LessonBlock => {
-		const answer = "id" in block ? stored.find(({ question }) => question === block.id) : undefined;
+		const answer = "id" in block ? storedAnswers.find(({ question }) => question === block.id) : undefined;
 		const triedValue = block.kind === "try" ? readFormat1Number(answer?.text ?? "") : null;
 		if (block.kind === "run" || block.kind === "try") hasRun = block.kind === "run" || triedValue !== null;
 		if (answer === undefined) return block;
@@ -125,7 +135,7 @@ function migrateFormat1Answers(
 		if (recovery === null) return block;
 		runs.set(answer.question, recovery.reference);
 		timesUs.push(recovery.run.atUs, recovery.endUs);
-		// Format 1 judged a `try` at the time stored with its answer.
+		// Format 1 evaluated a `try` block at the time stored with its answer.
 		return block.kind === "try" ? { ...block, untilUs: recovery.run.atUs, waitFor: null } : block;
 	};
 	const steps = lesson.steps.map((step) => ({ ...step, blocks: step.blocks.map(migrateBlock) }));

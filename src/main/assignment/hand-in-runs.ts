@@ -1,4 +1,8 @@
-/** Verifies the recordings in a hand-in: each must belong to the answers that cite it, and must replay exactly. */
+/**
+ * Verifies the recorded runs in a hand-in (the file that a student submits). Each answer claims to have been given at a "run point":
+ * a lab setup, seed, command list and time. The recording must contain that point, and must replay exactly. Discrepancies become
+ * flags, which are warnings for the teacher.
+ */
 
 import { DigestChain, toHex } from "../../core/digest.ts";
 import { registry } from "../../os/registry.ts";
@@ -22,7 +26,7 @@ import { flagDamage } from "./hand-in-file.ts";
 import type { RunReference } from "./hand-in-logs.ts";
 import type { Recordings } from "./recordings.ts";
 
-/** A recording, and the run point (setup, seed, commands and time) at which an answer claims to have been given in it. */
+/** A reference to a recording, with the run point that an answer claims for it. */
 export interface ClaimedRun extends RunReference {
 	readonly point: RunPoint;
 }
@@ -81,7 +85,10 @@ function containsPoint(session: Session, { branch, point }: Pick<ClaimedRun, "br
 
 export interface RunVerification {
 	readonly flags: readonly Flag[];
-	/** False if the student saw another run than this version gives. Answers that depend on it wait for the teacher. */
+	/**
+	 * False if the student saw a different run than this version of Quorate produces. The teacher must then mark the answers that
+	 * depend on it.
+	 */
 	readonly isUsable: boolean;
 }
 
@@ -92,14 +99,14 @@ export interface VerifyContext {
 	readonly watch: readonly string[];
 }
 
-/** Computed from the stored events. @returns null if some are missing, or if they do not give the stored digests */
+/** Recomputes the run's final digest from its stored events. @returns null if events are missing, or do not match the stored digests */
 function recomputeDigest(session: Session, branch: number): string | null {
 	const chain = new DigestChain(session.header.digestHeader, sha256);
-	const computed: string[] = [];
+	const blockDigests: string[] = [];
 	for (const { words, start } of session.events({ branch }))
-		if (chain.add(words, start, words[start + recordLengthWord] as number)) computed.push(toHex(chain.closeBlock()));
-	if (chain.openBlockEventCount > 0) computed.push(toHex(chain.value()));
-	return computed.join() === readRecording(session, branch).digests.join() ? toHex(chain.value()) : null;
+		if (chain.add(words, start, words[start + recordLengthWord] as number)) blockDigests.push(toHex(chain.closeBlock()));
+	if (chain.openBlockEventCount > 0) blockDigests.push(toHex(chain.value()));
+	return blockDigests.join() === readRecording(session, branch).digests.join() ? toHex(chain.value()) : null;
 }
 
 /** The fast path: marking simulates the run anyway, and students with the same run share its cached digest. */
@@ -120,45 +127,45 @@ function findDiscrepancy(session: Session, claims: readonly ClaimedRun[], contex
 	const lastClaim = claims.at(-1) as ClaimedRun;
 	const { run, branch, point } = lastClaim;
 	const { labId, labVersion, seed } = session.header;
-	// The digest begins with the lab's id and version, which change no event.
+	// The digest covers the lab's id and version. They affect no event, so the recording's values are used.
 	const plan = { ...context.simulator.planOf(point.setup), labId, labVersion };
 	if (!matchesSimulation(session, lastClaim, context)) {
 		const firstMismatchIndex = findFirstDifference({ plan, seed, commands: externalCommands(session, branch), recorded: readRecording(session, branch) });
 		if (firstMismatchIndex !== null) return mismatchFlag(session, branch, firstMismatchIndex);
 	}
 	// Many questions are about the same point of a run.
-	const distinct = new Map(claims.map((claim) => [JSON.stringify([claim.point.seed, claim.point.atUs, claim.point.commands]), claim]));
-	return [...distinct.values()].every((claim) => containsPoint(session, claim, plan))
+	const distinctClaims = new Map(claims.map((claim) => [JSON.stringify([claim.point.seed, claim.point.atUs, claim.point.commands]), claim]));
+	return [...distinctClaims.values()].every((claim) => containsPoint(session, claim, plan))
 		? null
 		: { kind: "commands", reason: `Run ${run + 1} is not the run that the answers describe.` };
 }
 
-function versionMismatch({ run, header }: Session, changedParts: readonly string[]): RunVerification {
-	const reason = `Run ${run + 1} (${header.labId}) cannot be repeated, because this differs in your Quorate: ${changedParts.join(", ")}. Mark the questions about it yourself.`;
+function versionMismatch({ run, header }: Session, changedComponents: readonly string[]): RunVerification {
+	const reason = `Run ${run + 1} (${header.labId}) cannot be repeated, because this differs in your Quorate: ${changedComponents.join(", ")}. Mark the questions about it yourself.`;
 	return { flags: [{ kind: "version", reason }], isUsable: false };
 }
 
 function verifySession(session: Session, claims: readonly ClaimedRun[], context: VerifyContext): RunVerification {
 	const { run, point } = claims.at(-1) as ClaimedRun;
 	const plan = context.simulator.planOf(point.setup);
-	const changedParts = changedPartNames(session, registry);
+	const changedComponents = changedPartNames(session, registry);
 	// Only the labs of the assignment are run, whatever the file contains.
 	if (runIdentity(plan) !== runIdentity(session.plan)) {
 		const isAssignedLab = point.setup.labText === undefined ? plan.labId === session.plan.labId : point.setup.labText === session.labText;
-		if (isAssignedLab) return versionMismatch(session, [...changedParts, "the setup of the lab"]);
+		if (isAssignedLab) return versionMismatch(session, [...changedComponents, "the setup of the lab"]);
 		return { flags: [{ kind: "assignment", reason: `Run ${run + 1} (${session.header.labId}) is none of this assignment.` }], isUsable: false };
 	}
-	if (session.damage !== null) return { flags: flagDamage(session), isUsable: changedParts.length === 0 };
+	if (session.damage !== null) return { flags: flagDamage(session), isUsable: changedComponents.length === 0 };
 	try {
 		const flag = findDiscrepancy(session, claims, context);
 		if (flag === null) return { flags: [], isUsable: true };
-		if (changedParts.length === 0) return { flags: [flag], isUsable: true };
+		if (changedComponents.length === 0) return { flags: [flag], isUsable: true };
 	} catch (error) {
 		// A newer version may have commands that this one does not know.
 		if (!(error instanceof QuorateError) || error.code !== "command-invalid") throw error;
-		return versionMismatch(session, [...changedParts, "the commands"]);
+		return versionMismatch(session, [...changedComponents, "the commands"]);
 	}
-	return versionMismatch(session, changedParts);
+	return versionMismatch(session, changedComponents);
 }
 
 /** @param claims at least one, all about the same recording, in the order of the lesson */

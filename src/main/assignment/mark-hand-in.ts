@@ -1,4 +1,8 @@
-/** Marks one hand-in by replaying its action logs through the lesson engine. Trusts no result that the file claims. */
+/**
+ * Marks one hand-in (the file that a student submits) against the answer key, by replaying its logs of student actions through the
+ * lesson engine. Trusts no result stored in the file. Suspicious findings become flags, which are warnings for the teacher. A "run
+ * point" is a simulation run and a time in it.
+ */
 
 import { deriveAnswers, type StudentAnswer } from "../../shared/assignment/answers.ts";
 import type { AssignmentKey } from "../../shared/assignment/assignment.ts";
@@ -22,14 +26,16 @@ export interface HandInFile {
 	readonly path: string;
 	/** Path relative to the folder or archive being marked. */
 	readonly file: string;
+	/** SHA-256 of the content. */
 	readonly hash: string;
+	/** The student's id in Moodle or Canvas, if the file name contains it. */
 	readonly platformId: string | null;
 	/** Student name derived from the file or folder name. */
 	readonly name: string;
 }
 
 /** @throws QuorateError for a bad key or an internal error; a bad hand-in is flagged instead */
-export function markHandIn({ path, file, hash, platformId, name }: HandInFile, key: AssignmentKey, simulator: LessonSimulator): MarkedHandIn {
+export function markHandIn({ path, file, hash, platformId, name }: HandInFile, answerKey: AssignmentKey, simulator: LessonSimulator): MarkedHandIn {
 	const { session, handIn, flags } = openHandIn(path);
 	const unmarked = {
 		file,
@@ -43,11 +49,11 @@ export function markHandIn({ path, file, hash, platformId, name }: HandInFile, k
 	const recordings = session && new Recordings(path, session);
 	try {
 		if (recordings === null || handIn === null) return { ...unmarked, assignment: handIn?.assignment ?? null, flags: [...flags] };
-		if (handIn.assignment !== key.assignment.id) {
+		if (handIn.assignment !== answerKey.assignment.id) {
 			const wrongAssignment: Flag = { kind: "assignment", reason: `This is a hand-in for another assignment: ${handIn.title}.` };
 			return { ...unmarked, assignment: handIn.assignment, flags: [...flags, wrongAssignment] };
 		}
-		const marked = markLessons({ recordings, handIn }, key, simulator);
+		const marked = markLessons({ recordings, handIn }, answerKey, simulator);
 		return {
 			...unmarked,
 			assignment: handIn.assignment,
@@ -65,23 +71,26 @@ function firstFlagPerKind(flags: readonly Flag[]): Flag[] {
 	return flags.filter(({ kind }, index) => flags.findIndex((other) => other.kind === kind) === index);
 }
 
-interface Marks {
+interface MarksAndFlags {
 	readonly questions: readonly QuestionMark[];
 	readonly flags: readonly Flag[];
 }
 
-function markLessons(source: HandInSource, key: AssignmentKey, simulator: LessonSimulator): Marks {
-	const lessons = assignCases(key.assignment, source.handIn.student).map((assigned, part) => {
-		const solved = key.parts[part]?.cases[assigned.index];
+function markLessons(source: HandInSource, answerKey: AssignmentKey, simulator: LessonSimulator): MarksAndFlags {
+	const lessons = assignCases(answerKey.assignment, source.handIn.student).map((assigned, lessonIndex) => {
+		const solved = answerKey.parts[lessonIndex]?.cases[assigned.index];
 		if (solved === undefined) throw new QuorateError("usage", "The key does not fit its assignment", { advice: "Use the key as Quorate has saved it." });
 		const logged = readHandInLog(source, assigned);
 		const blockEndsUs = solved.steps.flatMap(({ blocks }) => blocks.flatMap((block) => ("untilUs" in block ? [block.untilUs] : [])));
-		return simulator.withStops([...blockEndsUs, ...logged.timesUs], () => markLesson(source, { assigned, solved, logged, points: key.points }, simulator));
+		return simulator.withStops([...blockEndsUs, ...logged.timesUs], () =>
+			markLesson(source, { assigned, solved, logged, points: answerKey.points }, simulator),
+		);
 	});
 	return { questions: lessons.flatMap(({ questions }) => questions), flags: lessons.flatMap(({ flags }) => flags) };
 }
 
 interface LessonToMark {
+	/** This student's version of the lesson, without solutions, and their seed. */
 	readonly assigned: AssignedCase;
 	/** The lesson as stored in the answer key, with its solutions. */
 	readonly solved: Lesson;
@@ -89,32 +98,42 @@ interface LessonToMark {
 	readonly points: AssignmentKey["points"];
 }
 
-function markLesson({ recordings, handIn }: HandInSource, { assigned, solved, logged, points }: LessonToMark, simulator: LessonSimulator): Marks {
+function markLesson({ recordings, handIn }: HandInSource, { assigned, solved, logged, points }: LessonToMark, simulator: LessonSimulator): MarksAndFlags {
 	const watch = expressionsToMark(solved);
-	// The log is replayed on the student's edition of the lesson: with solutions, a skipped task would change the run.
+	// The log is replayed on the lesson without solutions, as the student had it: with solutions, a skipped task would change the run.
 	const answers = simulator.run(deriveAnswers(logged), watch);
 	const { flags, unusable } = verifyRecordings(answers, logged, { recordings, simulator, watch });
-	const questions = answers.flatMap((derived): readonly QuestionMark[] => {
-		const question = questionsOf(solved).find(({ id }) => id === derived.question.id);
+	const questions = answers.flatMap((loggedAnswer): readonly QuestionMark[] => {
+		const question = questionsOf(solved).find(({ id }) => id === loggedAnswer.question.id);
 		if (question === undefined) return [];
-		const recorded = logged.runs.get(question.id);
-		// Without a recording, only a log tells which run the student saw, and only if this version replays it faithfully.
-		const isRunUnknown = recorded === undefined ? derived.input !== null && (handIn.version === 1 || unusable.size > 0) : unusable.has(question.id);
-		const answer = isRunUnknown ? withoutRun(question, derived) : derived;
-		const judged = simulator.run(markAnswer(question, answer, points[qualifiedQuestionId(solved.id, question.id)] ?? defaultPoints), watch);
-		const mark = { lesson: solved.id, ...judged, run: recorded?.run ?? null, branch: recorded?.branch ?? 0, atUs: derived.point?.atUs ?? 0 };
+		const runReference = logged.runs.get(question.id);
+		// Without a recording, the run that the student saw is known only from a log (format 1 has none), and only if this version of
+		// Quorate replays it faithfully.
+		const isRunUnknown = runReference === undefined ? loggedAnswer.input !== null && (handIn.version === 1 || unusable.size > 0) : unusable.has(question.id);
+		const answer = isRunUnknown ? withoutRun(question, loggedAnswer) : loggedAnswer;
+		const automaticMark = simulator.run(markAnswer(question, answer, points[qualifiedQuestionId(solved.id, question.id)] ?? defaultPoints), watch);
+		const mark = {
+			lesson: solved.id,
+			...automaticMark,
+			run: runReference?.run ?? null,
+			branch: runReference?.branch ?? 0,
+			atUs: loggedAnswer.point?.atUs ?? 0,
+		};
 		if (handIn.version !== 1) return [mark];
 		const typedText = handIn.answers.find((stored) => stored.lesson === solved.id && stored.question === question.id)?.text;
 		return [simulator.run(applyFormat1Rules(mark, { question, typed: typedText, point: answer.point }), watch)];
 	});
 	const ownSeeds = allowedSeeds(assigned, handIn);
-	const otherSeed = answers.find(({ point }) => point !== null && !ownSeeds.has(point.seed))?.point?.seed;
-	if (otherSeed === undefined) return { questions, flags };
-	const reason = `The run of “${solved.title}” is that of another student: its seed is ${otherSeed}, and this student has ${assigned.seed}.`;
+	const foreignSeed = answers.find(({ point }) => point !== null && !ownSeeds.has(point.seed))?.point?.seed;
+	if (foreignSeed === undefined) return { questions, flags };
+	const reason = `The run of “${solved.title}” is that of another student: its seed is ${foreignSeed}, and this student has ${assigned.seed}.`;
 	return { questions, flags: [{ kind: "student", reason }, ...flags] };
 }
 
-/** Each expression slows a run down, so those that appear only in the lesson's prose are left out. */
+/**
+ * The expressions to evaluate during the run. Each one slows the run down, so those that appear only in the lesson's prose are left
+ * out.
+ */
 function expressionsToMark({ steps }: Lesson): readonly string[] {
 	return expressionsInLesson({
 		steps: steps.map((step) => ({ ...step, heading: "", blocks: step.blocks.filter((block) => isMarked(block) || block.kind === "wait") })),
@@ -128,8 +147,8 @@ function verifyRecordings(
 	context: VerifyContext,
 ): { readonly flags: readonly Flag[]; readonly unusable: ReadonlySet<string> } {
 	const claims = answers.flatMap(({ question: { id }, point }) => {
-		const recorded = runs.get(id);
-		return recorded === undefined || point === null ? [] : [{ ...recorded, point, id }];
+		const runReference = runs.get(id);
+		return runReference === undefined || point === null ? [] : [{ ...runReference, point, id }];
 	});
 	const verifications = [...Map.groupBy(claims, ({ run, branch }) => `${run} ${branch}`).values()].map((group) => ({ group, ...verifyRun(group, context) }));
 	return {
@@ -147,7 +166,10 @@ function withoutRun(question: MarkedBlock, answer: StudentAnswer): StudentAnswer
 	return { ...answer, before: null, point: needsOnlyLab ? answer.point : null, verdict: null };
 }
 
-/** The seeds that this student's runs can have. The window that wrote format 1 ran `try` blocks with the default seed. */
+/**
+ * The seeds that this student's runs can have. In format 1 hand-ins, `try` blocks (reruns with a value that the student enters) used
+ * the default seed.
+ */
 function allowedSeeds({ lesson, seed }: AssignedCase, { version }: HandIn): ReadonlySet<number> {
 	const runBlocks = lesson.steps.flatMap(({ blocks }) => blocks.filter((block) => "seed" in block));
 	return new Set([seed, ...runBlocks.map((block) => block.seed ?? (version === 1 && block.kind === "try" ? defaultLessonSeed : seed))]);

@@ -1,6 +1,7 @@
 /**
- * Creates an assignment from lessons or a subset of their questions: finds seeds for which every claim in a lesson holds, and
- * separates the students' file from the answer key.
+ * Creates an assignment from lessons, or from a subset of their questions, and separates the students' file from the answer key.
+ * Students get different random seeds, so only seeds are used for which the lesson's claims (its checkable statements about a run)
+ * hold. A lesson with a table of per-student numbers expands into one "case" per row.
  */
 import { randomBytes } from "node:crypto";
 import { type Assignment, type AssignmentKey, assignmentLimits, assignmentVersion, readKey } from "../../shared/assignment/assignment.ts";
@@ -28,10 +29,12 @@ export interface NewAssignment {
 	readonly lessons: readonly AssignedLesson[];
 	/** Number of distinct runs; students with the same seed see the same numbers. */
 	readonly seeds: number;
+	/** Points by `lesson/question`, where they differ from the default. */
 	readonly points: AssignmentKey["points"];
 }
 
 export interface SeedTester {
+	/** Returns the lesson's claims that are false with this seed. */
 	testSeed(lesson: LessonText, seed: number): Promise<readonly Finding[]>;
 	/** Number of seeds to test concurrently. */
 	readonly threads: number;
@@ -42,8 +45,8 @@ export interface SeedTester {
 const triesPerSeed = 3;
 const firstSeed = 1;
 
-/** Expands the lesson text once per row of its number table. */
-function expandNumbers({ text }: AssignedLesson): readonly LessonText[] {
+/** Returns one lesson text per case, with that case's numbers substituted. */
+function expandCases({ text }: AssignedLesson): readonly LessonText[] {
 	const rows = readNumberRows(text.text);
 	return rows.length === 0 ? [text] : rows.map((row) => ({ ...text, text: substituteNumbers(text.text, row) }));
 }
@@ -51,15 +54,15 @@ function expandNumbers({ text }: AssignedLesson): readonly LessonText[] {
 function parseAndSelect(text: LessonText, questions: readonly string[]): Lesson {
 	const { lesson } = parseWithLabs(text);
 	const questionIds = questionsOf(lesson).map(({ id }) => id);
-	const unknown = questions.find((id) => !questionIds.includes(id));
-	if (unknown !== undefined) throw new QuorateError("usage", `${lesson.id} has no question "${unknown}"${suggestionHint(unknown, questionIds)}`);
+	const unknownId = questions.find((id) => !questionIds.includes(id));
+	if (unknownId !== undefined) throw new QuorateError("usage", `${lesson.id} has no question "${unknownId}"${suggestionHint(unknownId, questionIds)}`);
 	const selected = questions.length === 0 ? lesson : withQuestions(lesson, new Set(questions));
 	if (questionsOf(selected).length === 0) throw new QuorateError("usage", `The lesson "${lesson.title}" has no question that gives points`);
 	return { ...selected, earlier: null };
 }
 
-/** Embeds the built-in labs too, so that an update of Quorate cannot change them under a running assignment. */
-function withLabs(lesson: Lesson): Lesson {
+/** Embeds every lab that the lesson uses, including built-in ones, so that an update of Quorate cannot change a published assignment. */
+function embedLabs(lesson: Lesson): Lesson {
 	const embeddedLabs = new Map(Object.entries(lesson.labs ?? {}));
 	const usedLabs = new Set(lesson.steps.flatMap(({ blocks }) => blocks.flatMap((block) => ("lab" in block ? [block.lab] : []))));
 	return { ...lesson, labs: Object.fromEntries([...usedLabs].map((lab) => [lab, embeddedLabs.get(lab) ?? readLab(lab).text])) };
@@ -71,10 +74,10 @@ export interface LessonQuestions {
 	readonly questions: readonly { readonly question: string; readonly text: string }[];
 }
 
-/** Lists the marked questions of each lesson as students see them. @throws QuorateError `usage`, `lab-invalid` */
+/** Lists the questions that give points, by lesson, as students see them. @throws QuorateError `usage`, `lab-invalid` */
 export function questionsToAssign(lessons: readonly AssignedLesson[]): readonly LessonQuestions[] {
 	return lessons.map((assigned) => {
-		const [text = assigned.text] = expandNumbers(assigned);
+		const [text = assigned.text] = expandCases(assigned);
 		const lesson = parseAndSelect(text, assigned.questions);
 		return {
 			lesson: lesson.id,
@@ -115,25 +118,28 @@ export async function makeAssignment({ title, lessons, seeds, points }: NewAssig
 	if (lessons.length === 0 || lessons.length > assignmentLimits.parts)
 		throw new QuorateError("usage", `An assignment has 1 to ${assignmentLimits.parts} lessons, not ${lessons.length}`);
 	const id = randomBytes(8).toString("hex");
-	const cases = lessons.map((assigned) => expandNumbers(assigned).map((text) => ({ text, lesson: parseAndSelect(text, assigned.questions) })));
-	const selected = cases.map(([first]) => (first as { readonly lesson: Lesson }).lesson);
+	const casesByLesson = lessons.map((assigned) => expandCases(assigned).map((text) => ({ text, lesson: parseAndSelect(text, assigned.questions) })));
+	const selected = casesByLesson.map(([first]) => (first as { readonly lesson: Lesson }).lesson);
 	const duplicate = selected.find((lesson, index) => selected.findIndex((other) => other.id === lesson.id) !== index);
 	if (duplicate !== undefined) throw new QuorateError("usage", `The lesson "${duplicate.id}" is there twice; name all its questions at once`);
-	const names = selected.flatMap((lesson) => questionsOf(lesson).map((question) => qualifiedQuestionId(lesson.id, question.id)));
-	const unknown = Object.keys(points).find((name) => !names.includes(name));
-	if (unknown !== undefined) throw new QuorateError("usage", `There is no question "${unknown}"${suggestionHint(unknown, names)}`);
+	const questionIds = selected.flatMap((lesson) => questionsOf(lesson).map((question) => qualifiedQuestionId(lesson.id, question.id)));
+	const unknownId = Object.keys(points).find((name) => !questionIds.includes(name));
+	if (unknownId !== undefined) throw new QuorateError("usage", `There is no question "${unknownId}"${suggestionHint(unknownId, questionIds)}`);
 	const parts: Assignment["parts"][number][] = [];
-	for (const lessonCases of cases) {
-		const tested: Assignment["parts"][number]["cases"][number][] = [];
+	for (const lessonCases of casesByLesson) {
+		const testedCases: Assignment["parts"][number]["cases"][number][] = [];
 		for (const { text, lesson } of lessonCases)
-			tested.push({ lesson: withLabs(withoutAnswers(lesson, id)), seeds: [...(await findValidSeeds(text, Math.ceil(seeds / lessonCases.length), tester))] });
-		parts.push({ cases: tested });
+			testedCases.push({
+				lesson: embedLabs(withoutAnswers(lesson, id)),
+				seeds: [...(await findValidSeeds(text, Math.ceil(seeds / lessonCases.length), tester))],
+			});
+		parts.push({ cases: testedCases });
 	}
 	const assignment: Assignment = { format: "quorate-assignment", version: assignmentVersion, id, title, quorate: programVersion(), parts };
-	const answers = cases.map((lessonCases, index) => ({ isOpen: lessons[index]?.isOpen === true, cases: lessonCases.map(({ lesson }) => lesson) }));
-	const key: AssignmentKey = { format: "quorate-key", version: assignmentVersion, assignment, parts: answers, points };
+	const solvedParts = casesByLesson.map((lessonCases, index) => ({ isOpen: lessons[index]?.isOpen === true, cases: lessonCases.map(({ lesson }) => lesson) }));
+	const answerKey: AssignmentKey = { format: "quorate-key", version: assignmentVersion, assignment, parts: solvedParts, points };
 	// A key that exceeds a limit must fail now, not after the class has handed in.
-	const json = `${JSON.stringify(key)}\n`;
+	const json = `${JSON.stringify(answerKey)}\n`;
 	checkFileSize(Buffer.byteLength(json), { fileName: "The key", bytesMax: assignmentLimits.fileBytes });
 	return readKey(json, "The key");
 }

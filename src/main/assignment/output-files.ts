@@ -16,12 +16,12 @@ export function makeOutputFolder(path: string): void {
 }
 
 /**
- * A key's backup keeps `.json`, so that it can still be opened. A hand-in's backup gets another extension, so that it is not
- * uploaded by mistake.
+ * The backup of an answer key keeps `.json`, so that it can still be opened. The backup of a student's hand-in gets another
+ * extension, so that it is not uploaded by mistake.
  */
 const backupPath = (path: string, number: number): string => path.replace(/(\.json)?$/, `.backup-${number}$1`);
 
-/** Copies those of the files that exist, all with the same number. @returns the paths of the copies */
+/** Backs up the files that exist, all with the same backup number. @returns the paths of the backups */
 export function backUp(paths: readonly string[]): readonly string[] {
 	let number = 1;
 	while (paths.some((path) => existsSync(backupPath(path, number)))) number++;

@@ -1,4 +1,7 @@
-/** The runs in one hand-in file. Opening a run checks all its events, so each is opened once. */
+/**
+ * Cache of the recorded simulation runs in one hand-in (a student's submitted file). Opening a run as a `Session` verifies all its
+ * events, so each run is opened only once.
+ */
 import { openSession, type Session } from "../session-store/reader.ts";
 
 /** Limit on cached sessions. Other runs are reopened on each use, so that a file cannot exhaust the file descriptors. */
@@ -9,11 +12,11 @@ export class Recordings {
 	readonly count: number;
 	readonly #sessions = new Map<number, Session>();
 
-	/** @param first the file's already open session; `close` closes it too */
-	constructor(path: string, first: Session) {
+	/** @param firstSession the file's already open session; `close` closes it too */
+	constructor(path: string, firstSession: Session) {
 		this.path = path;
-		this.count = first.runCount;
-		this.#sessions.set(first.run, first);
+		this.count = firstSession.runCount;
+		this.#sessions.set(firstSession.run, firstSession);
 	}
 
 	/** Calls `read` with the run's session, or with its intact prefix if it is damaged. @throws QuorateError */

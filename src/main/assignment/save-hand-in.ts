@@ -1,4 +1,7 @@
-/** Builds the one file that a student hands in: the action logs, and the runs rebuilt from them. Extracts a run from it. */
+/**
+ * Writes a hand-in, the session file that a student submits: each lesson's log of student actions, and recordings of the simulation
+ * runs rebuilt from those logs. A `RunPoint` describes a run up to a time. Also extracts a single run from a hand-in.
+ */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -23,7 +26,7 @@ import { CommandRecorder } from "../simulation/command-recorder.ts";
 export interface HandInParts {
 	readonly header: HandInHeader;
 	readonly lessons: readonly LoggedLesson[];
-	/** Session files with the student's notes. They follow the rebuilt runs. */
+	/** Paths of session files with the student's notes. Their runs are appended after the rebuilt runs. */
 	readonly attachments: readonly string[];
 	/** Wall time, milliseconds since 1970. */
 	readonly nowMs: number;
@@ -36,7 +39,7 @@ export interface HandInCounts {
 
 /** A session file needs a run, even if no answer refers to one. */
 const emptyRun: RunPoint = { setup: { lab: "ping", variant: null, parameters: {}, commands: [] }, seed: 0, commands: [], atUs: 0 };
-/** A character takes up to three bytes. */
+/** Size limit of a session field in characters; one character takes up to three bytes of UTF-8. */
 const fieldCharsMax = Math.floor(sessionLimits.fieldBytes / 3);
 
 function recordRun(path: string, point: RunPoint, createdMs: number): void {
@@ -80,16 +83,16 @@ function recordRuns(target: string, [first = emptyRun, ...others]: readonly RunP
 
 /** @param target must not exist @throws QuorateError as SessionWriter.create does, and `usage` if the logs are too long */
 export function saveHandIn(target: string, { header, lessons, attachments, nowMs }: HandInParts, simulator: LessonSimulator): HandInCounts {
-	const derived = lessons.map((logged) => {
+	const answeredLessons = lessons.map((logged) => {
 		const watch = expressionsInLesson(logged.lesson);
 		const answers = simulator.run(deriveAnswers(logged), watch).filter(({ input }) => input !== null);
 		return { ...logged, answers, readable: answers.map((answer) => simulator.run(renderQuestionAndAnswer(answer), watch)) };
 	});
-	const runs = coveringRuns(derived.flatMap(({ answers }) => answers));
+	const runs = coveringRuns(answeredLessons.flatMap(({ answers }) => answers));
 	const handIn: HandIn = {
 		...header,
 		version: 2,
-		lessons: derived.map(({ lesson, seed, log, answers }) => ({
+		lessons: answeredLessons.map(({ lesson, seed, log, answers }) => ({
 			lesson: lesson.id,
 			seed,
 			log: compactLog(log),
@@ -104,21 +107,22 @@ export function saveHandIn(target: string, { header, lessons, attachments, nowMs
 		});
 	recordRuns(target, runs, nowMs);
 	for (const path of attachments) appendRun(target, { path });
-	const readable = derived.flatMap((lesson) => lesson.readable);
+	const renderedAnswers = answeredLessons.flatMap((lesson) => lesson.readable);
 	const writer = SessionWriter.open(target);
 	try {
 		writer.annotations.setField(handInField, handIn);
 		writer.annotations.setField(personField, header.student.name);
-		for (const { question, answer } of readable) writer.annotations.addAnswer({ branch: 0, eventIndex: -1, wallMs: nowMs, question, answer });
+		for (const { question, answer } of renderedAnswers) writer.annotations.addAnswer({ branch: 0, eventIndex: -1, wallMs: nowMs, question, answer });
 	} finally {
 		writer.close();
 	}
-	return { answers: readable.length, runs: runs.length + attachments.length };
+	return { answers: renderedAnswers.length, runs: runs.length + attachments.length };
 }
 
 /**
- * Copies one run into a new session file. @param target must not exist @throws QuorateError as `openSession` and
- * SessionWriter.create do
+ * Copies one run into a new session file.
+ * @param target must not exist
+ * @throws QuorateError as `openSession` and `SessionWriter.create` do
  */
 export function extractRun(target: string, { path, run }: { readonly path: string; readonly run: number }): void {
 	const session = openSession(path, { run, damaged: "prefix" });

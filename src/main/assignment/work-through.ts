@@ -1,4 +1,7 @@
-/** `assignment work`: turns an answer sheet into the action log that the same work in the window would give. */
+/**
+ * Implements `quorate assignment work`: converts an answer sheet (a student's text file of answers) into the log of actions that the
+ * same answers would produce in the window. A lesson consists of steps, and a step of blocks: texts, runs, questions and tasks.
+ */
 import type { LoggedLesson } from "../../shared/assignment/answers.ts";
 import { isMarked, qualifiedQuestionId } from "../../shared/assignment/questions.ts";
 import type { AssignedCase } from "../../shared/assignment/student.ts";
@@ -22,6 +25,7 @@ import type { LessonSimulator } from "../run/lesson-simulator.ts";
 import type { AnswerSheet } from "./answer-sheet.ts";
 
 export interface WorkOptions {
+	/** This student's version of each lesson, with its seed. */
 	readonly cases: readonly AssignedCase[];
 	readonly sheet: AnswerSheet;
 	readonly simulator: LessonSimulator;
@@ -38,14 +42,20 @@ export interface CompletedWork {
 
 /** @throws QuorateError `usage` for an answer that cannot be read, `command-invalid` */
 export function applyAnswerSheet(options: WorkOptions): CompletedWork {
-	const gaps: Gaps = { missing: [], unsolved: [] };
-	const lessons = options.cases.map((assigned) => options.simulator.run(applySheetToLesson(assigned, options, gaps), expressionsInLesson(assigned.lesson)));
-	return { lessons, ...gaps };
+	const incomplete: IncompleteAnswers = { missing: [], unsolved: [] };
+	const lessons = options.cases.map((assigned) =>
+		options.simulator.run(applySheetToLesson(assigned, options, incomplete), expressionsInLesson(assigned.lesson)),
+	);
+	return { lessons, ...incomplete };
 }
 
-type Gaps = { readonly missing: string[]; readonly unsolved: string[] };
+type IncompleteAnswers = { readonly missing: string[]; readonly unsolved: string[] };
 
-function* applySheetToLesson({ lesson, seed }: AssignedCase, { sheet, simulator, print }: WorkOptions, { missing, unsolved }: Gaps): Simulated<LoggedLesson> {
+function* applySheetToLesson(
+	{ lesson, seed }: AssignedCase,
+	{ sheet, simulator, print }: WorkOptions,
+	{ missing, unsolved }: IncompleteAnswers,
+): Simulated<LoggedLesson> {
 	const log: LessonAction[] = [];
 	function* deriveStep(index: number): Simulated<StepProgress> {
 		return stepAt(yield* deriveProgress({ lesson, seed, isAssigned: true }, foldLog(log)), index);
@@ -57,16 +67,16 @@ function* applySheetToLesson({ lesson, seed }: AssignedCase, { sheet, simulator,
 		for (const [position, block] of blocks.entries()) {
 			const progress = (yield* deriveStep(index)).blocks[position] as BlockProgress;
 			for (const text of printedTexts(block)) print(yield* filledText(text, progress.before));
-			// A sheet may answer predictions, but they give no points.
+			// Predictions give no points. The lookup only keeps an answer to one from being rejected as an unknown question.
 			if (block.kind === "predict") sheet.get(lesson.id, block.id);
-			const entry = block.kind === "wait" ? `step ${index + 1}` : isMarked(block) ? block.id : null;
-			const name = qualifiedQuestionId(lesson.id, entry ?? "");
-			const answerText = entry === null ? undefined : sheet.get(lesson.id, entry, block.kind === "write" ? "text" : "value");
+			const questionId = block.kind === "wait" ? `step ${index + 1}` : isMarked(block) ? block.id : null;
+			const name = qualifiedQuestionId(lesson.id, questionId ?? "");
+			const answerText = questionId === null ? undefined : sheet.get(lesson.id, questionId, block.kind === "write" ? "text" : "value");
 			if (answerText !== undefined) {
-				log.push(...actionsFor(progress, { written: answerText, name, planOf: simulator.planOf }));
-				print(`> ${answerText}${parsedNumberNote(block, answerText)}\n`);
-			} else if (entry !== null) {
-				print(`[no answer: ${lesson.id}, ${entry}]\n`);
+				log.push(...parseAnswerActions(progress, { written: answerText, name, planOf: simulator.planOf }));
+				print(`> ${answerText}${formatParsedNumberNote(block, answerText)}\n`);
+			} else if (questionId !== null) {
+				print(`[no answer: ${lesson.id}, ${questionId}]\n`);
 				missing.push(name);
 			}
 			const { status, verdict } = (yield* deriveStep(index)).blocks[position] as BlockProgress;
@@ -89,19 +99,24 @@ function printedTexts(block: LessonBlock): readonly string[] {
 	return "text" in block ? [`${block.text}${unit}\n`, ...optionsOf(block).map((option, index) => `${index + 1}. ${option}`)] : [];
 }
 
-function parsedNumberNote(block: LessonBlock, answerText: string): string {
+function formatParsedNumberNote(block: LessonBlock, answerText: string): string {
 	const parsed = "unit" in block ? readTypedNumber(answerText, block.unit) : null;
 	return parsed === null || "problem" in parsed || String(parsed.value) === answerText ? "" : ` (read as ${formatNumberWithUnit(parsed)})`;
 }
 
 interface SheetEntry {
+	/** The answer as written in the sheet. */
 	readonly written: string;
-	/** For messages. */
+	/** `lesson/question`, for error messages. */
 	readonly name: string;
 	readonly planOf: PlanCompiler;
 }
 
-function actionsFor({ key, block, before, clock }: BlockProgress, { written: answerText, name, planOf }: SheetEntry): ActionLog {
+/**
+ * Converts one answer to log actions. `key` identifies the block, `before` is the run at its start, and `clock` is non-null if it
+ * takes commands.
+ */
+function parseAnswerActions({ key, block, before, clock }: BlockProgress, { written: answerText, name, planOf }: SheetEntry): ActionLog {
 	const reject = (message: string): never => {
 		throw new QuorateError("usage", `${name}: ${message}`);
 	};

@@ -1,4 +1,7 @@
-/** The tasks that work pool threads run. Each depends only on its input. */
+/**
+ * The tasks that `WorkPool` threads run to create assignments and to save and mark hand-ins (students' submitted files). Each
+ * depends only on its input.
+ */
 import type { AssignmentKey } from "../../shared/assignment/assignment.ts";
 import type { MarkedHandIn } from "../../shared/assignment/marked-hand-in.ts";
 import type { SimulationRequest, SimulationResult } from "../../shared/lesson/simulation.ts";
@@ -8,13 +11,13 @@ import { type Finding, walkLesson } from "../run/lesson-walk.ts";
 import { type HandInFile, markHandIn } from "./mark-hand-in.ts";
 import { type HandInCounts, type HandInParts, saveHandIn } from "./save-hand-in.ts";
 
-/** Each thread compiles a lab once. */
+/** Returns a lab's compiled plan. Cached, so each thread compiles a lab once. */
 const planOf = createPlanCache();
 /** Students with the same seed share its cached results. */
 const simulator = new LessonSimulator(planOf);
 
 export const workerTasks = {
-	/** Returns the lesson's claims that do not hold with this seed. */
+	/** Returns the lesson's claims (checkable statements about its runs) that are false with this seed. */
 	testSeed({ lesson, seed }: { readonly lesson: LessonText; readonly seed: number }): readonly Finding[] {
 		return walkLesson(parseWithLabs(lesson, planOf), { seed, planOf });
 	},

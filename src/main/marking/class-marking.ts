@@ -1,4 +1,8 @@
-/** Marks the hand-ins of one class and loads its records. Shared by the window and the command line. */
+/**
+ * Marks one class's hand-ins (the files that students submit) against the answer key, and combines the automatic results with the
+ * teacher's input. The teacher marks free-text answers in the window or in `texts.csv`, a spreadsheet in the output folder. Shared
+ * by the window and the command line.
+ */
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, statSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
 import type { AssignmentKey } from "../../shared/assignment/assignment.ts";
@@ -18,17 +22,19 @@ import { TeacherStore } from "./teacher-store.ts";
 import { emptySheet, readTexts, type TextsSheet, unreadSpreadsheetWarnings } from "./texts-file.ts";
 import { createTargetFinder, importTexts } from "./texts-import.ts";
 
-/** One shard of a class's hand-ins, as in `--part 3/16`. */
+/** One shard of a class's hand-ins: `--part 3/16` selects shard 3 of 16. */
 export interface Part {
-	/** 1-based. */
+	/** Shard number, 1-based. */
 	readonly part: number;
+	/** Number of shards. */
 	readonly parts: number;
 }
 
 export interface MarkOptions {
 	readonly pool: Pick<WorkPool, "threads" | "run">;
+	/** Marks only this shard; by default, all hand-ins. */
 	readonly part?: Part | null;
-	/** The teacher's own files, excluded from the scan. */
+	/** Paths to exclude from the scan for hand-ins, such as the answer key and the roster. */
 	readonly ownPaths?: readonly string[];
 	/** Stops after the hand-ins in progress. Finished results stay cached. */
 	readonly signal?: AbortSignal | undefined;
@@ -37,9 +43,9 @@ export interface MarkOptions {
 	onBug(error: unknown): void;
 }
 
-/** Quorate's own outputs. The details folder can also hold hand-ins, so the scan excludes only these names. */
+/** Names of the files that Quorate writes. The output folder can also contain hand-ins, so the scan excludes only these. */
 const outputNamePattern = /^(\.unpacked-.*|feedback|backups|results.*\.jsonl|(files|outputs)\.json|(texts|reconciliation)\.csv)$/;
-const abandonedAfterMs = 86_400_000;
+const scratchAgeMsMax = 86_400_000;
 
 function failedResult(hash: string, cause: string): MarkedHandIn {
 	const flags = [{ kind: "failed" as const, reason: `Not marked: ${cause.slice(0, 1_000)}. It is tried again the next time.` }];
@@ -47,28 +53,33 @@ function failedResult(hash: string, cause: string): MarkedHandIn {
 }
 
 export class ClassMarking {
+	/** The answer key. */
 	readonly key: AssignmentKey;
-	/** The details folder, which holds all output except the marks table. Everything in it is derived data, except texts.csv. */
+	/** The output folder: feedback pages, cached results and texts.csv. Everything in it can be regenerated, except texts.csv. */
 	readonly folder: string;
+	/** The database of the teacher's marks, decisions and rosters (class lists). */
 	readonly store: TeacherStore;
-	/** Identifies `folder` in the database, which is shared by classes with the same key. */
+	/**
+	 * The output folder's path relative to the database. Namespaces this class's rows, because classes with one answer key share a
+	 * database.
+	 */
 	readonly scope: string;
-	readonly #cache: ResultCache;
+	readonly #resultCache: ResultCache;
 
-	constructor(key: AssignmentKey, { folder, database }: { readonly folder: string; readonly database: string }) {
-		this.key = key;
+	constructor(answerKey: AssignmentKey, { folder, database }: { readonly folder: string; readonly database: string }) {
+		this.key = answerKey;
 		this.folder = folder;
 		this.store = new TeacherStore(database);
 		this.scope = relative(dirname(database), folder).replaceAll("\\", "/");
-		this.#cache = new ResultCache(folder, key);
+		this.#resultCache = new ResultCache(folder, answerKey);
 	}
 
-	/** Passes an empty temporary folder to `use`. Also removes stale ones left by killed processes. */
+	/** Passes an empty temporary folder to `use`. Also removes stale temporary folders left by killed processes. */
 	async withScratch<Result>(use: (scratch: string) => Promise<Result>): Promise<Result> {
 		mkdirSync(this.folder, { recursive: true });
 		for (const name of readdirSync(this.folder).filter((entry) => entry.startsWith(".unpacked-"))) {
-			const changedMs = statSync(join(this.folder, name), { throwIfNoEntry: false })?.mtimeMs ?? 0;
-			if (changedMs < Date.now() - abandonedAfterMs) rmSync(join(this.folder, name), { recursive: true, force: true });
+			const modifiedMs = statSync(join(this.folder, name), { throwIfNoEntry: false })?.mtimeMs ?? 0;
+			if (modifiedMs < Date.now() - scratchAgeMsMax) rmSync(join(this.folder, name), { recursive: true, force: true });
 		}
 		const scratch = mkdtempSync(join(this.folder, ".unpacked-"));
 		try {
@@ -78,26 +89,29 @@ export class ClassMarking {
 		}
 	}
 
-	/** Marks each distinct hand-in that has no final cached result. @throws QuorateError `session-not-found`, `usage` */
-	mark(input: string, options: MarkOptions): Promise<{ readonly done: number; readonly total: number }> {
+	/**
+	 * Marks each distinct hand-in in `inputPath` (a folder or archive), unless its result is cached as final.
+	 * @throws QuorateError `session-not-found`, `usage`
+	 */
+	mark(inputPath: string, options: MarkOptions): Promise<{ readonly done: number; readonly total: number }> {
 		const { pool, part = null, ownPaths = [], signal, onProgress } = options;
 		return this.withScratch(async (scratch) => {
-			const outputs = readdirSync(this.folder).flatMap((name) => (outputNamePattern.test(name) ? join(this.folder, name) : []));
-			const { files, paths } = await scanHandIns(input, { scratch, signal, ownPaths: [...outputs, this.store.path, ...ownPaths] });
+			const outputPaths = readdirSync(this.folder).flatMap((name) => (outputNamePattern.test(name) ? join(this.folder, name) : []));
+			const { files, paths } = await scanHandIns(inputPath, { scratch, signal, ownPaths: [...outputPaths, this.store.path, ...ownPaths] });
 			if (signal?.aborted === true) return { done: 0, total: paths.size };
 			replaceFile(join(this.folder, "files.json"), JSON.stringify(files));
-			const shard = [...paths].filter((_, index) => part === null || index % part.parts === part.part - 1);
-			const cached = this.#cache.read();
-			const pending = shard.filter(([hash]) => cached.get(hash)?.isFinal !== true);
-			let done = shard.length - pending.length;
-			onProgress(done, shard.length);
+			const handInsOfShard = [...paths].filter((_, index) => part === null || index % part.parts === part.part - 1);
+			const cached = this.#resultCache.read();
+			const pending = handInsOfShard.filter(([hash]) => cached.get(hash)?.isFinal !== true);
+			let done = handInsOfShard.length - pending.length;
+			onProgress(done, handInsOfShard.length);
 			await inParallel(pending, { threads: pool.threads, signal }, async ([hash, path]) => {
 				const result = await this.#markOne({ hash, path }, options);
 				if (result === null) return;
-				if (JSON.stringify(result) !== JSON.stringify(cached.get(hash)?.result)) this.#cache.add(result);
-				onProgress(++done, shard.length);
+				if (JSON.stringify(result) !== JSON.stringify(cached.get(hash)?.result)) this.#resultCache.add(result);
+				onProgress(++done, handInsOfShard.length);
 			});
-			return { done, total: shard.length };
+			return { done, total: handInsOfShard.length };
 		});
 	}
 
@@ -114,26 +128,28 @@ export class ClassMarking {
 		}
 	}
 
-	/** Undefined before the first scan, and in a details folder of the legacy format 1. */
+	/** The files found by the last scan. Undefined before the first scan, and in an output folder of the legacy format 1. */
 	scannedFiles(): readonly ReceivedFile[] | undefined {
 		return readCached(join(this.folder, "files.json"), z.array(receivedFile));
 	}
 
+	/** Format 1 stored no file list, so the list is rebuilt from its cached results. */
 	#format1Files(): readonly ReceivedFile[] {
-		const hashes = new Map(this.#cache.format1Results().map(({ file, hash }) => [file, hash]));
+		const hashes = new Map(this.#resultCache.format1Results().map(({ file, hash }) => [file, hash]));
 		return [...hashes].map(([file, hash]) => ({ file, source: { stored: "", entries: [] }, uploader: parseUploader(file), content: { kind: "handIn", hash } }));
 	}
 
+	/** Loads everything that the class's results are derived from. */
 	records(): MarkingRecords {
 		const files = this.scannedFiles() ?? this.#format1Files();
-		const cached = this.#cache.read();
+		const cached = this.#resultCache.read();
 		const results = [...new Set(files.flatMap(({ content }) => (content.kind === "handIn" ? (cached.get(content.hash)?.result ?? []) : [])))];
 		const stored = this.store.read((tables) => ({ marks: tables.marks(), decisions: tables.decisions(), rosters: tables.entries("roster") }));
 		const records = { files, results, marks: stored?.marks ?? [], decisions: stored?.decisions ?? [] };
-		// A new details folder inherits the latest roster that matches at least half of its graded students.
+		// A new output folder inherits the latest roster that identifies at least half of the students who have points.
 		const matchesClass = (roster: Roster): boolean => {
-			const graded = deriveClassResults({ ...records, roster }).students.filter(({ points }) => points !== null);
-			return graded.filter(({ status }) => status === "marked").length * 2 >= graded.length;
+			const studentsWithPoints = deriveClassResults({ ...records, roster }).students.filter(({ points }) => points !== null);
+			return studentsWithPoints.filter(({ status }) => status === "marked").length * 2 >= studentsWithPoints.length;
 		};
 		return { ...records, roster: stored?.rosters.get(this.scope) ?? [...(stored?.rosters.values() ?? [])].findLast(matchesClass) ?? null };
 	}
@@ -146,7 +162,10 @@ export class ClassMarking {
 		this.store.write((tables) => tables.put("roster", this.scope, roster));
 	}
 
-	/** Stores the edits in the texts.csv of every details folder of this database. @returns this folder's sheet */
+	/**
+	 * Imports the teacher's edits from the texts.csv of every output folder that shares this database.
+	 * @returns this folder's parsed texts.csv as `sheet`, its rows with teacher input, and the warnings of all folders
+	 */
 	importSheets(): ReturnType<typeof importTexts> & { readonly sheet: TextsSheet } {
 		let results: ClassResults | undefined;
 		const importFrom = (scope: string, folder: string): ReturnType<ClassMarking["importSheets"]> => {
@@ -167,29 +186,34 @@ export class ClassMarking {
 				return [`${error.message}. Changes in that file do not count yet.`];
 			}
 		});
-		const ownImport = importFrom(this.scope, this.folder);
-		return { ...ownImport, warnings: [...warnings, ...ownImport.warnings, ...unreadSpreadsheetWarnings(join(this.folder, "texts.csv"))] };
+		const thisFolderImport = importFrom(this.scope, this.folder);
+		return { ...thisFolderImport, warnings: [...warnings, ...thisFolderImport.warnings, ...unreadSpreadsheetWarnings(join(this.folder, "texts.csv"))] };
 	}
 
-	/** Stores each total with the key's digest. @returns the totals that changed when the current key was first used */
+	/**
+	 * Detects the student totals that a correction of the answer key changed. Each total is stored with the digest of the answer key,
+	 * and is compared with the stored total when that digest differs. A change is reported on every call until the answer key changes
+	 * again.
+	 */
 	trackTotals({ students }: ClassResults): readonly TotalChange[] {
-		const keyDigest = hashOf(canonicalJson(this.key));
+		const answerKeyDigest = hashOf(canonicalJson(this.key));
 		return this.store.write((tables) => {
-			const totals = tables.entries("total");
+			const storedTotals = tables.entries("total");
 			return students.flatMap((result) => {
 				const { student, points, attempts } = result;
 				if (points === null || attempts.length === 0) return [];
-				// Also store under the attempt id, which is stable when a roster changes the student id.
-				const entryKeys = [student.id, ...(result.isOverridden ? [] : attempts.slice(0, 1).map(({ id }) => id))];
-				const previous = entryKeys.map((name) => totals.get(name)).find((entry) => entry !== undefined);
+				// Also store the total under the best attempt's id, which is stable when a roster changes the student id.
+				const recordIds = [student.id, ...(result.isOverridden ? [] : attempts.slice(0, 1).map(({ id }) => id))];
+				const previous = recordIds.map((recordId) => storedTotals.get(recordId)).find((entry) => entry !== undefined);
 				const change =
-					previous?.key === keyDigest
+					previous?.key === answerKeyDigest
 						? previous.change
 						: previous === undefined || previous.points === points
 							? null
 							: { before: previous.points, after: points };
-				for (const name of entryKeys)
-					if (totals.get(name)?.key !== keyDigest || previous?.points !== points) tables.put("total", name, { key: keyDigest, points, change });
+				for (const recordId of recordIds)
+					if (storedTotals.get(recordId)?.key !== answerKeyDigest || previous?.points !== points)
+						tables.put("total", recordId, { key: answerKeyDigest, points, change });
 				return change === null ? [] : { student: studentLabel(result), ...change };
 			});
 		});

@@ -1,4 +1,7 @@
-/** A page for each student, with each question, the answer, the expected answer, the points and the teacher's comment. */
+/**
+ * Renders an HTML feedback page for each student: every question with the student's answer, the expected answer, the points and the
+ * teacher's comment. An "attempt" is one submitted file; the page shows the best one.
+ */
 import { Marked } from "marked";
 import type { MarkState } from "../../shared/assignment/points.ts";
 import type { Mark } from "../../shared/marking/attempts.ts";
@@ -17,7 +20,7 @@ const stateLabels: { readonly [state in MarkState]: readonly [label: string, cla
 };
 
 /** Raw HTML is escaped. Links and images are reduced to their labels, because the run that they refer to is not on this page. */
-const converter = new Marked({
+const markdownConverter = new Marked({
 	tokenizer: { html: () => undefined, tag: () => undefined },
 	renderer: {
 		image: (token) => text(token.text),
@@ -27,10 +30,11 @@ const converter = new Marked({
 	},
 });
 
-const renderMarkdown = (source: string): string => converter.parse(source, { async: false });
+const renderMarkdown = (source: string): string => markdownConverter.parse(source, { async: false });
 const renderPlainText = (source: string): string => `<p class="lines" style="white-space:pre-wrap">${text(source)}</p>`;
 
-function questionHtml(mark: Mark): string {
+/** `mark.asked` is the question text, and `mark.given` is the teacher's own mark, if any. */
+function renderQuestion(mark: Mark): string {
 	const [label, className] = stateLabels[mark.state];
 	const points = mark.points === null ? label : `${label}: ${mark.points} of ${formatCount(mark.pointsMax, "point")}`;
 	const hasOptions = mark.kind === "choice" || mark.kind === "order";
@@ -46,15 +50,15 @@ function questionHtml(mark: Mark): string {
 	return htmlElement("div", `<h3><span class="mark">${text(points)}</span></h3>${parts.join("")}`, `check ${className}`);
 }
 
-function feedbackPage({ student, points, isOverridden, attempts: [bestAttempt] }: StudentResult, title: string, pointsMax: number): string {
+function renderFeedbackPage({ student, points, isOverridden, attempts: [bestAttempt] }: StudentResult, title: string, pointsMax: number): string {
 	const unmarkedCount = bestAttempt?.total.toMark ?? 0;
 	const total = points === null ? "Not marked" : `${points} of ${formatCount(pointsMax, "point")}`;
 	const unmarkedNote = unmarkedCount === 0 ? "" : htmlElement("p", `${formatCount(unmarkedCount, "answer")} not marked yet.`, "facts");
 	const reason = isOverridden ? "Your teacher set this total." : bestAttempt?.problem?.reason;
 	const reasonNote = reason === undefined ? "" : htmlElement("p", text(reason), "lead");
-	const parts = (bestAttempt?.marks ?? []).map(questionHtml);
+	const questionsHtml = (bestAttempt?.marks ?? []).map(renderQuestion);
 	const head = `<header><h1>${text(title)}</h1><p class="by">${text(student.name)}</p><p class="verdict open">${text(total)}</p>${unmarkedNote}${reasonNote}</header>`;
-	const body = parts.length === 0 ? "" : section("Your answers", ...parts);
+	const body = questionsHtml.length === 0 ? "" : section("Your answers", ...questionsHtml);
 	return `<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>${text(`${title}: ${student.name}`)}</title>
 <style>${reportStyle}</style></head>
@@ -75,7 +79,7 @@ function safeFileName(name: string): string {
  * @param hasGroupFolders if true, Moodle reads every id as a group id, so a participant id would reach an unrelated group
  * @source Moodle, mod/assign/feedback/file/importziplib.php
  */
-function pageStem(result: StudentResult, hasGroupFolders: boolean): string {
+function buildPagePathStem(result: StudentResult, hasGroupFolders: boolean): string {
 	const {
 		student,
 		attempts: [bestAttempt],
@@ -89,21 +93,21 @@ function pageStem(result: StudentResult, hasGroupFolders: boolean): string {
 	if (hasGroupFolders) return safeFileName(sanitiseMoodleName(studentLabel(result)));
 	if (student.account?.platform === "moodle") return `${moodleFolder(student.name, student.account.id)}/feedback`;
 	const isOwnFile = isUploader && (isSoleAuthor || (uploader?.id ?? "") === student.account?.id);
-	const parts = isOwnFile ? (bestAttempt?.files[0] ?? "").replace(/\.quorate$/i, "").split("/") : [studentLabel(result)];
-	return parts
+	const pathSegments = isOwnFile ? (bestAttempt?.files[0] ?? "").replace(/\.quorate$/i, "").split("/") : [studentLabel(result)];
+	return pathSegments
 		.slice(uploader?.platform === "canvas" ? -1 : -2)
 		.map(safeFileName)
 		.join("/");
 }
 
-/** Yields one page at a time. Paths have `/` between their parts, and are unique also where case is ignored. */
+/** Yields one page at a time. Paths use `/` separators, and are unique even on case-insensitive file systems. */
 export function* feedbackFiles({ students, files, pointsMax }: ClassResults, title: string): Generator<{ readonly path: string; readonly page: string }> {
 	const usedStems = new Set<string>();
 	const hasGroupFolders = files.some(({ attempt }) => attempt.isGroupFolder);
 	for (const result of students.filter(({ status }) => status !== "no submission")) {
-		const stem = pageStem(result, hasGroupFolders);
+		const stem = buildPagePathStem(result, hasGroupFolders);
 		const path = `${stem}${usedStems.has(stem.toLowerCase()) ? ` (${result.student.id})` : ""}.html`;
 		usedStems.add(stem.toLowerCase());
-		yield { path, page: feedbackPage(result, title, pointsMax) };
+		yield { path, page: renderFeedbackPage(result, title, pointsMax) };
 	}
 }

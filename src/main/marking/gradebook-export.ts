@@ -1,4 +1,4 @@
-/** Turns the results of a class into the text of a table or gradebook. */
+/** Exports the results of a class as a plain CSV table, or as a gradebook file for Moodle, Canvas or Gradescope. */
 import { QuorateError } from "../../shared/errors.ts";
 import { type ClassResults, deriveClassResults, type StudentResult, studentLabel } from "../../shared/marking/class-results.ts";
 import { fillGradebook } from "../../shared/marking/gradebook-fill.ts";
@@ -8,9 +8,14 @@ import type { ClassMarking } from "./class-marking.ts";
 import { byteOrderMark, type CsvTable, guardCell, guardImported, tableText } from "./tables.ts";
 
 export interface ExportOptions {
+	/** The export format. */
 	readonly gradebook: Gradebook;
-	/** A downloaded gradebook to fill in. It also becomes the roster if it matches any student. */
+	/**
+	 * A gradebook downloaded from Moodle or Canvas, to be filled in. It also becomes the roster (class list) if it matches any
+	 * student.
+	 */
 	readonly fill: CsvTable | null;
+	/** Heading of the grade column in `fill`; null detects the column. */
 	readonly column: string | null;
 	/** Replace numbers that a person entered in `fill`. */
 	readonly overwrite: boolean;
@@ -27,11 +32,11 @@ export interface GradebookExport {
 
 export const spreadsheetText = (table: Table): string => `${byteOrderMark}${tableText({ table, separator: "," })}`;
 
-function gradescopeText({ students }: ClassResults): string {
+function formatGradescopeJson({ students }: ClassResults): string {
 	const submitters = students.filter(({ attempts }) => attempts.length > 0);
-	const graded = submitters.filter(({ points }) => points !== null);
-	const handInCount = new Set(graded.map(({ attempts: [best] }) => best)).size;
-	const result = graded[0] ?? submitters[0];
+	const studentsWithPoints = submitters.filter(({ points }) => points !== null);
+	const handInCount = new Set(studentsWithPoints.map(({ attempts: [best] }) => best)).size;
+	const result = studentsWithPoints[0] ?? submitters[0];
 	if (result === undefined || handInCount > 1)
 		throw new QuorateError("usage", `Gradescope has a file for each student, and there are ${handInCount} hand-ins`, {
 			advice: "Let Gradescope mark each hand-in by itself: see docs/marking.md.",
@@ -49,9 +54,9 @@ function recordExport({ store }: ClassMarking, { students }: ClassResults, { exp
 		const previousExports = tables.entries("exported");
 		for (const { student, points } of exported) tables.put("exported", student.id, [...new Set([...(previousExports.get(student.id) ?? []), points ?? 0])]);
 	});
-	const unfinishedCount = exported.filter(({ isOverridden, attempts: [best] }) => !isOverridden && (best?.total.toMark ?? 0) > 0).length;
+	const partlyMarkedCount = exported.filter(({ isOverridden, attempts: [best] }) => !isOverridden && (best?.total.toMark ?? 0) > 0).length;
 	const pendingWarnings =
-		unfinishedCount === 0 ? [] : [`Not final: ${unfinishedCount} of ${exported.length} totals lack answers that you have not marked yet.`];
+		partlyMarkedCount === 0 ? [] : [`Not final: ${partlyMarkedCount} of ${exported.length} totals lack answers that you have not marked yet.`];
 	const unreadable = students.filter(({ status }) => status === "unreadable");
 	const flagged = exported.filter(({ notes, isOverridden }) => notes.length > 0 && !isOverridden);
 	const reviewWarnings = [
@@ -65,21 +70,21 @@ function recordExport({ store }: ClassMarking, { students }: ClassResults, { exp
 export function exportGradebook(marking: ClassMarking, { gradebook, fill, column, overwrite }: ExportOptions): GradebookExport {
 	const { title } = marking.key.assignment;
 	if (fill !== null && (gradebook === "moodle" || gradebook === "canvas")) {
-		const sheet = readPlatformTable(fill.table, gradebook);
+		const platformTable = readPlatformTable(fill.table, gradebook);
 		const roster = readRoster(fill.table);
 		const results = deriveClassResults({ ...marking.records(), roster });
 		const previousExports = marking.store.read((tables) => tables.entries("exported"));
 		const mayReplace = (student: string, points: number): boolean => overwrite || previousExports?.get(student)?.includes(points) === true;
-		const filledTable = fillGradebook(results, sheet, { title, column, mayReplace });
+		const filledTable = fillGradebook(results, platformTable, { title, column, mayReplace });
 		if (results.students.some(({ status }) => status === "marked")) marking.setRoster(roster);
 		const escapeCell = (cell: string, index: number): string =>
-			sheet.nameColumns.includes(index) && !cell.startsWith("'") ? guardCell(cell) : guardImported(cell);
+			platformTable.nameColumns.includes(index) && !cell.startsWith("'") ? guardCell(cell) : guardImported(cell);
 		return { text: tableText({ ...fill, table: filledTable.table }, escapeCell), results, ...recordExport(marking, results, filledTable) };
 	}
 	const records = marking.records();
 	const results = deriveClassResults(records);
 	if (gradebook === "table") return { text: spreadsheetText(marksTable(results)), results, filled: results.students.length, warnings: [] };
-	if (gradebook === "gradescope") return { text: gradescopeText(results), results, filled: 1, warnings: [] };
+	if (gradebook === "gradescope") return { text: formatGradescopeJson(results), results, filled: 1, warnings: [] };
 	const newTable = gradebook === "moodle-gradebook" ? moodleGradebook(results, title, records.roster) : newPlatformTable(results, gradebook, title);
 	return { text: tableText({ table: newTable.table, separator: "," }), results, ...recordExport(marking, results, newTable) };
 }

@@ -1,4 +1,7 @@
-/** Reads and writes key files. Each replacement backs up the previous key as `NAME.before-N.json`. */
+/**
+ * Reads, writes and corrects the file with an assignment's answer key ("key" in this module). Each replacement backs up the previous
+ * key as `NAME.before-N.json`.
+ */
 import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { type AssignmentKey, readKey } from "../../shared/assignment/assignment.ts";
 import { isMarked, qualifiedQuestionId } from "../../shared/assignment/questions.ts";
@@ -23,14 +26,14 @@ const isSameKey = (a: AssignmentKey, b: AssignmentKey): boolean => canonicalJson
 
 const backupPath = (path: string, number: number): string => `${path.replace(/\.json$/i, "")}.before-${number}.json`;
 
-/** Oldest first. */
+/** Paths of the key file's backups, oldest first. */
 export function keyBackups(path: string): readonly string[] {
 	const backups: string[] = [];
 	while (existsSync(backupPath(path, backups.length + 1))) backups.push(backupPath(path, backups.length + 1));
 	return backups;
 }
 
-/** @returns the path of the backup; null if there was no different key */
+/** @returns the path of the backup; null if the file did not exist or already contained this key */
 export function saveKey(path: string, key: AssignmentKey): string | null {
 	const backup = existsSync(path) && !hasKey(path, key) ? backupPath(path, keyBackups(path).length + 1) : null;
 	if (backup !== null) writeFileSync(backup, readFileSync(path), { flag: "wx", flush: true });
@@ -53,15 +56,18 @@ export function restorePreviousKey(path: string): void {
 	if (backup !== undefined) renameSync(backup, path);
 }
 
-/** Parses an answer that is an expression over the run, using the plan of the last lab started before that question. */
-function checkAnswer(lesson: Lesson, name: string): void {
+/**
+ * Checks the syntax of an answer that is an expression about the simulation run, against the last lab that starts before the
+ * question.
+ */
+function checkAnswerSyntax(lesson: Lesson, questionId: string): void {
 	const blocks = lesson.steps.flatMap((step) => step.blocks);
-	const index = blocks.findIndex((block) => isMarked(block) && qualifiedQuestionId(lesson.id, block.id) === name);
+	const index = blocks.findIndex((block) => isMarked(block) && qualifiedQuestionId(lesson.id, block.id) === questionId);
 	const question = blocks[index];
 	if (question?.kind !== "select" && !(question?.kind === "number" && isExpression(question.answer))) return;
-	const details = { kept: "The key was not changed.", advice: "Write the answer as in a lesson file; a number has no unit." };
+	const errorDetails = { kept: "The key was not changed.", advice: "Write the answer as in a lesson file; a number has no unit." };
 	const labBlock = blocks.slice(0, index).findLast((block) => "lab" in block);
-	if (labBlock === undefined) throw new QuorateError("usage", `The answer of ${name} must be a number, because no run comes before it`, details);
+	if (labBlock === undefined) throw new QuorateError("usage", `The answer of ${questionId} must be a number, because no run comes before it`, errorDetails);
 	const { lab, variant, parameters, commands } = labBlock;
 	const plan = createPlanCache()({ lab, variant, parameters, commands, labText: lesson.labs?.[lab] });
 	try {
@@ -69,7 +75,7 @@ function checkAnswer(lesson: Lesson, name: string): void {
 		else parseValue(question.answer, plan);
 	} catch (error) {
 		if (!(error instanceof GrammarError)) throw error;
-		throw new QuorateError("usage", `The answer of ${name} cannot be read: ${error.complaint}`, details);
+		throw new QuorateError("usage", `The answer of ${questionId} cannot be read: ${error.complaint}`, errorDetails);
 	}
 }
 
@@ -79,6 +85,6 @@ function checkAnswer(lesson: Lesson, name: string): void {
  */
 export function correctKeyFile(path: string, correction: KeyCorrection): string | null {
 	const key = readKey(JSON.stringify(correctKey(readKeyFile(path), correction)), "The corrected key");
-	if (correction.answer !== undefined) for (const lesson of key.parts.flatMap(({ cases }) => cases)) checkAnswer(lesson, correction.question);
+	if (correction.answer !== undefined) for (const lesson of key.parts.flatMap(({ cases }) => cases)) checkAnswerSyntax(lesson, correction.question);
 	return saveKey(path, key);
 }

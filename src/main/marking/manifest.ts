@@ -1,9 +1,12 @@
-/** `outputs.json` of a details folder: the database that its files were written from, and their hashes. */
+/**
+ * The manifest `outputs.json` in the output folder of `quorate mark`. It records which marking database the output files were
+ * generated from, and their hashes, so that manual edits can be detected.
+ */
 import { basename, join } from "node:path";
 import { type Infer, z } from "../../shared/contract/schema.ts";
 import { readCached, replaceFile } from "./durable-file.ts";
 
-/** Paths are relative to the details folder. */
+/** Paths are relative to the output folder. */
 const schema = z.strictObject({ database: z.string(), hashes: z.record(z.string(), z.string()) });
 type Manifest = Infer<typeof schema>;
 
@@ -13,6 +16,6 @@ export const writeManifest = (folder: string, manifest: Manifest): void => repla
 
 /** Whether the folder was last written for another assignment. A database is named after its assignment. */
 export function isOfOtherAssignment(folder: string, database: string): boolean {
-	const recorded = readManifest(folder)?.database;
-	return recorded !== undefined && basename(recorded) !== basename(database);
+	const recordedDatabase = readManifest(folder)?.database;
+	return recordedDatabase !== undefined && basename(recordedDatabase) !== basename(database);
 }

@@ -1,4 +1,7 @@
-/** The window's storage for one assignment: its key, every uploaded file, and the marks. Caches nothing, so processes can share it. */
+/**
+ * The folder in which the window stores one assignment's marking: the answer key ("key" below), the uploaded hand-ins (students'
+ * files), and the teacher's marks. Caches nothing, so processes can share it.
+ */
 import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, statSync } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
 import type { AssignmentKey } from "../../shared/assignment/assignment.ts";
@@ -32,7 +35,7 @@ export class MarkingFolder {
 		return this.#store;
 	}
 
-	/** Loads the marking with the current key. @throws QuorateError */
+	/** Creates a `ClassMarking` for the current answer key. @throws QuorateError */
 	load(): ClassMarking {
 		const database = this.store.path;
 		return new ClassMarking(readKeyFile(this.#keyPath), { folder: join(this.#folder, "marks"), database });
@@ -54,13 +57,16 @@ export class MarkingFolder {
 		return [];
 	}
 
-	/** @param correction null undoes the last one @throws QuorateError `usage` */
+	/** Corrects a question in the answer key. @param correction null undoes the last correction @throws QuorateError `usage` */
 	correct(correction: KeyCorrection | null): void {
 		this.#trackTotals();
 		this.store.write(() => (correction === null ? restorePreviousKey(this.#keyPath) : correctKeyFile(this.#keyPath, correction)));
 	}
 
-	/** Call before the key changes, so that points entered since the last marking are not attributed to the correction. */
+	/**
+	 * Stores each student's current total. Call before the key changes, so that points entered since the last marking are not
+	 * attributed to the correction.
+	 */
 	#trackTotals(): void {
 		try {
 			const marking = this.load();
@@ -71,11 +77,15 @@ export class MarkingFolder {
 		}
 	}
 
-	/** Moves `upload` into the folder without overwriting any file. @param name a relative path with `/` separators */
+	/** Moves the file at `uploadPath` into the folder without overwriting any file. @param name a relative path with `/` separators */
 	async add(uploadPath: string, name: string): Promise<void> {
-		const parts = name.split("/").map((part) => part.replaceAll(/[<>:"|?*]/g, ""));
+		const segments = name.split("/").map((part) => part.replaceAll(/[<>:"|?*]/g, ""));
 		for (let copyNumber = 1; ; copyNumber++) {
-			const target = join(this.#handInsFolder, copyNumber === 1 ? "" : `upload ${copyNumber}`, ...parts.map((part) => (/^[. ]*$/.test(part) ? "file" : part)));
+			const target = join(
+				this.#handInsFolder,
+				copyNumber === 1 ? "" : `upload ${copyNumber}`,
+				...segments.map((part) => (/^[. ]*$/.test(part) ? "file" : part)),
+			);
 			const isMoved = this.store.write(() => {
 				if (existsSync(target)) return false;
 				mkdirSync(dirname(target), { recursive: true });
@@ -91,18 +101,19 @@ export class MarkingFolder {
 		await this.load().mark(this.#handInsFolder, options);
 	}
 
+	/** Builds the view model of the marking page. */
 	view(): CallReply<"marking.run"> {
 		const marking = this.load();
-		// Folders of format 1 have the teacher's marks in texts.csv.
+		// The legacy format 1 stored the teacher's marks only in the spreadsheet texts.csv.
 		const { warnings } = marking.importSheets();
 		const records = marking.records();
 		const { id: assignment, title } = marking.key.assignment;
-		const hashes = new Set(records.results.map(({ hash }) => hash));
-		const isMarked = records.files.every(({ content }) => content.kind !== "handIn" || hashes.has(content.hash));
-		const changes = isMarked ? marking.trackTotals(deriveClassResults(records)) : [];
-		const hasRetries = records.results.some(({ flags }) => flags.some(({ kind }) => kind === "failed" || kind === "version"));
-		const isScanned = isMarked && this.#isScanned(records);
-		const isComplete = isScanned && !hasRetries;
+		const markedHashes = new Set(records.results.map(({ hash }) => hash));
+		const isEveryFileMarked = records.files.every(({ content }) => content.kind !== "handIn" || markedHashes.has(content.hash));
+		const changes = isEveryFileMarked ? marking.trackTotals(deriveClassResults(records)) : [];
+		const hasResultsToRetry = records.results.some(({ flags }) => flags.some(({ kind }) => kind === "failed" || kind === "version"));
+		const isScanned = isEveryFileMarked && this.#isScanned(records);
+		const isComplete = isScanned && !hasResultsToRetry;
 		return {
 			assignment,
 			title,
@@ -115,24 +126,25 @@ export class MarkingFolder {
 		};
 	}
 
+	/** Whether the last scan covered every uploaded file. */
 	#isScanned({ files }: MarkingRecords): boolean {
 		const scanned = new Set(files.map(({ source }) => source.stored));
 		return readdirSync(this.#handInsFolder, { recursive: true, withFileTypes: true })
 			.filter((entry) => entry.isFile())
 			.map((entry) => relative(this.#handInsFolder, join(entry.parentPath, entry.name)).split(/[\\/]/))
-			.every((parts) => parts.some((_, depth) => scanned.has(parts.slice(0, depth + 1).join("/"))));
+			.every((segments) => segments.some((_, depth) => scanned.has(segments.slice(0, depth + 1).join("/"))));
 	}
 
 	/** Passes the path of a hand-in to `read`, extracting it temporarily if it is in an archive. @throws QuorateError */
 	async withHandIn<Result>(hash: string, read: (path: string, name: string) => Promise<Result>): Promise<Result> {
 		const marking = this.load();
 		const received = marking.scannedFiles()?.find(({ content }) => content.kind === "handIn" && content.hash === hash);
-		const details = { kept: "Its marks are kept.", advice: "Add the file again, then open it." };
-		if (received === undefined) throw new QuorateError("session-not-found", "Hand-in not found", details);
+		const errorDetails = { kept: "Its marks are kept.", advice: "Add the file again, then open it." };
+		if (received === undefined) throw new QuorateError("session-not-found", "Hand-in not found", errorDetails);
 		const name = basename(received.file);
 		return marking.withScratch(async (scratch) => {
 			const path = await extractScannedFile(received.source, { root: this.#handInsFolder, scratch }).catch((cause: Error) => {
-				throw new QuorateError("session-damaged", `${name} could not be unpacked: ${cause.message}`, { ...details, cause });
+				throw new QuorateError("session-damaged", `${name} could not be unpacked: ${cause.message}`, { ...errorDetails, cause });
 			});
 			return read(path, name).catch((error: unknown) => {
 				if (!(error instanceof QuorateError) || error.code === "internal") throw error;

@@ -1,4 +1,8 @@
-/** Writes the files of `quorate mark`. A file that differs from what Quorate last wrote is copied to `backups` first. */
+/**
+ * Writes the outputs of `quorate mark`: the marks table (`--out`) and, in the output folder beside it, feedback pages,
+ * reconciliation.csv (the status of each file) and texts.csv (where the teacher marks free-text answers). A file that was edited
+ * since Quorate wrote it is copied to `backups` first.
+ */
 import { accessSync, constants, existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join, parse, relative, resolve } from "node:path";
 import type { ClassResults } from "../../shared/marking/class-results.ts";
@@ -21,15 +25,18 @@ function isWritable(folder: string): boolean {
 	}
 }
 
-/** The database is stored next to the key, so that every `--out` finds it. A details folder records its path in case the key moves. */
+/**
+ * Finds the database of the teacher's marks. It is stored next to the answer key, so that every `--out` finds it. The output folder
+ * records its path in case the answer key moves.
+ */
 export function locateDatabase(
 	assignment: string,
 	{ keyPath, folder }: { readonly keyPath: string; readonly folder: string },
 ): { readonly database: string; readonly warnings: readonly string[] } {
 	const name = `marking-${assignment}.db`;
 	const pathBesideKey = resolve(dirname(keyPath), name);
-	const recorded = readManifest(folder)?.database;
-	const recordedPath = recorded?.endsWith(name) === true ? resolve(folder, recorded) : null;
+	const recordedDatabase = readManifest(folder)?.database;
+	const recordedPath = recordedDatabase?.endsWith(name) === true ? resolve(folder, recordedDatabase) : null;
 	if (recordedPath !== null && existsSync(recordedPath)) return { database: recordedPath, warnings: [] };
 	if (existsSync(pathBesideKey)) return { database: pathBesideKey, warnings: [] };
 	const warnings =
@@ -41,21 +48,23 @@ export function locateDatabase(
  * Imported rows that a regenerated texts.csv would drop: rows that the teacher added, and marks of hand-ins that are no longer
  * present.
  */
-function unusedRows(rows: readonly ImportedRow[], { files }: ClassResults): readonly TextRow[] {
-	const targetKey = ({ attempt, question }: Omit<MarkTarget, "answer">): string => `${attempt} ${question}`;
+function findUnmatchedRows(rows: readonly ImportedRow[], { files }: ClassResults): readonly TextRow[] {
+	const toTargetId = ({ attempt, question }: Omit<MarkTarget, "answer">): string => `${attempt} ${question}`;
 	const usedTargets = new Set(
 		files.flatMap(({ attempt }) =>
 			attempt.marks.flatMap(({ name, given }) => [
-				targetKey({ attempt: attempt.id, question: name }),
-				...(given === undefined || given.revision === "" ? [] : [targetKey(given.target)]),
+				toTargetId({ attempt: attempt.id, question: name }),
+				...(given === undefined || given.revision === "" ? [] : [toTargetId(given.target)]),
 			]),
 		),
 	);
-	return rows.flatMap(({ row, target }) => (target !== undefined && usedTargets.has(targetKey(target)) ? [] : row));
+	return rows.flatMap(({ row, target }) => (target !== undefined && usedTargets.has(toTargetId(target)) ? [] : row));
 }
 
 interface Outputs extends Pick<GradebookExport, "text" | "results"> {
+	/** Path of the marks table, whose content is `text`. */
 	readonly out: string;
+	/** The teacher's current texts.csv. */
 	readonly imported: ReturnType<ClassMarking["importSheets"]>;
 }
 
@@ -69,12 +78,12 @@ export function writeOutputs({ folder, key, store, scope }: ClassMarking, { out,
 	const textsPath = join(folder, "texts.csv");
 	const toRelativePath = (path: string): string => relative(folder, path).replaceAll("\\", "/").normalize("NFC");
 	const backUp = (path: string, oldContent: Buffer): void => {
-		const [hash, recorded] = [hashOf(oldContent), manifest?.hashes[toRelativePath(path)]];
-		if (hash === recorded) return;
+		const [hash, recordedHash] = [hashOf(oldContent), manifest?.hashes[toRelativePath(path)]];
+		if (hash === recordedHash) return;
 		const { name, ext } = parse(path);
 		const backup = join(folder, "backups", `${name}-${hash.slice(0, 8)}${ext}`);
 		replaceFile(backup, oldContent);
-		if (path === out || (recorded !== undefined && (isFolderReused || path !== textsPath)))
+		if (path === out || (recordedHash !== undefined && (isFolderReused || path !== textsPath)))
 			warnings.push(`${path} was replaced, and changes in it do not count. The old file is now ${backup}.`);
 	};
 	const write = (path: string, content: string, flush: boolean): void => {
@@ -84,7 +93,7 @@ export function writeOutputs({ folder, key, store, scope }: ClassMarking, { out,
 		if (oldContent !== null) backUp(path, oldContent);
 		replaceFile(path, content, { flush });
 	};
-	write(textsPath, textsCsv(results, { ...imported.sheet, rows: unusedRows(imported.rows, results) }), true);
+	write(textsPath, textsCsv(results, { ...imported.sheet, rows: findUnmatchedRows(imported.rows, results) }), true);
 	// A pipe or device cannot be read back or replaced.
 	if (statSync(out, { throwIfNoEntry: false })?.isFile() === false) writeFileSync(out, text);
 	else write(out, text, true);

@@ -1,6 +1,7 @@
 /**
- * Caches automatic marking results by content hash, so that marking can be resumed and sharded. Each process appends to its own
- * file, so computers need no locks. A file's first line is the fingerprint of the key and the simulator.
+ * Caches the automatic marks of hand-ins (students' files) by content hash, so that marking can be resumed and sharded. Each process
+ * appends to its own file, so computers need no locks. A file's first line is a fingerprint of the answer key and the simulator
+ * version.
  */
 import { randomBytes } from "node:crypto";
 import { appendFileSync, existsSync, readdirSync, readFileSync, statSync } from "node:fs";
@@ -18,21 +19,21 @@ const format1NamePattern = /^results(?:-\d+-of-\d+)?\.jsonl$/;
 export class ResultCache {
 	readonly #folder: string;
 	readonly #fingerprint: string;
-	readonly #prefix: string;
-	readonly #ownPath: string;
+	readonly #fileNamePrefix: string;
+	readonly #appendPath: string;
 
 	constructor(folder: string, key: AssignmentKey) {
 		const versions = [...registry.values()].map(({ name, version }) => `${name} ${version}`).sort();
 		this.#folder = folder;
 		this.#fingerprint = hashOf(canonicalJson({ key, engineVersion, versions }));
-		this.#prefix = `results-${this.#fingerprint.slice(0, 12)}-`;
-		this.#ownPath = join(folder, `${this.#prefix}${randomBytes(6).toString("hex")}.jsonl`);
+		this.#fileNamePrefix = `results-${this.#fingerprint.slice(0, 12)}-`;
+		this.#appendPath = join(folder, `${this.#fileNamePrefix}${randomBytes(6).toString("hex")}.jsonl`);
 	}
 
 	/** Results by content hash. A result that may be due to a resource limit or a version mismatch is not final, and is recomputed. */
 	read(): ReadonlyMap<string, { readonly result: MarkedHandIn; readonly isFinal: boolean }> {
 		const legacy = this.#load((name) => format1NamePattern.test(name), this.#fingerprint).map((result) => ({ result, isFinal: result.flags.length === 0 }));
-		const current = this.#load((name) => name.startsWith(this.#prefix), this.#fingerprint).map((result) => ({
+		const current = this.#load((name) => name.startsWith(this.#fileNamePrefix), this.#fingerprint).map((result) => ({
 			result,
 			isFinal: result.isMarked && !result.flags.some(({ kind }) => kind === "failed" || kind === "version"),
 		}));
@@ -40,13 +41,16 @@ export class ResultCache {
 		return new Map([...legacy, ...current].sort((a, b) => rank(a) - rank(b)).map((entry) => [entry.result.hash, entry]));
 	}
 
-	/** Results for any key; used to map a path in a format 1 texts.csv to its content hash. */
+	/**
+	 * Legacy results, whichever answer key produced them. Used to map a file path in a legacy texts.csv (the teacher's marks) to its
+	 * content hash.
+	 */
 	format1Results(): readonly MarkedHandIn[] {
 		return this.#load((name) => format1NamePattern.test(name), null);
 	}
 
 	add(result: MarkedHandIn): void {
-		appendFileSync(this.#ownPath, `${existsSync(this.#ownPath) ? "" : this.#fingerprint}\n${JSON.stringify(result)}`);
+		appendFileSync(this.#appendPath, `${existsSync(this.#appendPath) ? "" : this.#fingerprint}\n${JSON.stringify(result)}`);
 	}
 
 	#load(matchesName: (name: string) => boolean, fingerprint: string | null): readonly MarkedHandIn[] {

@@ -1,6 +1,6 @@
 /**
- * Lists every file of a folder or archive, through nested archives, and recognises hand-ins by content. A bad file does not abort
- * the scan.
+ * Lists every file of a folder or archive, including nested archives, and recognises hand-ins (students' session files) by content.
+ * The "uploader" is the Moodle or Canvas account named in a file's path. A bad file does not abort the scan.
  */
 import { closeSync, openSync, readdirSync, readSync, rmSync, statSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
@@ -15,13 +15,16 @@ import { hashOfFile } from "./durable-file.ts";
 const gibibyte = 2 ** 30;
 const depthMax = 4;
 
-/** Remaining extraction allowance. Each student's archive has its own small budget, so that it cannot exhaust the class's. */
-interface Budget {
+/**
+ * Entries and bytes that may still be extracted. Each student's archive has its own small budget, so that it cannot exhaust the
+ * budget of the class.
+ */
+interface ExtractionBudget {
 	entries: number;
 	bytes: number;
 }
 
-type Location = Omit<ReceivedFile, "content">;
+type FileLocation = Omit<ReceivedFile, "content">;
 
 export interface Scan {
 	readonly files: readonly ReceivedFile[];
@@ -32,7 +35,7 @@ export interface Scan {
 interface ScanOptions {
 	/** An empty folder for unpacked hand-ins. */
 	readonly scratch: string;
-	/** Quorate's own files, excluded from the scan. */
+	/** Paths to exclude from the scan, such as Quorate's output files. */
 	readonly ownPaths: readonly string[];
 	readonly signal?: AbortSignal | undefined;
 }
@@ -47,11 +50,11 @@ const notAHandIn = { kind: "skipped", reason: "This file is not a hand-in." } as
  */
 function detectFileKind(path: string, name: string): "handIn" | "archive" | "other" {
 	const head = Buffer.alloc(72);
-	const file = openSync(path, "r");
+	const descriptor = openSync(path, "r");
 	try {
-		readSync(file, head, 0, head.length, 0);
+		readSync(descriptor, head, 0, head.length, 0);
 	} finally {
-		closeSync(file);
+		closeSync(descriptor);
 	}
 	if (head.toString("latin1", 0, 6) === "SQLite" && head.readInt32BE(68) === applicationId) return "handIn";
 	if (head.toString("latin1", 0, 4) === "PK\u0003\u0004" || /\.zip$/i.test(name)) return "archive";
@@ -64,7 +67,7 @@ class Scanner implements Scan {
 	readonly paths = new Map<string, string>();
 	readonly #nameCounts = new Map<string, number>();
 	readonly #options: ScanOptions;
-	readonly #classBudget: Budget = { entries: markingLimits.files, bytes: 32 * gibibyte };
+	readonly #classBudget: ExtractionBudget = { entries: markingLimits.files, bytes: 32 * gibibyte };
 	#extractedCount = 0;
 
 	constructor(options: ScanOptions) {
@@ -86,8 +89,8 @@ class Scanner implements Scan {
 		}
 	}
 
-	/** @returns whether `path` is needed for marking */
-	async scanFile(path: string, location: Location, budget: Budget | null): Promise<boolean> {
+	/** @returns whether `path` is the first copy of a hand-in, and must therefore stay on disk for marking */
+	async scanFile(path: string, location: FileLocation, budget: ExtractionBudget | null): Promise<boolean> {
 		const kind = detectFileKind(path, location.file);
 		if (kind === "other") this.#add(location, notAHandIn);
 		if (kind === "archive") await this.scanArchive(path, location, budget);
@@ -99,12 +102,12 @@ class Scanner implements Scan {
 		return true;
 	}
 
-	async scanArchive(path: string, location: Location, parentBudget: Budget | null): Promise<void> {
+	async scanArchive(path: string, location: FileLocation, parentBudget: ExtractionBudget | null): Promise<void> {
 		const { file, source } = location;
 		if (source.entries.length >= depthMax) throw new Error(`archives are nested more than ${depthMax} deep`);
 		await withArchive(path, Math.min(parentBudget?.entries ?? Infinity, this.#classBudget.entries), async (entries) => {
 			if (entries.length === 0 || isOfficeDocument(entries)) return this.#add(location, notAHandIn);
-			// A class archive can be named like a Canvas upload by chance.
+			// An archive with files of several uploaders is that of the whole class, even if its own name looks like a Canvas upload.
 			const isClassArchive = location.uploader?.platform !== "moodle" && new Set(entries.flatMap(({ name }) => parseUploader(name)?.id ?? [])).size > 1;
 			const uploader = isClassArchive && parentBudget === null ? null : location.uploader;
 			const budget = parentBudget ?? (uploader === null ? null : { entries: 1_000, bytes: gibibyte });
@@ -117,7 +120,7 @@ class Scanner implements Scan {
 		});
 	}
 
-	#chargeBudget(entries: readonly ArchiveEntry[], studentBudget: Budget | null): void {
+	#chargeBudget(entries: readonly ArchiveEntry[], studentBudget: ExtractionBudget | null): void {
 		const bytes = entries.reduce((sum, entry) => sum + (entry.bytes > gibibyte ? 0 : entry.bytes), 0);
 		for (const budget of studentBudget === null ? [this.#classBudget] : [studentBudget, this.#classBudget]) {
 			if (entries.length > budget.entries) throw new Error(`it has ${entries.length} entries, and the limit is ${budget.entries}`);
@@ -127,7 +130,7 @@ class Scanner implements Scan {
 		}
 	}
 
-	async #scanEntry(entry: ArchiveEntry, location: Location, budget: Budget | null): Promise<void> {
+	async #scanEntry(entry: ArchiveEntry, location: FileLocation, budget: ExtractionBudget | null): Promise<void> {
 		if (entry.bytes > gibibyte) throw new Error(`it has ${entry.bytes} bytes, and the limit is ${gibibyte}`);
 		const path = join(this.#options.scratch, `${this.#extractedCount++}.quorate`);
 		let isNeeded = false;
@@ -139,7 +142,7 @@ class Scanner implements Scan {
 		}
 	}
 
-	async #tryRead(location: Location, read: () => Promise<void>): Promise<void> {
+	async #tryRead(location: FileLocation, read: () => Promise<void>): Promise<void> {
 		if (this.#options.signal?.aborted === true) return;
 		if (isSystemFile(location.file)) return this.#add({ ...location, uploader: null }, { kind: "skipped", reason: "This is a system file." });
 		try {
@@ -150,7 +153,7 @@ class Scanner implements Scan {
 		}
 	}
 
-	#add(location: Location, content: ReceivedFile["content"]): void {
+	#add(location: FileLocation, content: ReceivedFile["content"]): void {
 		const name = (location.file || location.source.stored).normalize("NFC").slice(16 - markingLimits.pathChars);
 		const count = (this.#nameCounts.get(name) ?? 0) + 1;
 		this.#nameCounts.set(name, count);

@@ -1,4 +1,4 @@
-/** Reads and writes CSV as spreadsheets and learning platforms use it. The `guard` functions escape cells against formula injection. */
+/** Reads and writes CSV in the dialects of spreadsheets and learning platforms, and escapes cells against formula injection. */
 import { parse } from "csv-parse/sync";
 import { QuorateError } from "../../shared/errors.ts";
 import type { Table } from "../../shared/marking/platform-tables.ts";
@@ -26,14 +26,14 @@ function detectSeparator(text: string): string {
 
 /** @throws QuorateError `usage` */
 export function parseTable(text: string, fileName: string): CsvTable {
-	const [hint = "", declared] = /^\ufeff?sep=([,;\t])\r?\n/.exec(text) ?? [];
-	const separator = declared ?? detectSeparator(text);
+	const [separatorLine = "", declaredSeparator] = /^\ufeff?sep=([,;\t])\r?\n/.exec(text) ?? [];
+	const separator = declaredSeparator ?? detectSeparator(text);
 	// Leading spaces belong to a cell, unless the heading row has one after every separator.
-	const [, ...headings] = (text.slice(hint.length).split(/[\r\n]/, 1)[0] ?? "").split(separator);
+	const [, ...headings] = (text.slice(separatorLine.length).split(/[\r\n]/, 1)[0] ?? "").split(separator);
 	const ltrim = separator !== "\t" && headings.length > 1 && headings.every((heading) => heading.startsWith(" "));
 	try {
 		const options = { delimiter: separator, record_delimiter: ["\r\n", "\n", "\r"], bom: true, ltrim, relax_column_count: true, skip_empty_lines: true };
-		return { table: parse(text.slice(hint.length), options) as Table, separator };
+		return { table: parse(text.slice(separatorLine.length), options) as Table, separator };
 	} catch (error) {
 		throw new QuorateError("usage", `${fileName} is no table: ${(error as Error).message}`, { advice: "Save it as CSV with a spreadsheet." });
 	}
@@ -44,6 +44,7 @@ export const readTable = (path: string): CsvTable => parseTable(readTextFile(pat
 
 const isNumberOrDash = (cell: string): boolean => /^(-|-?\d+([.,]\d+)?)$/.test(cell);
 
+/** Escapes formulas with an apostrophe, but leaves numbers such as `-1` as they are. */
 export const guardCell = (cell: string): string => (isNumberOrDash(cell) ? cell : escapeFormulas(cell, (text) => !formulaStart.test(text)));
 
 const booleanWord = /^\s*(true|false|wahr|falsch|vrai|faux|verdadero|verdadeiro|vero|falso|waar|onwaar|sant|falskt|prawda|fałsz)\s*$/i;
@@ -54,10 +55,10 @@ const looksLikeValue = (text: string): boolean => booleanWord.test(text) || (/\d
 /** Escapes formulas, and also text that a spreadsheet would convert to a value and save in another spelling. */
 export const guardText = (cell: string): string => escapeFormulas(cell, (text) => !formulaStart.test(text) && !looksLikeValue(text));
 
-/** For the teacher's own columns: plain numbers stay numbers, so that they can be sorted and summed. */
+/** For columns that the teacher added: plain numbers stay numbers, so that they can be sorted and summed. */
 export const guardOwnCell = (cell: string): string => (/^(-|-?(0|[1-9]\d{0,14})([.,]\d?[1-9])?)$/.test(cell) ? cell : guardText(cell));
 
-/** Removes the apostrophes that the guards above added. Any other apostrophe was typed by the teacher and stays. */
+/** Removes the apostrophes that the escape functions above added. Any other apostrophe was typed by the teacher and stays. */
 export function unguard(cell: string): string {
 	const unescaped = cell.replaceAll(/([;\t\r\n]"*)'(?='*[=+\-@＝＋－＠])/gu, "$1");
 	return unescaped.startsWith("'") && guardText(unescaped.slice(1)).startsWith("'") ? unescaped.slice(1) : unescaped;
@@ -66,7 +67,7 @@ export function unguard(cell: string): string {
 /** For cells that a platform imports and displays: escapes with a space, which is invisible there, unlike an apostrophe. */
 export const guardImported = (cell: string): string => (isNumberOrDash(cell) ? cell : cell.replaceAll(/^(?=[=+\-@＝＋－＠\t\r])|(?<=[;\t\r\n])(?="*=)/gu, " "));
 
-/** RFC 4180. @param guard makes a cell safe for spreadsheets */
-export function tableText({ table, separator }: CsvTable, guard: (cell: string, column: number) => string = guardCell): string {
-	return table.map((row) => `${row.map((cell, column) => quoteIfNeeded(guard(cell, column))).join(separator)}\r\n`).join("");
+/** Formats a table as RFC 4180 CSV. */
+export function tableText({ table, separator }: CsvTable, escapeCell: (cell: string, column: number) => string = guardCell): string {
+	return table.map((row) => `${row.map((cell, column) => quoteIfNeeded(escapeCell(cell, column))).join(separator)}\r\n`).join("");
 }

@@ -1,4 +1,7 @@
-/** The teacher's input for one assignment, in SQLite. Marks and decisions are append-only, so no entered value is ever erased. */
+/**
+ * SQLite store of the teacher's input for one assignment: marks (points and a comment for one answer in one attempt, a submitted
+ * file) and decisions (an overridden total, or the authors of a file). Both are append-only, so no entered value is ever erased.
+ */
 import { randomBytes } from "node:crypto";
 import { type Infer, z } from "../../shared/contract/schema.ts";
 import { mergeEdit } from "../../shared/marking/mark-merge.ts";
@@ -24,15 +27,18 @@ const points = z.number().nullable();
 
 /** Value schemas of the key-value table `entries`, by topic. */
 const topics = {
-	/** By details folder, because classes can share a key. */
+	/** The class list, by output folder, because classes can share an answer key and thus a database. */
 	roster,
-	/** By details folder: marks that the folder has a texts.csv that the teacher may edit. */
+	/** By output folder: present if the folder has a texts.csv, the spreadsheet in which the teacher marks free-text answers. */
 	sheet: z.literal(true),
 	/** By row of a texts.csv: the cells at the last import. */
 	imported: markValue,
 	/** By student: totals that Quorate wrote into gradebooks, and may therefore replace there. */
 	exported: z.array(z.number()),
-	/** By student: the last total, the digest of the answer key that produced it, and the change that this key caused. */
+	/**
+	 * By student: the last total, the digest of the answer key that produced it (`key`), and the change from the total under the
+	 * previous answer key.
+	 */
 	total: z.strictObject({ key: z.string(), points, change: z.strictObject({ before: points, after: points }).nullable() }),
 } as const;
 type Topic = keyof typeof topics;
@@ -59,7 +65,10 @@ export class TeacherTables {
 		return row && parseRow(teacherMark, row);
 	}
 
-	/** @returns a description of each conflict with another writer */
+	/**
+	 * Merges an edit into the answer's latest mark, and appends the result as a new revision. @returns a description of each conflict
+	 * with another writer
+	 */
 	edit(edit: MarkEdit): readonly string[] {
 		const { attempt, question } = edit.target;
 		const row = this.#database.prepare("SELECT json FROM marks WHERE attempt = ? AND question = ? ORDER BY id DESC LIMIT 1").get(attempt, question);
@@ -87,7 +96,7 @@ export class TeacherTables {
 		return [];
 	}
 
-	/** Oldest first. */
+	/** All key-value entries of a topic, oldest first. */
 	entries<Name extends Topic>(topic: Name): ReadonlyMap<string, Entry<Name>> {
 		const rows = this.#database.prepare("SELECT name, json FROM entries WHERE topic = ? ORDER BY id").all(topic);
 		return new Map(rows.map((row) => [String(row.name), parseRow(topics[topic], row) as Entry<Name>]));

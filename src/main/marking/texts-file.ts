@@ -1,6 +1,7 @@
 /**
- * The format of texts.csv, in which the teacher marks with a spreadsheet. The column `mark` names the attempt, the question and the
- * revision that the row showed, so a row can be moved or copied to another computer, and a stale row is not taken for an edit.
+ * Reads and writes texts.csv (the "sheet"), in which the teacher marks free-text answers with a spreadsheet, one answer per row. The
+ * column `mark` identifies the attempt (a submitted file), the question and the revision of the mark at export time, so a row can be
+ * moved or copied to another computer, and a stale row is not mistaken for an edit.
  */
 import { existsSync, statSync } from "node:fs";
 import { QuorateError } from "../../shared/errors.ts";
@@ -12,19 +13,25 @@ import { headingKey, isBlank, type Row } from "../../shared/marking/platform-tab
 import { emptyMark, type MarkTarget, type MarkValue, parsePoints } from "../../shared/marking/records.ts";
 import { byteOrderMark, guardCell, guardOwnCell, guardText, readTable, tableText, unguard } from "./tables.ts";
 
+/** `a good answer` has the marking criteria, `of` the maximum points, `id` the question id, and `text` a digest of the answer. */
 const columns = ["name", "question", "answer", "model answer", "a good answer", "of", "points", "comment", "lesson", "id", "file", "text", "mark"] as const;
 type Column = (typeof columns)[number];
 
 export interface TextRow {
+	/** Row number in the file, 1-based. */
 	readonly number: number;
 	readonly cells: { readonly [column in Column]: string };
 	readonly value: MarkValue;
-	/** Null in format 1, which has only the path, and in rows that the teacher added. */
+	/**
+	 * The parsed `mark` and `text` cells. Null in rows that the teacher added, and in the legacy format 1, which has only the file
+	 * path.
+	 */
 	readonly reference: { readonly target: MarkTarget; readonly revision: string } | null;
 }
 
 export interface TextsSheet {
 	readonly rows: readonly TextRow[];
+	/** Headings of the columns that the teacher added. */
 	readonly extraColumns: readonly string[];
 	readonly separator: string;
 	readonly decimalSign: string;
@@ -40,8 +47,8 @@ function parseReference({ mark, text }: TextRow["cells"]): TextRow["reference"] 
 /** Maps the headings of the teacher's own columns to their indexes. Blank or duplicate headings get a generated name. */
 function findExtraColumns(header: Row, rows: readonly Row[], knownIndexes: readonly number[]): ReadonlyMap<string, number> {
 	const extra = new Map<string, number>();
-	const used = new Set([header, ...rows].flatMap((row) => row.flatMap((cell, index) => (cell.trim() === "" ? [] : index))));
-	for (const index of [...used].filter((column) => !knownIndexes.includes(column)).sort((a, b) => a - b)) {
+	const nonEmptyColumns = new Set([header, ...rows].flatMap((row) => row.flatMap((cell, index) => (cell.trim() === "" ? [] : index))));
+	for (const index of [...nonEmptyColumns].filter((column) => !knownIndexes.includes(column)).sort((a, b) => a - b)) {
 		const heading = unguard(header[index] ?? "");
 		const isTaken = heading.trim() === "" || extra.has(heading) || columns.some((column) => column === headingKey(heading));
 		extra.set(isTaken ? `${heading.trim() || "column"} ${index + 1}` : heading, index);
@@ -94,7 +101,10 @@ export function readTexts(path: string): TextsSheet {
 	};
 }
 
-/** Spreadsheets suggest their own format when saving, which leaves the CSV file without the teacher's input. */
+/**
+ * Warns about a newer texts.xlsx or similar: spreadsheets suggest their own format when saving, which leaves the CSV file without
+ * the teacher's input.
+ */
 export function unreadSpreadsheetWarnings(path: string): readonly string[] {
 	const copies = ["xlsx", "xls", "ods", "numbers"].map((extension) => path.replace(/csv$/, extension)).filter((copy) => existsSync(copy));
 	const newer = copies.filter((copy) => statSync(copy).mtimeMs > (statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0));
@@ -137,10 +147,10 @@ export function textsCsv({ students, contenders }: ClassResults, { rows: retaine
 	const rows = [...answers.map(({ attempt, mark }) => buildRow(attempt, mark, decimalSign)), ...retainedRows];
 	const extra = [...new Set([...extraColumns, ...rows.flatMap(({ value }) => value.extra.map(({ column }) => column))])];
 	const table = rows.map(({ cells, value }) => [...columns.map((column) => cells[column]), ...extra.map((column) => extraCell(value, column))]);
-	const guard = (cell: string, index: number): string => {
+	const escapeCell = (cell: string, index: number): string => {
 		if (index >= columns.length) return guardOwnCell(cell);
 		return columns[index] === "answer" || columns[index] === "comment" ? guardText(cell) : guardCell(cell);
 	};
-	// Headings use the plain guard, because `guardText` would take "column 14" for a value.
-	return `${byteOrderMark}${tableText({ table: [[...columns, ...extra]], separator })}${tableText({ table, separator }, guard)}`;
+	// Headings get the default escaping, because `escapeTextCell` would mistake "column 14" for a value.
+	return `${byteOrderMark}${tableText({ table: [[...columns, ...extra]], separator })}${tableText({ table, separator }, escapeCell)}`;
 }

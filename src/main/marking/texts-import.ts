@@ -1,4 +1,7 @@
-/** Stores the edits that a teacher made in a texts.csv. Importing the same file again changes nothing. */
+/**
+ * Imports the teacher's edits from texts.csv (the "sheet"), which has one row of points and comment per free-text answer. A row's
+ * "target" is the answer that it marks. Importing the same file again changes nothing.
+ */
 import type { MarkedHandIn } from "../../shared/assignment/marked-hand-in.ts";
 import { qualifiedQuestionId } from "../../shared/assignment/questions.ts";
 import { QuorateError } from "../../shared/errors.ts";
@@ -12,15 +15,20 @@ import type { TextRow, TextsSheet } from "./texts-file.ts";
 
 type TargetFinder = (row: TextRow) => MarkTarget | undefined;
 
-/** Finds the answer for a row without a reference: by path, or by name and text if the file has moved. */
+/**
+ * Finds the target of a row that lacks the `mark` column's reference: by file path, or by student name and answer digest if the file
+ * has moved.
+ */
 export function createTargetFinder({ files }: ClassResults, format1Results: readonly MarkedHandIn[]): TargetFinder {
-	const current = files.flatMap(({ file, attempt: { id, result } }) => (result === null ? [] : { file, id, result }));
-	const legacy = format1Results.map((result) => {
-		const sameFile = current.find((candidate) => candidate.result.hash === result.hash && `/${candidate.file}`.endsWith(`/${result.file.normalize("NFC")}`));
+	const currentFiles = files.flatMap(({ file, attempt: { id, result } }) => (result === null ? [] : { file, id, result }));
+	const legacyFiles = format1Results.map((result) => {
+		const sameFile = currentFiles.find(
+			(candidate) => candidate.result.hash === result.hash && `/${candidate.file}`.endsWith(`/${result.file.normalize("NFC")}`),
+		);
 		return { file: result.file, id: sameFile?.id ?? uploadId(parseUploader(result.file), result), result };
 	});
 	return ({ cells }) => {
-		const findTargets = (sources: typeof current): readonly MarkTarget[] =>
+		const findTargets = (sources: typeof currentFiles): readonly MarkTarget[] =>
 			sources
 				.flatMap(({ id, result }) =>
 					result.questions
@@ -31,22 +39,25 @@ export function createTargetFinder({ files }: ClassResults, format1Results: read
 		const uniqueTarget = (targets: readonly MarkTarget[]): MarkTarget | undefined =>
 			new Set(targets.map(({ attempt }) => attempt)).size === 1 ? targets[0] : undefined;
 		return (
-			findTargets(legacy.filter(({ file }) => file === cells.file)).at(-1) ??
-			uniqueTarget(findTargets(current.filter(({ file }) => `/${file}`.endsWith(`/${cells.file.trim()}`)))) ??
-			uniqueTarget(findTargets(current.filter(({ result }) => result.student.name === cells.name)))
+			findTargets(legacyFiles.filter(({ file }) => file === cells.file)).at(-1) ??
+			uniqueTarget(findTargets(currentFiles.filter(({ file }) => `/${file}`.endsWith(`/${cells.file.trim()}`)))) ??
+			uniqueTarget(findTargets(currentFiles.filter(({ result }) => result.student.name === cells.name)))
 		);
 	};
 }
 
 const isEmpty = ({ points, comment, extra }: MarkValue): boolean => points === null && comment === "" && extra.length === 0;
 
-/** A cell that still shows the exported value is not an edit, so importing a stale copy reverts nothing. */
-function withEdits(sheetValue: MarkValue, { exported, before }: { readonly exported: MarkValue; readonly before: MarkValue }): MarkValue {
-	const pick = <Cell>(read: (value: MarkValue) => Cell): Cell => read(read(sheetValue) === read(exported) ? before : sheetValue);
+/**
+ * Applies the sheet's edited cells to `before`. A cell that still shows the exported value is not an edit, so importing a stale copy
+ * reverts nothing.
+ */
+function applySheetEdits(sheetValue: MarkValue, { exported, before }: { readonly exported: MarkValue; readonly before: MarkValue }): MarkValue {
+	const mergeCell = <Cell>(read: (value: MarkValue) => Cell): Cell => read(read(sheetValue) === read(exported) ? before : sheetValue);
 	const extra = [...new Set([...before.extra, ...sheetValue.extra].map(({ column }) => column))]
-		.map((column) => ({ column, cell: pick((value) => extraCell(value, column)) }))
+		.map((column) => ({ column, cell: mergeCell((value) => extraCell(value, column)) }))
 		.filter(({ cell }) => cell !== "");
-	return { points: pick(({ points }) => points), comment: pick(({ comment }) => comment), extra };
+	return { points: mergeCell(({ points }) => points), comment: mergeCell(({ comment }) => comment), extra };
 }
 
 export interface ImportedRow {
@@ -57,7 +68,7 @@ export interface ImportedRow {
 interface ImportOptions {
 	/** For messages. */
 	readonly path: string;
-	/** Identifies the file in the database. */
+	/** Namespace of this file's rows in the database: the relative path of its folder. */
 	readonly scope: string;
 	readonly findTarget: TargetFinder;
 }
@@ -71,7 +82,7 @@ export function importTexts(
 	sheet: TextsSheet,
 	{ path, scope, findTarget }: ImportOptions,
 ): { readonly rows: readonly ImportedRow[]; readonly warnings: readonly string[] } {
-	const imported = tables.entries("imported");
+	const previousImports = tables.entries("imported");
 	const warnings: string[] = [];
 	const editedRows = new Map<string, TextRow>();
 	const rows = sheet.rows.map((row) => ({ row, target: row.reference?.target ?? (isEmpty(row.value) ? undefined : findTarget(row)) }));
@@ -84,8 +95,8 @@ export function importTexts(
 		const revision = row.reference?.revision ?? "";
 		const importKey = `${scope} ${target.attempt} ${target.question} ${revision}`;
 		const exported = tables.revision(revision)?.value ?? emptyMark;
-		const lastImported = imported.get(importKey) ?? exported;
-		const after = withEdits(row.value, { exported, before: lastImported });
+		const lastImported = previousImports.get(importKey) ?? exported;
+		const after = applySheetEdits(row.value, { exported, before: lastImported });
 		if (JSON.stringify(after) === JSON.stringify(lastImported)) continue;
 		// A second edit of one exported row may come from a colleague's copy of the file, so it conflicts with the first.
 		const before = {

@@ -1,4 +1,7 @@
-/** A student's answers in an assigned lesson, derived from the log. The hand-in page, the hand-in file and marking share this. Pure. */
+/**
+ * Derives a student's answers in an assigned lesson from the log of their actions. A "run point" is a simulation run and a time in
+ * it. Shared by the hand-in page, the hand-in file and marking. Pure.
+ */
 import type { ActionLog, AnswerInput } from "../lesson/action-log.ts";
 import { deriveProgress } from "../lesson/engine.ts";
 import { lessonLimits } from "../lesson/lesson.ts";
@@ -12,11 +15,11 @@ export interface LoggedLesson extends Pick<LessonCase, "lesson" | "seed"> {
 }
 
 export interface StudentAnswer extends Pick<BlockProgress, "verdict" | "warning"> {
-	/** As the student saw it. */
+	/** The question as the student saw it, without its solution. */
 	readonly question: MarkedBlock;
 	/** Null if there is no answer. A draft counts: it is handed in even if the student forgot to submit it. */
 	readonly input: AnswerInput | null;
-	/** The run point (run and simulation time) that the question's text refers to. */
+	/** The run point at which the question is asked; values in its text come from there. */
 	readonly before: RunPoint | null;
 	/** The run point that the answer refers to; for a task, the end of the attempt. */
 	readonly point: RunPoint | null;
@@ -45,7 +48,7 @@ export function* deriveAnswers({ lesson, seed, log }: LoggedLesson): Simulated<r
 	});
 }
 
-/** The smallest set of run points whose runs pass through the run points of all given answers. */
+/** The fewest runs, each given by its end point, that pass through the run points of all answered questions. */
 export function coveringRuns(answers: readonly StudentAnswer[]): readonly RunPoint[] {
 	let runs: readonly RunPoint[] = [];
 	for (const { point, input } of answers)
@@ -53,7 +56,7 @@ export function coveringRuns(answers: readonly StudentAnswer[]): readonly RunPoi
 	return runs;
 }
 
-/** Markdown for options and items; anything else is the student's own text. */
+/** Formats an answer: Markdown for chosen options and ordered items, otherwise the student's own text. */
 export function answerText({ question, input }: Pick<StudentAnswer, "question" | "input">): string {
 	if (input === null) return "";
 	if (question.kind === "choice") return input.chosen.map((option) => question.options[option]?.text ?? "").join("\n\n");

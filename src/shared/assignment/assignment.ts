@@ -1,6 +1,7 @@
 /**
- * Schemas of an assignment's two JSON files: the students' file, without answers, and the teacher's key. See docs/assignments.md.
- * Pure.
+ * Schemas of an assignment's two JSON files: the students' file, without answers, and the teacher's answer key. An assignment has
+ * one "part" per lesson. A part has one "case" per set of numbers that students can get; a case is the lesson with those numbers
+ * filled in. See docs/assignments.md. Pure.
  */
 import { type Infer, list, text, z } from "../contract/schema.ts";
 import { QuorateError } from "../errors.ts";
@@ -17,7 +18,7 @@ const seed = z.int().min(0);
 const title = z.string().min(1).max(assignmentLimits.titleChars);
 const programVersion = text(64);
 
-/** One variation of a lesson, and the seeds for which its claims were verified. */
+/** One case, and the random seeds for which the lesson's statements about its runs were verified. */
 const assignedCase = z.strictObject({ lesson, seeds: list(seed, assignmentLimits.seeds).min(1) });
 
 const assignmentSchema = z.strictObject({
@@ -31,7 +32,7 @@ const assignmentSchema = z.strictObject({
 });
 export type Assignment = Infer<typeof assignmentSchema>;
 
-const keySchema = z.strictObject({
+const answerKeySchema = z.strictObject({
 	format: z.literal("quorate-key"),
 	version: z.literal([1, assignmentVersion]),
 	assignment: assignmentSchema,
@@ -39,7 +40,7 @@ const keySchema = z.strictObject({
 		z.strictObject({
 			/** True for a built-in lesson, whose answers are public. */
 			isOpen: z.boolean(),
-			/** The same cases, with all answers. */
+			/** The cases of the corresponding part of `assignment`, with their answers. */
 			cases: list(lesson, assignmentLimits.cases).min(1),
 		}),
 		assignmentLimits.parts,
@@ -47,7 +48,7 @@ const keySchema = z.strictObject({
 	/** By `lesson/question`; missing entries get `defaultPoints`. */
 	points: z.record(text(200), z.number().min(0).max(assignmentLimits.pointsMax)),
 });
-export type AssignmentKey = Infer<typeof keySchema>;
+export type AssignmentKey = Infer<typeof answerKeySchema>;
 
 const formatDescriptions = {
 	"quorate-assignment": "an assignment for students",
@@ -107,4 +108,4 @@ export const readAssignment = (json: string, fileName: string): Assignment =>
 	parseFile(json, { format: "quorate-assignment", schema: assignmentSchema, fileName });
 
 /** @throws QuorateError `usage` */
-export const readKey = (json: string, fileName: string): AssignmentKey => parseFile(json, { format: "quorate-key", schema: keySchema, fileName });
+export const readKey = (json: string, fileName: string): AssignmentKey => parseFile(json, { format: "quorate-key", schema: answerKeySchema, fileName });

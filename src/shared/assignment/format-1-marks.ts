@@ -1,4 +1,7 @@
-/** Legacy marking rules for format 1 hand-ins, so that a newer version of Quorate does not lower their marks. Pure. */
+/**
+ * Marking rules for hand-ins (students' submitted files) in the legacy file format 1, so that a newer version of Quorate does not
+ * lower their marks. Pure.
+ */
 import { isExpression } from "../lesson/expressions.ts";
 import { type RunPoint, type Simulated, valuesAt } from "../lesson/simulation.ts";
 import type { QuestionMark } from "./points.ts";
@@ -15,8 +18,9 @@ export function readFormat1Number(text: string): number | null {
 
 export interface Format1Answer {
 	readonly question: MarkedBlock;
-	/** Undefined if the hand-in has no answer to the question. */
+	/** The answer as the student typed it; undefined if the question is unanswered. */
 	readonly typed: string | undefined;
+	/** The simulation run and time that the answer refers to. */
 	readonly point: RunPoint | null;
 }
 

@@ -1,4 +1,7 @@
-/** The hand-in record, stored in a field of the session file: the student's identity and action logs. Pure. */
+/**
+ * Schema of the hand-in record, which turns a session file into a student's submission: the student's identity and, for each lesson,
+ * the log of their actions. The legacy format 1 has a list of answers instead of logs. Pure.
+ */
 import { type Infer, list, text, timeUs, z } from "../contract/schema.ts";
 import { actionLog } from "../lesson/action-log.ts";
 import { lessonLimits } from "../lesson/lesson.ts";
@@ -33,7 +36,7 @@ export const handInHeader = z.strictObject({
 	/** The version of Quorate that created the hand-in. */
 	quorate: text(64),
 	student: studentSchema,
-	/** Random id generated when the student starts. Copies of a file share it, which reveals them. */
+	/** Random id, generated when the student starts the assignment. Two hand-ins with the same id are copies of the same work. */
 	work: z.string().regex(/^[0-9a-f]{16}$/),
 });
 export type HandInHeader = Infer<typeof handInHeader>;

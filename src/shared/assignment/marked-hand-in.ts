@@ -1,10 +1,13 @@
-/** The automatic marks of one hand-in, before the teacher adds any. Pure. */
+/** Schema of the automatic marks of one hand-in (a student's submitted file), before the teacher adds any. Pure. */
 import { type Infer, list, text, z } from "../contract/schema.ts";
 import { assignmentId } from "./assignment.ts";
 import { studentSchema } from "./hand-in.ts";
 import { markStates } from "./points.ts";
 
-/** Kinds of problem reported to the teacher. */
+/**
+ * A flag is a warning for the teacher. Its kind names what is wrong: edited `events` or `commands`, answers that fail their checksum
+ * (`seal`), an `incomplete` file, another `student`'s run, another `assignment` or `version`, or marking `failed`.
+ */
 const flagKinds = ["events", "seal", "commands", "incomplete", "student", "assignment", "version", "failed"] as const;
 
 const flag = z.strictObject({ kind: z.enum(flagKinds), reason: text(2_000) });
@@ -12,6 +15,7 @@ export type Flag = Infer<typeof flag>;
 
 const markdown = text(20_000);
 
+/** See `QuestionMark` for the fields. */
 const questionMark = z.strictObject({
 	lesson: text(63),
 	question: text(63),

@@ -1,4 +1,7 @@
-/** Computes the points for one answer. Free-text answers are left to the teacher. Pure. */
+/**
+ * Marks one answer: computes its credit (the fraction that is correct) and converts that to points. Free-text (`write`) answers are
+ * left to the teacher. A `RunPoint` is unrelated to points: it is the simulation run and time that an answer refers to. Pure.
+ */
 import type { AnswerInput } from "../lesson/action-log.ts";
 import { checkAnswer, expectedNumber, type Verdict } from "../lesson/marking.ts";
 import { filledText, type RunPoint, type Simulated } from "../lesson/simulation.ts";
@@ -6,6 +9,7 @@ import { formatNumberWithUnit } from "../lesson/typed-number.ts";
 import { answerText, renderQuestionAndAnswer, type StudentAnswer } from "./answers.ts";
 import type { MarkedBlock } from "./questions.ts";
 
+/** `none`: unanswered. `toMark`: the teacher has to mark the answer. */
 export const markStates = ["right", "partly", "wrong", "none", "toMark"] as const;
 export type MarkState = (typeof markStates)[number];
 
@@ -23,7 +27,7 @@ export interface QuestionMark {
 	/** Null if the teacher has to mark the answer. */
 	readonly points: number | null;
 	readonly pointsMax: number;
-	/** Index in the hand-in of the run that the question is about; null if there is none. */
+	/** Index of the recorded run, in the student's file, that the question is about; null if there is none. */
 	readonly run: number | null;
 	readonly branch: number;
 	readonly atUs: number;
@@ -44,7 +48,7 @@ function* computeCredit(
 			const correctOptionCount = question.options.filter(({ isRight }) => isRight).length;
 			const chosen = new Set(answer.chosen);
 			const correctChosenCount = [...chosen].filter((option) => question.options[option]?.isRight === true).length;
-			// A corrected key can accept several options of a question that allows only one.
+			// A corrected answer key can accept several options of a single-choice question.
 			if (!question.severalRight) return chosen.size === 1 ? correctChosenCount : 0;
 			return Math.max(0, correctChosenCount - (chosen.size - correctChosenCount)) / Math.max(1, correctOptionCount);
 		}
@@ -70,7 +74,7 @@ function creditToPoints(credit: number, pointsMax: number): number {
 	return credit === 1 ? pointsMax : Math.min(Math.floor(credit * pointsMax * 2) / 2, Math.max(0, pointsMax - 0.5));
 }
 
-function* expectedText(question: MarkedBlock, point: RunPoint | null): Simulated<string> {
+function* formatExpectedAnswer(question: MarkedBlock, point: RunPoint | null): Simulated<string> {
 	switch (question.kind) {
 		case "choice":
 			return question.options.flatMap(({ text, isRight }) => (isRight ? [text] : [])).join("\n\n");
@@ -91,7 +95,7 @@ function* expectedText(question: MarkedBlock, point: RunPoint | null): Simulated
 	}
 }
 
-/** @param question from the key, with its answers */
+/** @param question the version from the answer key, with its solution */
 export function* markAnswer(
 	question: MarkedBlock,
 	studentAnswer: StudentAnswer,
@@ -108,7 +112,7 @@ export function* markAnswer(
 		kind: question.kind,
 		asked: rendered.question,
 		answer: rendered.answer,
-		expected: yield* filledText(yield* expectedText(question, point), before),
+		expected: yield* filledText(yield* formatExpectedAnswer(question, point), before),
 		criteria,
 		state,
 		points: credit === undefined ? null : creditToPoints(credit, pointsMax),

@@ -1,11 +1,19 @@
-/** The questions and tasks of a lesson that give points, and the lesson without their answers. Pure. */
+/**
+ * Selects the blocks of a lesson (the elements of its steps) that give points, and strips a lesson of its answers for students.
+ * Pure.
+ */
 import type { BlockOf, Lesson, LessonBlock, LessonStep } from "../lesson/lesson.ts";
 import { asksForHiddenFault } from "../lesson/selection.ts";
 import { shuffledItems } from "../lesson/shuffle.ts";
 
+/**
+ * `write` is a free-text question, `select` asks for a node, link or event, and `try` asks for a parameter value to run the lab
+ * with.
+ */
 const markedKinds = ["choice", "number", "order", "write", "select", "task", "try"] as const;
 export type MarkedBlock = BlockOf<(typeof markedKinds)[number]>;
 
+/** Whether the block gives points. */
 export const isMarked = (block: LessonBlock): block is MarkedBlock => (markedKinds as readonly string[]).includes(block.kind);
 
 /** In the order of the lesson. */
@@ -29,12 +37,15 @@ export function withQuestions(lesson: Lesson, ids: ReadonlySet<string>): Lesson 
 }
 
 /**
- * Keeps an answer expression only if it refers to a hidden fault, because the lesson page uses the expression to know that it must
- * hide the fault. This reveals nothing: the seed determines the fault.
+ * Blanks an answer expression unless it refers to a hidden fault: the lesson page needs such an expression to know that it must hide
+ * the fault. This reveals nothing, because the seed determines the fault.
  */
-const publicCondition = (block: LessonBlock, condition: string): string => (asksForHiddenFault(block) ? condition : "");
+const redactExpression = (block: LessonBlock, condition: string): string => (asksForHiddenFault(block) ? condition : "");
 
-/** The students' edition of a lesson. @param salt seeds the shuffle of `order` items, so that their positions reveal nothing */
+/**
+ * The lesson as students get it, without answers, feedback and solutions. @param salt seeds the shuffle of `order` items, so that
+ * their positions reveal nothing
+ */
 export function withoutAnswers({ recap: _, ...lesson }: Lesson, salt: string): Lesson {
 	const shuffle = (items: readonly string[]): readonly string[] => shuffledItems(items, salt).map((index) => items[index] ?? "");
 	const strip = (block: LessonBlock): LessonBlock => {
@@ -43,13 +54,13 @@ export function withoutAnswers({ recap: _, ...lesson }: Lesson, salt: string): L
 			case "choice":
 				return { ...block, options: block.options.map(({ text }) => ({ text, isRight: false, feedback: "" })) };
 			case "number":
-				return { ...block, answer: publicCondition(block, block.answer), tolerance: 0, feedback: "" };
+				return { ...block, answer: redactExpression(block, block.answer), tolerance: 0, feedback: "" };
 			case "order":
 				return { ...block, items: shuffle(block.items), feedback: "" };
 			case "write":
 				return { ...block, model: "", criteria: [] };
 			case "select":
-				return { ...block, condition: publicCondition(block, block.condition), feedback: "" };
+				return { ...block, condition: redactExpression(block, block.condition), feedback: "" };
 			case "wait":
 				return { ...block, solution: [] };
 			case "task":

@@ -1,6 +1,6 @@
 /**
- * Assigns each student a seed and a case by hashing the assignment id with the student's number, or name if there is no number.
- * Every computer gets the same result without a stored list. Pure.
+ * Assigns each student a random seed and a case (the version of a lesson for one set of numbers), by hashing the assignment id with
+ * the student's number, or name if there is no number. Every computer gets the same result without a stored list. Pure.
  */
 
 import type { Lesson } from "../lesson/lesson.ts";
@@ -26,13 +26,13 @@ export function identityOf({ name, number }: Student): string {
 }
 
 export interface AssignedCase {
-	/** Index into the part's cases. */
+	/** Index of the case among those of its lesson. */
 	readonly index: number;
 	readonly lesson: Lesson;
 	readonly seed: number;
 }
 
-/** The student's case and seed for each part of the assignment. */
+/** The student's case and seed for each lesson of the assignment. */
 export function assignCases({ id, parts }: Assignment, student: Student): readonly AssignedCase[] {
 	const identity = identityOf(student);
 	return parts.map(({ cases }) => {

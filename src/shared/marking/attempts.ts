@@ -1,6 +1,7 @@
 /**
- * Turns uploads into attempts and applies the teacher's marks to them. A submission is the set of all attempts by one group of
- * students. Pure.
+ * Turns uploads into attempts and applies the teacher's marks to them. An upload is one distinct file from one sender (a platform
+ * account, or the name in the file). An attempt merges identical uploads of one group of students, and a submission is all attempts
+ * of that group. Notes are warnings for the teacher. Pure.
  */
 import { computeTotal, type Total } from "../assignment/marked-hand-in.ts";
 import type { QuestionMark } from "../assignment/points.ts";
@@ -19,7 +20,7 @@ export interface Mark extends QuestionMark {
 
 /** One distinct file that a group handed in, however many of its members uploaded it. */
 export interface Attempt extends AttributedUpload {
-	/** Shared by all attempts of the same group. */
+	/** Id of the submission; shared by all attempts of the same group. */
 	readonly submission: string;
 	readonly marks: readonly Mark[];
 	readonly total: Total;
@@ -27,34 +28,35 @@ export interface Attempt extends AttributedUpload {
 
 export const toMarkTarget = ({ id }: Attempt, { name, answer }: Mark): MarkTarget => ({ attempt: id, question: name, answer: answerDigest(answer) });
 
-const submissionKey = ({ id, group }: AttributedUpload): string => [...new Set(group.map(({ student }) => student.id))].sort().join(" ") || id;
+const toSubmissionId = ({ id, group }: AttributedUpload): string => [...new Set(group.map(({ student }) => student.id))].sort().join(" ") || id;
 
-/** Finds the teacher's mark for an answer, also after its file was moved, replaced or handed in again. */
+/** Finds the teacher's mark for an answer, even after its file was moved, replaced or handed in again. */
 class MarkIndex {
 	readonly #byContent: ReadonlyMap<string, readonly TeacherMark[]>;
-	/** By submission. A mark whose attempt was removed goes to its sender's submission, if the sender has exactly one. */
+	/** By submission id. A mark whose attempt was removed goes to its sender's submission, if the sender has exactly one. */
 	readonly #bySubmission: ReadonlyMap<string | undefined, readonly TeacherMark[]>;
 	readonly #submissionByUploadId: ReadonlyMap<string, string>;
 
 	constructor(marks: readonly TeacherMark[], uploads: readonly AttributedUpload[]) {
-		this.#submissionByUploadId = new Map(uploads.map((upload) => [upload.id, submissionKey(upload)]));
+		this.#submissionByUploadId = new Map(uploads.map((upload) => [upload.id, toSubmissionId(upload)]));
 		const readable = uploads.filter(({ problem }) => problem === null);
 		const bySender = Map.groupBy(readable, ({ id }) => senderKeyOf(id));
 		const byContent = Map.groupBy(readable, ({ id }) => contentHashOf(id));
 		const findSuccessor = (attempt: string): string | undefined => {
 			const moved = byContent.get(contentHashOf(attempt))?.filter(({ id }) => isMoved(attempt, id)) ?? [];
-			const [successor, ...others] = new Set((moved.length > 0 ? moved : (bySender.get(senderKeyOf(attempt)) ?? [])).map(submissionKey));
+			const [successor, ...others] = new Set((moved.length > 0 ? moved : (bySender.get(senderKeyOf(attempt)) ?? [])).map(toSubmissionId));
 			return others.length === 0 ? successor : undefined;
 		};
 		this.#byContent = Map.groupBy(marks, ({ target }) => contentHashOf(target.attempt));
 		this.#bySubmission = Map.groupBy(marks, ({ target }) => this.#submissionByUploadId.get(target.attempt) ?? findSuccessor(target.attempt));
 	}
 
-	find(id: string, { name, answer, kind }: Pick<Mark, "name" | "answer" | "kind">): TeacherMark | undefined {
-		const submission = this.#submissionByUploadId.get(id);
+	find(uploadId: string, { name, answer, kind }: Pick<Mark, "name" | "answer" | "kind">): TeacherMark | undefined {
+		const submission = this.#submissionByUploadId.get(uploadId);
 		const isRemoved = (attempt: string): boolean => !this.#submissionByUploadId.has(attempt);
-		const isSameAttempt = (attempt: string): boolean => (isRemoved(attempt) ? isMoved(attempt, id) : this.#submissionByUploadId.get(attempt) === submission);
-		const directMark = this.#byContent.get(contentHashOf(id))?.findLast(({ target }) => target.question === name && isSameAttempt(target.attempt));
+		const isSameAttempt = (attempt: string): boolean =>
+			isRemoved(attempt) ? isMoved(attempt, uploadId) : this.#submissionByUploadId.get(attempt) === submission;
+		const directMark = this.#byContent.get(contentHashOf(uploadId))?.findLast(({ target }) => target.question === name && isSameAttempt(target.attempt));
 		if (directMark !== undefined) return directMark;
 		const submissionMarks = this.#bySubmission.get(submission)?.filter(({ target }) => target.question === name) ?? [];
 		const sameAnswerMark = submissionMarks.findLast(({ target }) => target.answer === answerDigest(answer));
@@ -65,9 +67,9 @@ class MarkIndex {
 	}
 }
 
-function applyMark(automatic: QuestionMark, id: string, index: MarkIndex): Mark {
+function applyMark(automatic: QuestionMark, uploadId: string, teacherMarks: MarkIndex): Mark {
 	const namedMark = { ...automatic, name: qualifiedQuestionId(automatic.lesson, automatic.question) };
-	const mark = { ...namedMark, given: index.find(id, namedMark) };
+	const mark = { ...namedMark, given: teacherMarks.find(uploadId, namedMark) };
 	const points = mark.given?.value.points ?? null;
 	if (points === null) return mark;
 	if (points > mark.pointsMax) return { ...mark, points: null, state: "toMark" };
@@ -79,6 +81,7 @@ function excessPointsNotes({ name, given, pointsMax }: Mark): readonly string[] 
 	return points > pointsMax ? [`You gave ${points} points for ${name}, but the maximum is ${pointsMax}. They do not count.`] : [];
 }
 
+/** Warns if another group handed in a file with the same `work` id, the random id that copies of a file share. */
 function sharedWorkNotes({ group }: AttributedUpload, sameWork: readonly AttributedUpload[]): readonly string[] {
 	const memberIds = new Set(group.map(({ student }) => student.id));
 	const others = sameWork.filter((other) => !other.group.some(({ student }) => memberIds.has(student.id)));
@@ -96,9 +99,9 @@ function duplicateNotes({ uploader, files: [first, ...others] }: AttributedUploa
 
 export function buildAttempts(uploads: readonly AttributedUpload[], teacherMarks: readonly TeacherMark[]): readonly Attempt[] {
 	const index = new MarkIndex(teacherMarks, uploads);
-	const byWork = Map.groupBy(uploads, ({ id, result }) => result?.work || id);
-	const identical = Map.groupBy(uploads, (upload) => `${submissionKey(upload)} ${contentHashOf(upload.id)}`);
-	return [...identical.values()].flatMap(([upload, ...copies]): readonly Attempt[] => {
+	const uploadsByWorkId = Map.groupBy(uploads, ({ id, result }) => result?.work || id);
+	const identicalUploads = Map.groupBy(uploads, (upload) => `${toSubmissionId(upload)} ${contentHashOf(upload.id)}`);
+	return [...identicalUploads.values()].flatMap(([upload, ...copies]): readonly Attempt[] => {
 		if (upload === undefined) return [];
 		const { id, result, problem } = upload;
 		const marks = problem === null ? (result?.questions ?? []).map((automatic) => applyMark(automatic, id, index)) : [];
@@ -106,7 +109,7 @@ export function buildAttempts(uploads: readonly AttributedUpload[], teacherMarks
 		const notes = [
 			...flags.map(({ reason }) => reason),
 			...upload.notes,
-			...sharedWorkNotes(upload, byWork.get(result?.work ?? "") ?? []),
+			...sharedWorkNotes(upload, uploadsByWorkId.get(result?.work ?? "") ?? []),
 			...duplicateNotes(upload),
 			...marks.flatMap(excessPointsNotes),
 		];
@@ -114,7 +117,7 @@ export function buildAttempts(uploads: readonly AttributedUpload[], teacherMarks
 		const group = [...new Map(members.map((member) => [member.student.id, member])).values()];
 		const files = [...upload.files, ...copies.flatMap((copy) => copy.files)] as const;
 		return [
-			{ ...upload, files, group, notes, marks, submission: submissionKey(upload), total: computeTotal({ isMarked: problem === null, questions: marks }) },
+			{ ...upload, files, group, notes, marks, submission: toSubmissionId(upload), total: computeTotal({ isMarked: problem === null, questions: marks }) },
 		];
 	});
 }

@@ -1,4 +1,9 @@
-/** Attributes each upload to a group of students. An uncertain author stays a separate student, with the reason in `doubt`. Pure. */
+/**
+ * Attributes each upload (one distinct submitted file) to a group of students. It compares the uploader (the Moodle or Canvas
+ * account in the file's path), the authors (the names typed into the file) and the roster (class list). The "sender" is the
+ * uploader, or the typed name if there is none. An author who cannot be identified becomes a separate student, with the reason in
+ * `doubt`. Pure.
+ */
 import { declaredAuthor, StudentDirectory } from "./directory.ts";
 import { type Author, isUploaderName, nameKey, namesAgree } from "./names.ts";
 import { accountKey, type Decision, type MarkingRecords, markingLimits, type Student } from "./records.ts";
@@ -15,36 +20,40 @@ export interface Member {
 interface Authorship {
 	/** Empty if the upload counts for nobody. */
 	readonly group: readonly Member[];
+	/** Warnings for the teacher. */
 	readonly notes: readonly string[];
 }
 
 export type AttributedUpload = Upload & Authorship & { readonly isGroupFolder: boolean };
 
-/** Creates a student who is not on the roster. @param scope distinguishes students with the same name and no number */
-function unlistedStudent({ name, number }: Author, scope: string): Student {
-	return { id: `student-${shortDigest(`${nameKey(name)}\n${number || scope}`).slice(0, 10)}`, name, number, account: null };
+/** Creates a student who is not on the roster. @param discriminator distinguishes students with the same name and no number */
+function createUnlistedStudent({ name, number }: Author, discriminator: string): Student {
+	return { id: `student-${shortDigest(`${nameKey(name)}\n${number || discriminator}`).slice(0, 10)}`, name, number, account: null };
 }
 
 const withNumber = (student: Student, author: Author | undefined): Student => ({ ...student, number: student.number || (author?.number ?? "") });
 
-function memberByName(author: Author, upload: Upload, directory: StudentDirectory): Member {
+function matchMemberByName(author: Author, upload: Upload, directory: StudentDirectory): Member {
 	const role = upload.uploader === null ? "author" : "partner";
 	const [match, ...others] = directory.candidates(author);
 	if (match !== undefined && others.length === 0) return { student: withNumber(match, author), role };
-	const student = unlistedStudent(author, upload.uploader !== null || upload.result?.student.number !== "" ? senderKeyOf(upload.id) : upload.result.work);
+	const student = createUnlistedStudent(author, upload.uploader !== null || upload.result?.student.number !== "" ? senderKeyOf(upload.id) : upload.result.work);
 	return match === undefined ? { student, role } : { student, role, doubt: `${others.length + 1} students have this name.` };
 }
 
-/** @param isShared another account uploaded the same work */
+/** @param isShared whether another account uploaded a copy of this file, recognised by its random `work` id */
 function determineAuthorship(upload: Upload, directory: StudentDirectory, isShared: boolean): Authorship {
 	const { uploader } = upload;
 	const authors = directory.authorsOf(upload);
-	if (uploader === null) return { group: authors.map((author) => memberByName(author, upload, directory)), notes: [] };
+	if (uploader === null) return { group: authors.map((author) => matchMemberByName(author, upload, directory)), notes: [] };
 	const mismatchNote = `Uploaded by ${uploader.name}, but the file names ${declaredAuthor(upload)?.name}.`;
 	const sender = directory.senderOf(uploader);
 	if (sender === undefined) {
 		const people = isShared && authors.length > 0 ? [{ name: uploader.name, number: "" }] : authors;
-		return { group: people.map((person) => ({ student: unlistedStudent(person, accountKey(uploader)), role: "author", doubt: mismatchNote })), notes: [] };
+		return {
+			group: people.map((person) => ({ student: createUnlistedStudent(person, accountKey(uploader)), role: "author", doubt: mismatchNote })),
+			notes: [],
+		};
 	}
 	const findAuthor = (student: Student): Author | undefined =>
 		authors.find(({ name }) => nameKey(name) === nameKey(student.name)) ??
@@ -55,15 +64,15 @@ function determineAuthorship(upload: Upload, directory: StudentDirectory, isShar
 	const isAnonymous = authors.length <= group.length && sender.students.every((student) => directory.isAnonymous(student));
 	if (unmatchedAuthors.length === 0 || isAnonymous) return { group, notes: [] };
 	if (sender.isGroup || unmatchedAuthors.length === authors.length) return { group, notes: [mismatchNote] };
-	return { group: [...group, ...unmatchedAuthors.map((author) => memberByName(author, upload, directory))], notes: [] };
+	return { group: [...group, ...unmatchedAuthors.map((author) => matchMemberByName(author, upload, directory))], notes: [] };
 }
 
 /** A file without readable names belongs to the authors of its sender's other files, or else to the sender. */
 function fallbackGroup({ uploader, files: [file], problem }: Upload, siblings: readonly AttributedUpload[]): readonly Member[] {
 	if (uploader === null && problem?.kind === "skipped") return [];
-	if (uploader === null) return [{ student: unlistedStudent({ name: file.slice(-markingLimits.nameChars), number: "" }, file), role: "author" }];
+	if (uploader === null) return [{ student: createUnlistedStudent({ name: file.slice(-markingLimits.nameChars), number: "" }, file), role: "author" }];
 	const sibling = siblings.find(({ group }) => group.length > 0);
-	return sibling?.group ?? [{ student: unlistedStudent({ name: uploader.name, number: "" }, accountKey(uploader)), role: "author" }];
+	return sibling?.group ?? [{ student: createUnlistedStudent({ name: uploader.name, number: "" }, accountKey(uploader)), role: "author" }];
 }
 
 /** Resolves a student saved in a teacher's decision. Ids change when a roster is added or files leave their platform folders. */
@@ -78,18 +87,21 @@ export function resolveStudent(saved: Student, students: ReadonlyMap<string, Stu
 	return matches.length === 1 ? matches[0] : undefined;
 }
 
-function assignedAuthors(id: string, decisions: readonly Decision[], uploadIds: ReadonlySet<string>): readonly Student[] | null {
+/** The authors that the teacher assigned to an upload; null if there is no such decision. */
+function findAssignedAuthors(uploadId: string, decisions: readonly Decision[], uploadIds: ReadonlySet<string>): readonly Student[] | null {
 	const lastDecision = decisions.findLast(
-		(decision) => decision.kind === "authors" && (decision.attempt === id || (!uploadIds.has(decision.attempt) && isMoved(decision.attempt, id))),
+		(decision) => decision.kind === "authors" && (decision.attempt === uploadId || (!uploadIds.has(decision.attempt) && isMoved(decision.attempt, uploadId))),
 	);
 	return lastDecision?.kind === "authors" ? lastDecision.students : null;
 }
 
 export function attributeUploads(uploads: readonly Upload[], { roster, decisions }: Pick<MarkingRecords, "roster" | "decisions">): readonly AttributedUpload[] {
 	const directory = new StudentDirectory(roster ?? [], uploads);
-	const byWork = Map.groupBy(uploads, ({ id, result }) => result?.work || id);
+	const uploadsByWorkId = Map.groupBy(uploads, ({ id, result }) => result?.work || id);
 	const attributed = uploads.map((upload): AttributedUpload => {
-		const isShared = byWork.get(upload.result?.work ?? "")?.some(({ id, uploader }) => uploader !== null && senderKeyOf(id) !== senderKeyOf(upload.id));
+		const isShared = uploadsByWorkId
+			.get(upload.result?.work ?? "")
+			?.some(({ id, uploader }) => uploader !== null && senderKeyOf(id) !== senderKeyOf(upload.id));
 		const isGroupFolder = upload.uploader !== null && directory.senderOf(upload.uploader)?.isGroup === true;
 		return { ...upload, isGroupFolder, ...determineAuthorship(upload, directory, isShared === true) };
 	});
@@ -97,7 +109,7 @@ export function attributeUploads(uploads: readonly Upload[], { roster, decisions
 	const students = new Map([...(roster ?? []), ...attributed.flatMap(({ group }) => group)].map(({ student }) => [student.id, student]));
 	const uploadIds = new Set(uploads.map(({ id }) => id));
 	return attributed.map((upload): AttributedUpload => {
-		const assigned = assignedAuthors(upload.id, decisions, uploadIds);
+		const assigned = findAssignedAuthors(upload.id, decisions, uploadIds);
 		if (assigned?.length === 0) return { ...upload, group: [], problem: { kind: "skipped", reason: "You excluded this file." } };
 		if (assigned !== null)
 			return { ...upload, notes: [], group: assigned.map((saved) => ({ student: resolveStudent(saved, students) ?? saved, role: "assigned" })) };

@@ -1,6 +1,7 @@
 /**
- * Derives one result for each student and one status for each file. All tables, gradebooks, pages and screens display these results.
- * Pure.
+ * Derives one result for each student and one status for each submitted file. All tables, gradebooks, pages and screens display
+ * these results. An upload is one distinct file from one sender; an attempt is an upload with its authors and marks; a submission is
+ * all attempts of one group of students. The roster is the class list. Pure.
  *
  *     files -> uploads -> groups of students (with the roster) -> attempts with marks -> results
  */
@@ -22,7 +23,9 @@ export interface StudentResult {
 	readonly attempts: readonly Attempt[];
 	/** Null if nothing could be marked, which differs from 0. */
 	readonly points: number | null;
+	/** Whether the teacher set the total manually. */
 	readonly isOverridden: boolean;
+	/** Warnings for the teacher. */
 	readonly notes: readonly string[];
 }
 
@@ -41,16 +44,18 @@ export interface QuestionSummary extends Pick<Mark, "name" | "kind" | "pointsMax
 export interface ClassResults {
 	readonly students: readonly StudentResult[];
 	readonly files: readonly FileResult[];
-	/** Attempts that count, or can still become the best when their answers are marked. */
+	/** Attempts that are a student's best, or can still become the best when the teacher has marked their answers. */
 	readonly contenders: readonly Attempt[];
 	readonly questions: readonly QuestionSummary[];
 	readonly pointsMax: number;
+	/** Number of answers that the teacher still has to mark. */
 	readonly toMark: number;
 	readonly warnings: readonly string[];
 }
 
 export const studentLabel = ({ student, distinction }: StudentResult): string => (distinction === "" ? student.name : `${student.name} (${distinction})`);
 
+/** One student's membership in the group of one attempt. */
 type Participation = Member & { readonly attempt: Attempt };
 
 /** Sort score: the points, or a negative value if the attempt has none. */
@@ -77,7 +82,7 @@ function buildStudentResult(
 	student: Student,
 	participations: readonly Participation[],
 	override: number | null,
-	doubts: readonly string[],
+	identityDoubts: readonly string[],
 ): Omit<StudentResult, "distinction"> {
 	// Being named in another student's upload never replaces a student's own work.
 	const ownSubmissions = new Set(participations.flatMap(({ role, attempt }) => (role !== "partner" && attempt.problem === null ? attempt.submission : [])));
@@ -87,7 +92,7 @@ function buildStudentResult(
 	const points = override ?? best?.total.points ?? null;
 	const isIdentifiable = points !== null || (best?.result?.work ?? "") !== "";
 	const notes = [
-		...(isIdentifiable ? doubts : []),
+		...(isIdentifiable ? identityDoubts : []),
 		...(best?.notes ?? []),
 		...others.flatMap(({ problem, files, notes }) =>
 			problem?.kind === "skipped" ? [] : notes.flatMap((note) => (best?.notes.includes(note) ? [] : `${files[0]}: ${note}`)),
@@ -95,7 +100,7 @@ function buildStudentResult(
 		...participations.filter(isPartnerOnly).map(({ attempt }) => `Also named in ${attempt.files[0]}, which does not count for this student.`),
 		...(selectContenders(attempts).length > 1 ? ["Another attempt has answers to mark, and may give more points."] : []),
 	];
-	const status = points !== null ? (doubts.length > 0 ? "unmatched" : "marked") : best === undefined ? "no submission" : "unreadable";
+	const status = points !== null ? (identityDoubts.length > 0 ? "unmatched" : "marked") : best === undefined ? "no submission" : "unreadable";
 	return { student, status, attempts, points, isOverridden: override !== null, notes: [...new Set(notes)] };
 }
 
@@ -142,11 +147,11 @@ function buildFileResults(attempts: readonly Attempt[], students: readonly Stude
 }
 
 function summariseQuestions(students: readonly StudentResult[]): readonly QuestionSummary[] {
-	const byName = Map.groupBy(
+	const marksByQuestion = Map.groupBy(
 		students.flatMap(({ attempts: [best] }) => best?.marks ?? []),
 		({ name }) => name,
 	);
-	return [...byName.values()].map((marks) => {
+	return [...marksByQuestion.values()].map((marks) => {
 		const { name, kind, pointsMax } = marks[0] as Mark;
 		const markedAnswers = marks.filter(({ state }) => state !== "toMark" && state !== "none");
 		return {
@@ -165,26 +170,26 @@ export function deriveClassResults(records: MarkingRecords): ClassResults {
 	const studentsById = collectStudents(participations, records);
 	const overrides = collectOverrides(records, studentsById);
 	const enrolledIds = new Set(records.roster?.map(({ student }) => student.id));
-	const byName = Map.groupBy(studentsById.values(), ({ name }) => nameKey(name));
+	const studentsByName = Map.groupBy(studentsById.values(), ({ name }) => nameKey(name));
 	const byNumber = Map.groupBy(studentsById.values(), ({ number }) => number);
 	const pointsMax = attempts.reduce((max, { total }) => Math.max(max, total.pointsMax), 0);
-	const identityWarnings = ({ id, name, number, account }: Student, ownParticipations: readonly Participation[]): readonly string[] => {
+	const findIdentityDoubts = ({ id, name, number, account }: Student, ownParticipations: readonly Participation[]): readonly string[] => {
 		if (enrolledIds.has(id) || ownParticipations.some(({ role }) => role === "assigned")) return [];
-		const doubts = ownParticipations.flatMap(({ doubt }) => doubt ?? []);
-		if (doubts.length > 0) return doubts;
+		const identityDoubts = ownParticipations.flatMap(({ doubt }) => doubt ?? []);
+		if (identityDoubts.length > 0) return identityDoubts;
 		if (records.roster !== null) return ["Not on the class list."];
 		if (account !== null) return [];
 		if (number !== "") return byNumber.get(number)?.length === 1 ? [] : ["Another student has the same number."];
-		return byName.get(nameKey(name))?.length === 1 ? [] : ["Another hand-in has the same name. It may be from the same student."];
+		return studentsByName.get(nameKey(name))?.length === 1 ? [] : ["Another hand-in has the same name. It may be from the same student."];
 	};
 	const students = [...studentsById.values()]
 		.map((student) => ({ student, order: `${nameSortKey(student.name)}\n${student.number}\n${student.id}` }))
 		.sort((a, b) => compareText(a.order, b.order))
 		.map(({ student }): StudentResult => {
 			const ownParticipations = participationsByStudent.get(student.id) ?? [];
-			const result = buildStudentResult(student, ownParticipations, overrides.get(student.id)?.points ?? null, identityWarnings(student, ownParticipations));
+			const result = buildStudentResult(student, ownParticipations, overrides.get(student.id)?.points ?? null, findIdentityDoubts(student, ownParticipations));
 			const excessNotes = pointsMax > 0 && (result.points ?? 0) > pointsMax ? [`Your total of ${result.points} is above the maximum of ${pointsMax}.`] : [];
-			return { ...result, notes: [...result.notes, ...excessNotes], distinction: disambiguator(student, byName.get(nameKey(student.name)) ?? []) };
+			return { ...result, notes: [...result.notes, ...excessNotes], distinction: disambiguator(student, studentsByName.get(nameKey(student.name)) ?? []) };
 		});
 	const contenders = [...new Set(students.flatMap((result) => selectContenders(result.attempts)))];
 	const warnings = [...overrides].flatMap(([id, { student, points }]) =>

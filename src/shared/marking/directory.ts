@@ -1,4 +1,7 @@
-/** Index of the students whose identity is certain: those on the roster, and uploaders who are named in their own hand-in. Pure. */
+/**
+ * Index of the students whose identity is certain: those on the roster (class list), and uploaders who are also named as an author.
+ * An uploader is the Moodle or Canvas account in a file's path; an author is a name typed into the file. Pure.
+ */
 import { type Author, isUploaderName, nameKey, namesAgree, splitAuthors } from "./names.ts";
 import { sanitiseMoodleName } from "./platform-names.ts";
 import { accountKey, type Roster, type RosterEntry, type Student, type Uploader } from "./records.ts";
@@ -8,15 +11,16 @@ import type { Upload } from "./uploads.ts";
 export const declaredAuthor = ({ result }: Upload): Author | null => (result === null || result.work === "" ? null : result.student);
 
 export class StudentDirectory {
-	readonly #entries = new Map<string, RosterEntry>();
+	readonly #rosterById = new Map<string, RosterEntry>();
 	readonly #byName = new Map<string, Student[]>();
+	/** By student number, group name or any other identifying cell of the roster. */
 	readonly #byLabel = new Map<string, Student[]>();
-	/** By account: one student, or the members of a Moodle group. */
-	readonly #senders = new Map<string, { readonly students: readonly Student[]; readonly isGroup: boolean }>();
+	/** The students behind each uploader account: one student, or the members of a Moodle group. */
+	readonly #sendersByAccount = new Map<string, { readonly students: readonly Student[]; readonly isGroup: boolean }>();
 
 	constructor(roster: Roster, uploads: readonly Upload[]) {
 		for (const entry of roster) {
-			this.#entries.set(entry.student.id, entry);
+			this.#rosterById.set(entry.student.id, entry);
 			this.#addToIndexes(entry.student, entry.labels);
 		}
 		const byAccount = Map.groupBy(uploads, ({ uploader }) => uploader && accountKey(uploader));
@@ -24,21 +28,23 @@ export class StudentDirectory {
 		const uploadersByName = Map.groupBy(uploaders, ({ name }) => name);
 		for (const uploader of uploaders) {
 			const key = accountKey(uploader);
-			const isUnique = uploadersByName.get(uploader.name)?.length === 1;
+			const hasUniqueName = uploadersByName.get(uploader.name)?.length === 1;
 			const authors = (byAccount.get(key) ?? []).flatMap((upload) => this.authorsOf(upload));
-			const members = uploader.platform === "moodle" && isUnique ? this.#byLabel.get(sanitiseMoodleName(uploader.name)) : undefined;
-			const student = members === undefined ? (this.#findEnrolled(uploader, authors) ?? this.#registerUnlisted(uploader, authors, isUnique)) : undefined;
-			if (members !== undefined) this.#senders.set(key, { students: members, isGroup: true });
-			else if (student !== undefined) this.#senders.set(key, { students: [student], isGroup: false });
+			const groupMembers = uploader.platform === "moodle" && hasUniqueName ? this.#byLabel.get(sanitiseMoodleName(uploader.name)) : undefined;
+			const student =
+				groupMembers === undefined ? (this.#findEnrolled(uploader, authors) ?? this.#registerUnlisted(uploader, authors, hasUniqueName)) : undefined;
+			if (groupMembers !== undefined) this.#sendersByAccount.set(key, { students: groupMembers, isGroup: true });
+			else if (student !== undefined) this.#sendersByAccount.set(key, { students: [student], isGroup: false });
 		}
 	}
 
 	senderOf(uploader: Uploader): { readonly students: readonly Student[]; readonly isGroup: boolean } | undefined {
-		return this.#senders.get(accountKey(uploader));
+		return this.#sendersByAccount.get(accountKey(uploader));
 	}
 
+	/** Whether the roster lists the student only under Moodle's alias for anonymous marking. */
 	isAnonymous({ id, name }: Student): boolean {
-		return this.#entries.get(id)?.alias === name;
+		return this.#rosterById.get(id)?.alias === name;
 	}
 
 	authorsOf(upload: Upload): readonly Author[] {
@@ -68,7 +74,7 @@ export class StudentDirectory {
 	 * worksheet.
 	 */
 	#findEnrolled(uploader: Uploader, authors: readonly Author[]): Student | undefined {
-		const entry = this.#entries.get(accountKey(uploader));
+		const entry = this.#rosterById.get(accountKey(uploader));
 		if (entry === undefined) return undefined;
 		const { student, alias } = entry;
 		const isNamed = isUploaderName(uploader, student.name) || [uploader, ...authors].some(({ name }) => namesAgree(name, student.name));
@@ -76,12 +82,12 @@ export class StudentDirectory {
 	}
 
 	/** Registers an uploader whose account is not on the roster. */
-	#registerUnlisted(uploader: Uploader, authors: readonly Author[], isUnique: boolean): Student | undefined {
+	#registerUnlisted(uploader: Uploader, authors: readonly Author[], hasUniqueName: boolean): Student | undefined {
 		const author = authors.find(({ name }) => isUploaderName(uploader, name));
-		if (author === undefined || this.#entries.has(accountKey(uploader))) return undefined;
+		if (author === undefined || this.#rosterById.has(accountKey(uploader))) return undefined;
 		const account = { platform: uploader.platform, id: uploader.id };
 		const [listed, ...others] = this.candidates(author).filter((student) => student.account?.platform !== account.platform);
-		if (listed !== undefined && others.length === 0 && (isUnique || (author.number !== "" && author.number === listed.number)))
+		if (listed !== undefined && others.length === 0 && (hasUniqueName || (author.number !== "" && author.number === listed.number)))
 			return { ...listed, account: listed.account ?? account };
 		const student = { id: accountKey(account), ...author, account };
 		this.#addToIndexes(student, []);

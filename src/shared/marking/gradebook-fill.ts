@@ -1,4 +1,7 @@
-/** Fills a gradebook downloaded from Moodle or Canvas, preserving manually entered grades and comments. Pure. */
+/**
+ * Writes students' points into a gradebook (a CSV table) downloaded from Moodle or Canvas, preserving manually entered grades and
+ * comments. Pure.
+ */
 import { QuorateError } from "../errors.ts";
 import { formatCount } from "../units.ts";
 import { type ClassResults, type StudentResult, studentLabel } from "./class-results.ts";
@@ -7,6 +10,7 @@ import { headingKey, type PlatformTable, type Row } from "./platform-tables.ts";
 import { parsePoints } from "./records.ts";
 
 export interface FillOptions {
+	/** Title of the assignment, the default heading of the grade column. */
 	readonly title: string;
 	/** Heading of the grade column, if the teacher named one. */
 	readonly column: string | null;
@@ -24,13 +28,13 @@ export function matchingColumns({ platform, header, gradeColumns }: PlatformTabl
 	});
 }
 
-function findGradeColumn(sheet: PlatformTable, options: FillOptions): number {
-	const [match, ...others] = matchingColumns(sheet, options);
+function findGradeColumn(gradebook: PlatformTable, options: FillOptions): number {
+	const [match, ...others] = matchingColumns(gradebook, options);
 	if (match !== undefined && others.length === 0) return match;
-	if (match === undefined && sheet.platform === "canvas" && (options.column ?? options.title) === options.title)
-		return sheet.rows.reduce((width, { cells }) => Math.max(width, cells.length), sheet.header.length);
+	if (match === undefined && gradebook.platform === "canvas" && (options.column ?? options.title) === options.title)
+		return gradebook.rows.reduce((width, { cells }) => Math.max(width, cells.length), gradebook.header.length);
 	throw new QuorateError("usage", `${match === undefined ? "No column fits" : "Several columns fit"} "${options.column ?? options.title}"`, {
-		advice: `Name one with --column: ${sheet.gradeColumns.map((column) => `"${sheet.header[column]}"`).join(", ")}`,
+		advice: `Name one with --column: ${gradebook.gradeColumns.map((column) => `"${gradebook.header[column]}"`).join(", ")}`,
 	});
 }
 
@@ -47,6 +51,7 @@ function readMaximumCell({ platform, header, rows }: PlatformTable, column: numb
 	return rows.find(({ entry }) => entry !== null)?.cells[headings.includes("maximum grade") ? headings.indexOf("maximum grade") : column + 1] ?? "";
 }
 
+/** Appends Quorate's summary of points to a feedback comment, or replaces an earlier summary. */
 function withSummary(comment: string, summary: string): string {
 	if (summaryPattern.test(comment)) return comment.replace(summaryPattern, summary);
 	return comment.trim() === "" ? summary : `${comment}<br>${summary}`;
@@ -57,28 +62,28 @@ function withSummary(comment: string, summary: string): string {
  * or reassigned.
  */
 function orphanedGradeWarnings({ students }: ClassResults, { rows }: PlatformTable, column: number): readonly string[] {
-	const ungraded = new Map(students.filter(({ points }) => points === null).map((result) => [result.student.id, result]));
+	const resultsWithoutPoints = new Map(students.filter(({ points }) => points === null).map((result) => [result.student.id, result]));
 	return rows.flatMap(({ cells, entry }) => {
-		const [result, cellText] = [ungraded.get(entry?.student.id ?? ""), (cells[column] ?? "").trim()];
-		const isGraded = (parsePoints(cellText) ?? 0) > 0;
-		return result === undefined || !isGraded ? [] : `${studentLabel(result)} keeps “${cellText}” from the file, but has no marked hand-in.`;
+		const [result, cellText] = [resultsWithoutPoints.get(entry?.student.id ?? ""), (cells[column] ?? "").trim()];
+		const hasGrade = (parsePoints(cellText) ?? 0) > 0;
+		return result === undefined || !hasGrade ? [] : `${studentLabel(result)} keeps “${cellText}” from the file, but has no marked hand-in.`;
 	});
 }
 
 /**
- * @param results derived with this table's roster
+ * @param results must be derived with this gradebook as the class list
  * @throws QuorateError `usage` if the grade column is missing or ambiguous
  */
-export function fillGradebook(results: ClassResults, sheet: PlatformTable, options: FillOptions): GradeTable {
-	const column = findGradeColumn(sheet, options);
-	const isNewColumn = column >= sheet.header.length;
-	const maximum = readMaximumCell(sheet, column);
-	const graded = new Map(results.students.flatMap((result) => (result.points === null ? [] : [[result.student.id, result] as const])));
+export function fillGradebook(results: ClassResults, gradebook: PlatformTable, options: FillOptions): GradeTable {
+	const column = findGradeColumn(gradebook, options);
+	const isNewColumn = column >= gradebook.header.length;
+	const maximumCell = readMaximumCell(gradebook, column);
+	const resultsWithPoints = new Map(results.students.flatMap((result) => (result.points === null ? [] : [[result.student.id, result] as const])));
 	const exported: StudentResult[] = [];
 	const warnings = isNewColumn ? [`The file has no column “${options.title}”. It was added; Canvas asks which assignment it is.`] : [];
-	const rows = sheet.rows.map(({ cells, entry }) => {
+	const rows = gradebook.rows.map(({ cells, entry }) => {
 		const row = isNewColumn ? withCell(cells, column, isPointsPossibleRow(cells) ? String(results.pointsMax) : "") : cells;
-		const result = graded.get(entry?.student.id ?? "");
+		const result = resultsWithPoints.get(entry?.student.id ?? "");
 		if (result === undefined) return row;
 		const cellText = (row[column] ?? "").trim();
 		const existingPoints = parsePoints(cellText);
@@ -87,21 +92,22 @@ export function fillGradebook(results: ClassResults, sheet: PlatformTable, optio
 			return row;
 		}
 		exported.push(result);
-		const filled = withCell(row, column, String(result.points).replace(".", /,\d\d?$/.test(maximum) ? "," : "."));
-		const { commentColumn } = sheet;
+		const filled = withCell(row, column, String(result.points).replace(".", /,\d\d?$/.test(maximumCell) ? "," : "."));
+		const { commentColumn } = gradebook;
 		return commentColumn === null
 			? filled
 			: withCell(filled, commentColumn, withSummary(row[commentColumn] ?? "", formatFeedbackSummary(result, results.pointsMax)));
 	});
-	warnings.push(...orphanedGradeWarnings(results, sheet, column));
-	const listedIds = new Set(sheet.rows.map(({ entry }) => entry?.student.id));
-	for (const [id, result] of graded)
+	warnings.push(...orphanedGradeWarnings(results, gradebook, column));
+	const listedIds = new Set(gradebook.rows.map(({ entry }) => entry?.student.id));
+	for (const [id, result] of resultsWithPoints)
 		if (!listedIds.has(id)) warnings.push(`${studentLabel(result)} is left out: no row in the file is certainly this student's.`);
-	if (sheet.platform === "moodle" && sheet.commentColumn === null) warnings.push("No feedback column was recognised, so only the grades are filled in.");
-	const sheetPointsMax = parsePoints(maximum) ?? results.pointsMax;
-	if (sheetPointsMax !== results.pointsMax)
+	if (gradebook.platform === "moodle" && gradebook.commentColumn === null)
+		warnings.push("No feedback column was recognised, so only the grades are filled in.");
+	const gradebookPointsMax = parsePoints(maximumCell) ?? results.pointsMax;
+	if (gradebookPointsMax !== results.pointsMax)
 		warnings.push(
-			`The file has a maximum of ${formatCount(sheetPointsMax, "point")}, and this assignment has ${results.pointsMax}. Change it there before you upload.`,
+			`The file has a maximum of ${formatCount(gradebookPointsMax, "point")}, and this assignment has ${results.pointsMax}. Change it there before you upload.`,
 		);
-	return { table: [isNewColumn ? withCell(sheet.header, column, options.title) : sheet.header, ...rows], exported, warnings };
+	return { table: [isNewColumn ? withCell(gradebook.header, column, options.title) : gradebook.header, ...rows], exported, warnings };
 }

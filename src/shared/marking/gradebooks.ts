@@ -1,5 +1,6 @@
 /**
- * Builds new gradebook tables and Gradescope autograder output from the results of a class. Pure.
+ * Builds export files from the results of a class: Quorate's own tables, gradebooks to import into Moodle or Canvas, and Gradescope
+ * autograder output. Each student's best attempt (submitted file) counts. Pure.
  *
  * @source Moodle, mod/assign/feedback/offline/importgradeslib.php; Canvas, lib/gradebook_importer.rb; Gradescope,
  * https://gradescope-autograders.readthedocs.io/en/latest/specs/
@@ -21,6 +22,7 @@ export interface GradeTable {
 
 const formatPoints = (points: number | null): string => String(points ?? "");
 
+/** One row per student, with the total and the points for each question. */
 export function marksTable({ students, questions, pointsMax }: ClassResults): Table {
 	const header = ["name", "number", "points", "of", "left to mark", "remarks", ...questions.map(({ name }) => name), "file", "status", "student"];
 	const rows = students.map(({ student, points, isOverridden, notes, status, attempts: [best] }) => {
@@ -30,13 +32,14 @@ export function marksTable({ students, questions, pointsMax }: ClassResults): Ta
 		});
 		const totals = points === null ? ["", "", ""] : [points, pointsMax, best?.total.toMark ?? 0].map(formatPoints);
 		const remarks = [...notes, ...(isOverridden ? ["You set this total."] : [])].join(" ");
-		// A group's single number cannot be attributed to a member, but is still shown.
+		// If a group entered only one student number, it cannot be attributed to a member, but is still shown.
 		const number = student.number || ((best?.group.length ?? 0) > 1 ? (best?.result?.student.number ?? "") : "");
 		return [student.name, number, ...totals, remarks, ...marks, best?.files[0] ?? "", status, student.id];
 	});
 	return [header, ...rows];
 }
 
+/** Accounts for every received file, and lists the students without a submission. */
 export function reconciliationTable({ files, students }: ClassResults): Table {
 	return [
 		["file", "status", "students", "reason"],
@@ -63,11 +66,11 @@ export const summaryPattern = new RegExp(
 );
 
 function selectExportable({ students }: ClassResults, exclusionReason: (result: StudentResult) => string | null): Omit<GradeTable, "table"> {
-	const graded = students.filter(({ points }) => points !== null);
-	const warnings = graded
+	const studentsWithPoints = students.filter(({ points }) => points !== null);
+	const warnings = studentsWithPoints
 		.filter((result) => exclusionReason(result) !== null)
 		.map((result) => `${studentLabel(result)} is left out: ${exclusionReason(result)}`);
-	return { exported: graded.filter((result) => exclusionReason(result) === null), warnings };
+	return { exported: studentsWithPoints.filter((result) => exclusionReason(result) === null), warnings };
 }
 
 export const pointsPossibleLabel = "    Points Possible";
@@ -95,9 +98,9 @@ export function newPlatformTable(results: ClassResults, platform: Platform, titl
 }
 
 /** Warns about student numbers that come only from a hand-in, where a typo can turn them into another student's number. */
-function unverifiedNumberWarnings(numbered: readonly StudentResult[], roster: Roster | null): readonly string[] {
+function unverifiedNumberWarnings(studentsWithNumber: readonly StudentResult[], roster: Roster | null): readonly string[] {
 	const rosterNumbers = new Map(roster?.map(({ student, labels }) => [student.id, [student.number, ...labels]]));
-	const unverified = numbered.filter(({ student }) => rosterNumbers.get(student.id)?.includes(student.number) !== true);
+	const unverified = studentsWithNumber.filter(({ student }) => rosterNumbers.get(student.id)?.includes(student.number) !== true);
 	if (unverified.length === 0) return [];
 	if (roster === null) return ["The student numbers are as the students typed them. Check them, or give a class list."];
 	return [`Check the student numbers that are not on the class list: ${unverified.map(studentLabel).join("; ")}.`];
@@ -117,8 +120,8 @@ export function moodleGradebook(results: ClassResults, title: string, roster: Ro
 	const warnings = exported
 		.filter((result) => verifiedNumber(result) === "")
 		.map((result) => `${studentLabel(result)} has no certain student number. Enter it before you import the file.`);
-	const numbered = exported.filter((result) => verifiedNumber(result) !== "");
-	warnings.push(...unverifiedNumberWarnings(numbered, roster));
+	const studentsWithNumber = exported.filter((result) => verifiedNumber(result) !== "");
+	warnings.push(...unverifiedNumberWarnings(studentsWithNumber, roster));
 	return { table: [["ID number", "Full name", title, `${title} (feedback)`], ...rows], exported, warnings };
 }
 
@@ -137,7 +140,7 @@ export interface GradescopeResults {
 	}[];
 }
 
-/** Gradescope's `results.json` for one hand-in. Omits flags, which are only for the teacher. */
+/** Gradescope's `results.json` for one student. Omits warnings about the file, which are only for the teacher. */
 export function gradescopeResults({ points, attempts: [best] }: StudentResult): GradescopeResults {
 	const toMark = best?.total.toMark ?? 0;
 	const unmarkedNote = `${formatCount(toMark, "answer")} left: your teacher marks the texts.`;

@@ -1,6 +1,7 @@
 /**
- * Corrects one question in an assignment's answer key. The students' edition in the key is unchanged, so existing hand-ins still
- * match it. Pure.
+ * Corrects one question in an assignment's answer key. A lesson can give students different numbers; each set of numbers is a
+ * "case", with its own version of the lesson and of every question. The key file also embeds the assignment as handed out
+ * (`AssignmentKey.assignment`), which is never changed, so existing hand-ins still match it. Pure.
  */
 import { type AssignmentKey, assignmentLimits } from "../assignment/assignment.ts";
 import { defaultPoints } from "../assignment/points.ts";
@@ -11,24 +12,27 @@ import type { Lesson, LessonBlock } from "../lesson/lesson.ts";
 import { suggestionHint } from "../nearest.ts";
 import { parsePoints } from "./records.ts";
 
-/** Values are the teacher's unparsed input. `case` is the one-based index of a row of the lesson's per-student numbers. */
+/** The changes to one question, as the teacher typed them. */
 export const keyCorrection = z.strictObject({
+	/** `lesson/question` */
 	question: text(200),
+	/** Limits `answer` and `tolerance` to this case (1-based). */
 	case: z.int().optional(),
 	answer: text(8_192).optional(),
 	tolerance: text(100).optional(),
 	points: text(100).optional(),
+	/** Removes the question from all totals. */
 	drop: z.boolean().optional(),
 });
 export type KeyCorrection = Infer<typeof keyCorrection>;
 
-/** A null field cannot be corrected for this kind of question. */
-const questionCase = z.strictObject({ text: z.string(), options: z.array(z.string()), answer: z.string().nullable(), tolerance: z.string().nullable() });
-/** `cases` has one entry if all students get the same question. */
-export const keyQuestion = z.strictObject({ name: text(200), points: z.number(), cases: z.array(questionCase) });
+/** One case's version of a question. A null field cannot be corrected for this kind of question. */
+const questionVersion = z.strictObject({ text: z.string(), options: z.array(z.string()), answer: z.string().nullable(), tolerance: z.string().nullable() });
+/** A question as listed for correction. `cases` has one version per case, or a single one if all are equal. */
+export const keyQuestion = z.strictObject({ name: text(200), points: z.number(), cases: z.array(questionVersion) });
 export type KeyQuestion = Infer<typeof keyQuestion>;
 
-function toQuestionCase(block: MarkedBlock): Infer<typeof questionCase> {
+function toQuestionVersion(block: MarkedBlock): Infer<typeof questionVersion> {
 	const base = { text: block.text, options: [], answer: null, tolerance: null };
 	switch (block.kind) {
 		case "choice":
@@ -52,19 +56,25 @@ function toQuestionCase(block: MarkedBlock): Infer<typeof questionCase> {
 }
 
 export function keyQuestions({ parts, points }: AssignmentKey): readonly KeyQuestion[] {
-	const blocks = parts.flatMap(({ cases }) =>
+	const namedQuestions = parts.flatMap(({ cases }) =>
 		cases.flatMap((lesson) => questionsOf(lesson).map((block) => ({ name: qualifiedQuestionId(lesson.id, block.id), block }))),
 	);
-	return [...Map.groupBy(blocks, ({ name }) => name)].map(([name, occurrences]) => {
-		const cases = occurrences.map(({ block }) => toQuestionCase(block));
-		return { name, points: points[name] ?? defaultPoints, cases: new Set(cases.map((entry) => JSON.stringify(entry))).size === 1 ? cases.slice(0, 1) : cases };
+	return [...Map.groupBy(namedQuestions, ({ name }) => name)].map(([name, occurrences]) => {
+		const versions = occurrences.map(({ block }) => toQuestionVersion(block));
+		return {
+			name,
+			points: points[name] ?? defaultPoints,
+			cases: new Set(versions.map((version) => JSON.stringify(version))).size === 1 ? versions.slice(0, 1) : versions,
+		};
 	});
 }
 
+/** The error's `kept` text tells the user which data is unaffected. */
 function reject(message: string): never {
 	throw new QuorateError("usage", message, { kept: "The key was not changed." });
 }
 
+/** Parses 1-based option numbers such as `2, 3` into 0-based indexes. */
 function parseIndexList(answer: string, count: number): readonly number[] {
 	const indexes = answer.split(/[\s,;]+/).map((number) => Number(number) - 1);
 	const isValid = new Set(indexes).size === indexes.length && indexes.every((index) => Number.isInteger(index) && index >= 0 && index < count);
@@ -76,6 +86,7 @@ function normaliseDecimalComma(typed: string): string {
 	return /^[+-]?\d+,\d+$/.test(typed) ? typed.replace(",", ".") : typed;
 }
 
+/** A `write` (free-text) question stores its model answer in `model`; a `select` question stores its answer in `condition`. */
 function withAnswer(block: MarkedBlock, answer: string): MarkedBlock {
 	if (answer === "") reject("The answer is empty");
 	switch (block.kind) {
@@ -99,40 +110,45 @@ function withAnswer(block: MarkedBlock, answer: string): MarkedBlock {
 	}
 }
 
-function correctBlock(block: MarkedBlock, { answer, tolerance }: KeyCorrection): MarkedBlock {
+function parseTolerance(typed: string): number {
+	// A tolerance has the same syntax as points: a non-negative decimal number.
+	return parsePoints(normaliseDecimalComma(typed.trim())) ?? reject(`Expected a tolerance such as 0.5; found "${typed}"`);
+}
+
+function applyCorrection(block: MarkedBlock, { answer, tolerance }: KeyCorrection): MarkedBlock {
 	const updated = answer === undefined ? block : withAnswer(block, answer.trim());
 	if (tolerance === undefined) return updated;
 	if (updated.kind !== "number") reject("Only a number question has a tolerance");
-	return { ...updated, tolerance: parsePoints(normaliseDecimalComma(tolerance.trim())) ?? reject(`Expected a tolerance such as 0.5; found "${tolerance}"`) };
+	return { ...updated, tolerance: parseTolerance(tolerance) };
 }
 
 /** @throws QuorateError `usage` */
-export function correctKey(key: AssignmentKey, correction: KeyCorrection): AssignmentKey {
+export function correctKey(answerKey: AssignmentKey, correction: KeyCorrection): AssignmentKey {
 	const { question: name, drop = false } = correction;
-	const questions = keyQuestions(key);
+	const questions = keyQuestions(answerKey);
 	const { cases } =
-		questions.find((entry) => entry.name === name) ??
+		questions.find((question) => question.name === name) ??
 		reject(
 			`There is no question "${name}"${suggestionHint(
 				name,
-				questions.map((entry) => entry.name),
+				questions.map((question) => question.name),
 			)}`,
 		);
 	if (drop && questions.length === 1) reject("The last question cannot be dropped");
 	if (correction.case !== undefined && cases[correction.case - 1] === undefined) reject(`Expected a case from 1 to ${cases.length}`);
 	if (correction.answer !== undefined && correction.case === undefined && new Set(cases.map(({ answer }) => answer)).size > 1)
 		reject(`The answer of ${name} depends on the student's numbers. Name a case from 1 to ${cases.length} with --case`);
-	const correctLesson = (lesson: Lesson, index: number): Lesson => {
-		const isSelected = cases.length === 1 || (correction.case ?? index + 1) === index + 1;
-		const correct = (block: LessonBlock): readonly LessonBlock[] => {
+	const correctLessonCase = (lesson: Lesson, caseIndex: number): Lesson => {
+		const isTargetCase = cases.length === 1 || (correction.case ?? caseIndex + 1) === caseIndex + 1;
+		const correctOrDrop = (block: LessonBlock): readonly LessonBlock[] => {
 			if (!isMarked(block) || qualifiedQuestionId(lesson.id, block.id) !== name) return [block];
-			return drop ? [] : [isSelected ? correctBlock(block, correction) : block];
+			return drop ? [] : [isTargetCase ? applyCorrection(block, correction) : block];
 		};
-		return { ...lesson, steps: lesson.steps.map((step) => ({ ...step, blocks: step.blocks.flatMap(correct) })) };
+		return { ...lesson, steps: lesson.steps.map((step) => ({ ...step, blocks: step.blocks.flatMap(correctOrDrop) })) };
 	};
-	const parts = key.parts.map((part) => ({ ...part, cases: part.cases.map(correctLesson) }));
-	if (correction.points === undefined) return { ...key, parts };
+	const parts = answerKey.parts.map((part) => ({ ...part, cases: part.cases.map(correctLessonCase) }));
+	if (correction.points === undefined) return { ...answerKey, parts };
 	const points = parsePoints(correction.points);
 	if (points === undefined || points > assignmentLimits.pointsMax) reject(`Expected 0 to ${assignmentLimits.pointsMax} points; found "${correction.points}"`);
-	return { ...key, parts, points: { ...key.points, [name]: points } };
+	return { ...answerKey, parts, points: { ...answerKey.points, [name]: points } };
 }

@@ -1,4 +1,7 @@
-/** Three-way merge of a mark that two windows or tables edited. Pure. */
+/**
+ * Three-way merge of a teacher's mark (points, comment and cells of custom spreadsheet columns) that two writers edited
+ * concurrently. Pure.
+ */
 import type { MarkEdit, MarkValue } from "./records.ts";
 
 const separator = " / ";
@@ -12,6 +15,7 @@ function mergeText(current: string, { before, after }: { readonly before: string
 	return after === "" ? otherEditorsText : `${otherEditorsText}${separator}${after}`;
 }
 
+/** The mark's cell in a column that the teacher added to the spreadsheet. */
 export const extraCell = ({ extra }: MarkValue, name: string): string => extra.find(({ column }) => column === name)?.cell ?? "";
 
 export function mergeEdit(

@@ -1,4 +1,4 @@
-/** Compares people's names as students type them and as platforms write them. Pure. */
+/** Compares people's names as students type them and as learning platforms (Moodle, Canvas) write them. Pure. */
 import type { Uploader } from "./records.ts";
 
 function normalisedWords(name: string): readonly string[] {
@@ -20,7 +20,7 @@ export function namesAgree(first: string, second: string): boolean {
 	return shorter.length > 0 && shorter.every((word) => longer.includes(word));
 }
 
-/** Canvas joins surname and given names without spaces. */
+/** Whether `person` is the uploader named in a platform's file name. Canvas joins surname and given names without spaces. */
 export function isUploaderName({ platform, name }: Uploader, person: string): boolean {
 	if (platform === "moodle") return nameKey(name) === nameKey(person);
 	const [joined, words] = [normalisedWords(name).join(""), normalisedWords(person)];

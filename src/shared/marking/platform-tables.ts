@@ -1,5 +1,6 @@
 /**
- * Finds the students and the grade column in a Moodle worksheet, a Canvas gradebook or a plain class list. Pure.
+ * Finds the students and the grade column in a Moodle worksheet, a Canvas gradebook or a plain class list. Any of them can serve as
+ * the roster, the list of enrolled students. Pure.
  *
  * @source Moodle, mod/assign/gradingtable.php; Canvas, lib/gradebook_exporter.rb
  */
@@ -35,10 +36,10 @@ function toRosterEntry(account: Account, { name, number, alias = "", labels }: {
 	return { student: { id: accountKey(account), name, number, account }, alias, labels: labels.slice(0, 50).map((_, column) => cellAt(labels, column)) };
 }
 
-const participantId = (cell: string): string | undefined => /^\D+(\d{1,20})$/.exec(cell)?.[1];
+const parseParticipantId = (cell: string): string | undefined => /^\D+(\d{1,20})$/.exec(cell)?.[1];
 
 /** Headings are translated, but the order is fixed: the grade is followed by its maximum, which is equal in all rows. */
-function moodleGradeColumns(header: Row, rows: Table): readonly number[] {
+function findMoodleGradeColumns(header: Row, rows: Table): readonly number[] {
 	const columnByHeading = findColumn(header, /^grade$/);
 	if (columnByHeading >= 0) return [columnByHeading];
 	const [first = []] = rows;
@@ -49,7 +50,7 @@ function moodleGradeColumns(header: Row, rows: Table): readonly number[] {
 }
 
 /** With translated headings, the feedback column is the one after the last date column. The student's online text precedes that date. */
-function moodleCommentColumn(header: Row, rows: Table, gradeColumn: number): number | null {
+function findMoodleCommentColumn(header: Row, rows: Table, gradeColumn: number): number | null {
 	const columnByHeading = findColumn(header, /^(feedback comments|feedback als kommentar)$/);
 	if (columnByHeading >= 0) return columnByHeading;
 	const isDate = (column: number): boolean => rows.every((row) => /^'?-$|\d{4}.*\d[:.h時时] ?\d\d/.test(cellAt(row, column)));
@@ -65,8 +66,8 @@ function readMoodle(table: Table): PlatformTable | null {
 		),
 	);
 	const idColumn = Math.max(0, findColumn(header, /^identifier$/));
-	const studentRows = rows.filter((row) => participantId(cellAt(row, idColumn)) !== undefined);
-	const gradeColumns = moodleGradeColumns(header, studentRows);
+	const studentRows = rows.filter((row) => parseParticipantId(cellAt(row, idColumn)) !== undefined);
+	const gradeColumns = findMoodleGradeColumns(header, studentRows);
 	const gradeColumn = gradeColumns.at(-1);
 	if (header.length < 4 || studentRows.length === 0 || gradeColumn === undefined) return null;
 	const fullNameColumn = findColumn(header, /^full name$/);
@@ -77,7 +78,7 @@ function readMoodle(table: Table): PlatformTable | null {
 	const numberColumn = findColumn(header, /^id number$/);
 	const readEntry = (cells: Row): RosterEntry | null => {
 		const alias = cellAt(cells, idColumn);
-		const participant = participantId(alias);
+		const participant = parseParticipantId(alias);
 		if (participant === undefined) return null;
 		const labels = cells.filter((_, column) => column !== nameColumn && (column < gradeColumn || headingKey(header[column] ?? "") === "group"));
 		return toRosterEntry(
@@ -85,7 +86,7 @@ function readMoodle(table: Table): PlatformTable | null {
 			{ name: isAnonymous ? alias : cellAt(cells, nameColumn), number: cellAt(cells, numberColumn), alias, labels },
 		);
 	};
-	const commentColumn = moodleCommentColumn(header, studentRows, gradeColumn);
+	const commentColumn = findMoodleCommentColumn(header, studentRows, gradeColumn);
 	return {
 		platform: "moodle",
 		header,
@@ -122,8 +123,8 @@ function readCanvas(table: Table): PlatformTable | null {
 
 /** @throws QuorateError `usage` */
 export function readPlatformTable(table: Table, platform: Platform): PlatformTable {
-	const sheet = platform === "moodle" ? readMoodle(table) : readCanvas(table);
-	if (sheet !== null) return sheet;
+	const platformTable = platform === "moodle" ? readMoodle(table) : readCanvas(table);
+	if (platformTable !== null) return platformTable;
 	if (platform === "canvas")
 		throw new QuorateError("usage", "This is no gradebook of Canvas", { advice: "In the gradebook, choose “Export”, then use that file." });
 	throw new QuorateError("usage", "This is no grading worksheet of Moodle with points", {
@@ -131,7 +132,7 @@ export function readPlatformTable(table: Table, platform: Platform): PlatformTab
 	});
 }
 
-const listHeadings = {
+const plainListHeadings = {
 	name: /^(name|full name|student( name)?|last ?name|surname|family name|nachname)$/,
 	givenName: /^(first ?name|given name|vorname)$/,
 	number: /^(((student|id|matriculation) )?(number|no\.?)|student id|matrikelnummer)$/,
@@ -139,12 +140,12 @@ const listHeadings = {
 };
 
 /** Moodle's first column is its identifier. Without this test, `s123,Ada,1,2025` would be mistaken for a translated worksheet. */
-const isPlainList = ([[first = ""] = []]: Table): boolean => Object.values(listHeadings).some((pattern) => pattern.test(headingKey(first)));
+const isPlainList = ([[first = ""] = []]: Table): boolean => Object.values(plainListHeadings).some((pattern) => pattern.test(headingKey(first)));
 
 function readPlainList(table: Table): Roster {
-	const headerIndex = table.findIndex((row) => findColumn(row, listHeadings.name) >= 0);
+	const headerIndex = table.findIndex((row) => findColumn(row, plainListHeadings.name) >= 0);
 	const [header = [], ...rows] = headerIndex < 0 ? [] : table.slice(headerIndex);
-	const columns = Object.values(listHeadings).map((pattern) => findColumn(header, pattern));
+	const columns = Object.values(plainListHeadings).map((pattern) => findColumn(header, pattern));
 	const occurrences = new Map<string, number>();
 	return rows.flatMap((row) => {
 		const [listedName = "", givenName = "", number = "", group = ""] = columns.map((column) => cellAt(row, column));

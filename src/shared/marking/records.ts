@@ -1,6 +1,7 @@
 /**
- * Schemas of the stored marking data: received files, automatic results, the roster and the teacher's input. Everything else is
- * derived. Pure.
+ * Schemas of the stored marking data: received files, automatic results, the roster (class list) and the teacher's marks and
+ * decisions. Everything else is derived. A hand-in is a student's submitted file; an attempt is a hand-in together with its sender.
+ * Pure.
  */
 import { markedHandIn } from "../assignment/marked-hand-in.ts";
 import { type Infer, list, text, z } from "../contract/schema.ts";
@@ -28,14 +29,17 @@ const account = z.strictObject({ platform: z.enum(platforms), id: text(60) });
 export type Account = Infer<typeof account>;
 export const accountKey = ({ platform, id }: Account): string => `${platform}-${id}`;
 
-/** Taken from a file name. In Moodle it can be a group, whose id is unrelated to participant ids. */
+/**
+ * The account that uploaded a file, parsed from the file's name. In Moodle it can be a group, whose id is unrelated to participant
+ * ids.
+ */
 const uploader = account.extend({ name });
 export type Uploader = Infer<typeof uploader>;
 
 export const receivedFile = z.strictObject({
 	/** Unique display path, including the names of enclosing archives. It identifies neither a student nor a mark. */
 	file: text(markingLimits.pathChars),
-	/** A path on disk, then the entry index in each nested archive. */
+	/** Where to read the file: a path on disk (`stored`), then the entry index in each nested archive. */
 	source: z.strictObject({ stored: text(4_096), entries: list(z.int().min(0), 16) }),
 	uploader: uploader.nullable(),
 	content: z.discriminatedUnion("kind", [
@@ -52,19 +56,25 @@ const rosterEntry = z.strictObject({
 	student,
 	/** Moodle's name for the student in anonymous marking. */
 	alias: name,
-	/** Cells whose columns have translated headings: group, ID number, email address. */
+	/**
+	 * Other cells that can identify the student, such as group, ID number and email address. Unnamed, because their headings may be
+	 * translated.
+	 */
 	labels: list(name, 50),
 });
 export type RosterEntry = Infer<typeof rosterEntry>;
 export const roster = list(rosterEntry, markingLimits.students);
 export type Roster = Infer<typeof roster>;
 
-/** `extra` has the teacher's own columns of texts.csv, as pairs of heading and cell. */
+/**
+ * The teacher's points and comment for one answer. `extra` has the cells of columns that the teacher added to the marking
+ * spreadsheet, texts.csv.
+ */
 export const markValue = z.strictObject({ points, comment: z.string(), extra: z.array(z.strictObject({ column: z.string(), cell: z.string() })) });
 export type MarkValue = Infer<typeof markValue>;
 export const emptyMark: MarkValue = { points: null, comment: "", extra: [] };
 
-/** `question` is `lesson/question`; `answer` is a digest of the answer that the teacher saw. */
+/** The answer that a mark belongs to. `question` is `lesson/question`; `answer` is a digest of the answer that the teacher saw. */
 const markTarget = z.strictObject({ attempt: id, question: id, answer: id });
 export type MarkTarget = Infer<typeof markTarget>;
 
@@ -75,7 +85,10 @@ export type TeacherMark = Infer<typeof teacherMark>;
 export const markEdit = z.strictObject({ target: markTarget, before: markValue, after: markValue });
 export type MarkEdit = Infer<typeof markEdit>;
 
-/** Null withdraws a decision. An empty list of students excludes the attempt. */
+/**
+ * The teacher's override of a student's total, or of an attempt's authors. Null withdraws it. An empty list of students excludes the
+ * attempt.
+ */
 export const decision = z.discriminatedUnion("kind", [
 	z.strictObject({ kind: z.literal("total"), student, points }),
 	z.strictObject({ kind: z.literal("authors"), attempt: id, students: list(student, markingLimits.groupSize).nullable() }),
@@ -93,7 +106,7 @@ export const markingRecords = z.strictObject({
 });
 export type MarkingRecords = Infer<typeof markingRecords>;
 
-/** The effect of a corrected key on one student's total. */
+/** The effect of a corrected answer key on one student's total. */
 export const totalChange = z.strictObject({ student: text(500), before: points, after: points });
 export type TotalChange = Infer<typeof totalChange>;
 

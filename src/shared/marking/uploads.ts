@@ -1,4 +1,7 @@
-/** Identifies uploads and answers by content, so that marks survive renamed and moved files. Pure. */
+/**
+ * Groups the files that students handed in into uploads, and identifies uploads and answers by content, so that the teacher's marks
+ * survive renamed and moved files. Pure.
+ */
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";
 import type { MarkedHandIn } from "../assignment/marked-hand-in.ts";
@@ -15,9 +18,10 @@ export const answerDigest = (answer: string): string => `text-${shortDigest(answ
  * upload.
  */
 export interface Upload {
-	/** The sender's key and the content hash, joined by a dot. */
+	/** `SENDER.CONTENT_HASH`. The sender is a platform account (`moodle-12`), or `name-` and a digest of the typed name and number. */
 	readonly id: string;
 	readonly files: readonly [string, ...string[]];
+	/** The Moodle or Canvas account in the file's path, if any. */
 	readonly uploader: Uploader | null;
 	/** Null if the file is not a hand-in, or is not marked yet. */
 	readonly result: MarkedHandIn | null;
@@ -34,8 +38,8 @@ export const senderKeyOf = (id: string): string => id.slice(0, id.indexOf("."));
 export const contentHashOf = (id: string): string => id.slice(id.indexOf(".") + 1);
 
 /**
- * Whether two upload ids can denote one file that was moved into or out of its platform folder. With two different accounts, it is a
- * copy.
+ * Whether two upload ids can denote one file that was moved into or out of the folder that names its uploader. The same content
+ * under two different accounts is a copy instead.
  */
 export const isMoved = (from: string, to: string): boolean => contentHashOf(from) === contentHashOf(to) && [from, to].some((id) => id.startsWith("name-"));
 
@@ -50,7 +54,7 @@ export function groupIntoUploads({ files, results }: Pick<MarkingRecords, "files
 	const uploads = new Map<string, Upload>();
 	for (const { file, uploader, content } of files) {
 		const result = content.kind === "handIn" ? (resultByHash.get(content.hash) ?? null) : null;
-		// Two empty files have the same content, but not the same author.
+		// Unreadable files (no `work` id) are identified by path: two empty files have the same content, but not the same author.
 		const id = uploadId(uploader, result !== null && result.work !== "" ? result : { student: { name: "", number: "" }, hash: shortDigest(file) });
 		const existing = uploads.get(id);
 		const problem = content.kind === "handIn" ? markingProblem(result) : content;
