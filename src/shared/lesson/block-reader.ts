@@ -1,4 +1,9 @@
-/** Parses a lesson's directives into blocks, validates the names in them against the lab, and reports errors. Pure. */
+/**
+ * Converts the directives of a lesson file into blocks, the elements of a lesson step (questions, tasks, run buttons, drawings). A
+ * leaf directive is one line (`::run[Start]{until=5s}`); a container directive (`:::choice`) has a body. Validates node names,
+ * commands and expressions against the simulated lab, and reports errors at their file offset (`at`). See docs/lesson-format.md.
+ * Pure.
+ */
 import type { EventKind } from "../event-schema.ts";
 import { readShape } from "../lab/shape.ts";
 import { suggestionHint } from "../nearest.ts";
@@ -31,6 +36,7 @@ interface ContainerParts {
 
 export interface BlockReaderDependencies {
 	readonly source: LessonSource;
+	/** The lesson's YAML front matter. */
 	readonly head: LessonHead;
 	readonly validator: LabValidator;
 	readonly textReader: TextReader;
@@ -58,7 +64,7 @@ export class BlockReader {
 		this.#addClaim = addClaim;
 	}
 
-	/** Call after the last directive. Reports predictions without a result. */
+	/** Call after the last directive. Reports each prediction (`predict` block) whose outcome no `result` block shows. */
 	finish(): void {
 		const { report, text } = this.#source;
 		for (const [id, kind] of this.#questionKindById)
@@ -69,9 +75,9 @@ export class BlockReader {
 	/** @returns undefined after an error, and for a claim, which is not displayed */
 	read(directive: Directive): LessonBlock | undefined {
 		const { name, isContainer, at } = directive;
-		const [validNames, otherFormNames] = isContainer ? [containerNames, leafNames] : [leafNames, containerNames];
+		const [validNames, wrongFormNames] = isContainer ? [containerNames, leafNames] : [leafNames, containerNames];
 		const { report, text } = this.#source;
-		if ((otherFormNames as readonly string[]).includes(name))
+		if ((wrongFormNames as readonly string[]).includes(name))
 			report(
 				at,
 				isContainer ? `type ::${name} with two colons; it has no text below it` : `type :::${name} with three colons, then its text, then a line with :::`,
@@ -84,7 +90,7 @@ export class BlockReader {
 		return undefined;
 	}
 
-	#splitContainer({ children, at: start }: Directive): ContainerParts {
+	#splitContainer({ children, at: directiveOffset }: Directive): ContainerParts {
 		const texts: string[] = [];
 		const items: { readonly text: string; readonly at: number }[] = [];
 		const quotes: string[] = [];
@@ -92,7 +98,7 @@ export class BlockReader {
 			const { at, end } = rangeOf(node);
 			if (toDirective(node, this.#source.text) !== undefined)
 				this.#source.report(at, "a directive cannot stand in another one; a line with ::: may be missing above");
-			else if (node.type === "heading") this.#source.report(start, "expected a line with ::: before the next heading");
+			else if (node.type === "heading") this.#source.report(directiveOffset, "expected a line with ::: before the next heading");
 			else if (node.type === "list")
 				for (const item of node.children) {
 					const range = rangeOf(item as MarkdownNode);
@@ -104,6 +110,7 @@ export class BlockReader {
 		return { text: texts.join("\n\n"), items, quote: quotes.join("\n\n") };
 	}
 
+	/** Validates a directive's attributes against its schema, and registers its question id. Undefined if they are invalid. */
 	#readAttributes<Name extends LeafName | ContainerName>(name: Name, directive: Directive): AttributesOf<Name> | undefined {
 		const schema = { ...leafSchemas, ...containerSchemas }[name];
 		const attributes = readShape(attributesSource(directive, this.#source), schema, directive.attributes, []) as AttributesOf<Name> | undefined;
@@ -127,6 +134,7 @@ export class BlockReader {
 		return this.#textReader.readPlainText(label);
 	}
 
+	/** The lab setup for a directive that starts a run: its attributes, with defaults from the front matter. */
 	#resolveSetup(directive: Directive, attributes: AttributesOf<"run">): RunSetup & { readonly seed: number | null } {
 		const { lab, variant, parameters, seed } = this.#head;
 		const isOtherLab = attributes.lab !== undefined && attributes.lab !== lab;
@@ -149,6 +157,7 @@ export class BlockReader {
 		};
 	}
 
+	/** When a run pauses: at time `until`, or earlier at the given event. */
 	#stopCondition({ until, event, node }: { readonly until: number; readonly event?: string | undefined; readonly node?: string | undefined }) {
 		return { untilUs: until, waitFor: event === undefined ? null : ({ kind: "event", event: event as EventKind, node: node ?? null } as const) };
 	}
@@ -172,7 +181,7 @@ export class BlockReader {
 				if (attributes === undefined) return undefined;
 				this.#requireRun(directive);
 				const { commands = [], until } = attributes;
-				for (const line of commands) this.#validator.validateCommand(line, this.#attributeReporter(directive, "commands", line));
+				for (const commandLine of commands) this.#validator.validateCommand(commandLine, this.#attributeReporter(directive, "commands", commandLine));
 				this.#validator.advanceTo(until, this.#attributeReporter(directive, "until"));
 				return { kind: "continue", button, commands, ...this.#stopCondition(attributes) };
 			}
@@ -182,8 +191,8 @@ export class BlockReader {
 				if (attributes === undefined) return undefined;
 				const { view = "topology", highlight = [], hide = [] } = attributes;
 				if (!lessonViews.includes(view)) this.#attributeReporter(directive, "view")(0, `unknown view "${view}"${suggestionHint(view, lessonViews)}`);
-				for (const part of highlight) this.#validator.validateNodesOrLink(part, this.#attributeReporter(directive, "highlight", part));
-				for (const part of hide) this.#validator.validateNodesOrLink(part, this.#attributeReporter(directive, "hide", part));
+				for (const nodesOrLink of highlight) this.#validator.validateNodesOrLink(nodesOrLink, this.#attributeReporter(directive, "highlight", nodesOrLink));
+				for (const nodesOrLink of hide) this.#validator.validateNodesOrLink(nodesOrLink, this.#attributeReporter(directive, "hide", nodesOrLink));
 				return { kind: "show", view, heading, series: [], highlight, hide };
 			}
 			case "claim": {
@@ -218,9 +227,9 @@ export class BlockReader {
 		}
 		if (name === "result") {
 			const { of = "" } = this.#readAttributes(name, directive) ?? {};
-			const predictions = [...this.#questionKindById].flatMap(([id, kind]) => (kind === "predict" ? [id] : []));
-			if (of !== "" && !predictions.includes(of))
-				this.#attributeReporter(directive, "of")(0, `no prediction before this is called ${of}${suggestionHint(of, predictions)}`);
+			const predictionIds = [...this.#questionKindById].flatMap(([id, kind]) => (kind === "predict" ? [id] : []));
+			if (of !== "" && !predictionIds.includes(of))
+				this.#attributeReporter(directive, "of")(0, `no prediction before this is called ${of}${suggestionHint(of, predictionIds)}`);
 			this.#predictionsWithResult.add(of);
 			const condition = this.#predictionChecks.get(of);
 			if (condition !== undefined) this.#addClaim(condition, at);
@@ -302,14 +311,17 @@ export class BlockReader {
 		}
 	}
 
-	/** Validates each part of a condition, and expands the names of values. */
+	/** Validates each semicolon-separated part of a task's goal, and expands the value names that the front matter defines. */
 	#readGoalCondition(directive: Directive, rawText: string): string {
 		const parts = conditionParts(rawText);
 		for (const part of parts) this.#textReader.validateCondition(part, this.#attributeReporter(directive, "condition", part));
 		return parts.map((part) => this.#textReader.expandNamedValue(part)).join("; ");
 	}
 
-	/** Reads a `try` block. Later blocks are validated against the run that uses the solution's value. */
+	/**
+	 * Reads a `try` block, in which the student tests values for a lab parameter. Later blocks are validated against the run that uses
+	 * the solution's value.
+	 */
 	#readTry(directive: Directive): LessonBlock | undefined {
 		const button = this.#readLabel(directive, "Test it");
 		const attributes = this.#readAttributes("try", directive);
@@ -374,7 +386,7 @@ export class BlockReader {
 		return options;
 	}
 
-	/** Parses series such as ``- Answers a second: `throughput of visit` ``. */
+	/** Reads a chart, whose list items are its series: ``- Answers a second: `throughput of visit` ``. */
 	#readChart(directive: Directive, { items }: ContainerParts): LessonBlock | undefined {
 		this.#readAttributes("chart", directive);
 		this.#requireRun(directive);

@@ -1,9 +1,9 @@
-/** Parses the optional delay before a command in a solution. Pure. */
+/** Parses the optional delay before a command in a task's solution script. Pure. */
 import { tryParseDurationUs } from "../units.ts";
 
-/** `3s resume server-1` takes effect three seconds after it is issued. */
-export function parseDelayedCommand(line: string): { readonly delayUs: number; readonly command: string } {
-	const [, delay = "", command = ""] = /^(\S+)\s+(.*)$/s.exec(line) ?? [];
-	const delayUs = tryParseDurationUs(delay);
-	return delayUs === undefined || delayUs < 0 ? { delayUs: 0, command: line } : { delayUs, command };
+/** Splits `3s resume server-1` into a delay of three seconds and the command. Without a leading duration, the delay is 0. */
+export function parseDelayedCommand(commandLine: string): { readonly delayUs: number; readonly command: string } {
+	const [, delayText = "", command = ""] = /^(\S+)\s+(.*)$/s.exec(commandLine) ?? [];
+	const delayUs = tryParseDurationUs(delayText);
+	return delayUs === undefined || delayUs < 0 ? { delayUs: 0, command: commandLine } : { delayUs, command };
 }

@@ -1,6 +1,6 @@
 /**
- * Schemas for a lesson's front matter (its "head") and for each directive's attributes. A leaf directive (`::run`) is one line; a
- * container directive (`:::choice`) has a body. Pure.
+ * Schemas for a lesson file's YAML front matter (its "head") and for the attributes of each Markdown directive. A leaf directive
+ * (`::run`) is one line; a container directive (`:::choice`) has a body. docs/lesson-format.md describes every key. Pure.
  */
 import { z } from "zod";
 import { eventKinds } from "../event-schema.ts";
@@ -47,10 +47,12 @@ export const headSchema = fields({
 	number: integer(1, 1_000).optional(),
 	chapter: text("the name of a chapter").optional(),
 	goals: z.array(text("a sentence", 1_000), { error: "expected a list" }).max(10, { error: "expected at most 10 entries" }).optional(),
+	/** A review question from an earlier lesson, as `LESSON_ID QUESTION_ID`. */
 	repeats: z
 		.string()
 		.regex(/^[a-z][a-z0-9-]* [a-z][a-z0-9-]*$/, { error: "expected a lesson and one of its questions, such as split-brain back" })
 		.optional(),
+	/** Rows of constants. In an assignment, each student gets one row; see numbers.ts. */
 	numbers: z
 		.array(z.record(z.string().regex(/^[a-z][A-Za-z0-9 ]*$/, { error: "expected a name in letters" }), z.union([z.number(), z.string()])), {
 			error: "expected a list",
@@ -60,7 +62,9 @@ export const headSchema = fields({
 		.refine((rows) => new Set(rows.map((row) => Object.keys(row).sort().join())).size === 1, { error: "expected the same names in each entry" })
 		.optional(),
 	terms: z.record(z.string(), text("an explanation", 1_000), { error: "expected a map of terms and explanations" }).optional(),
+	/** Short names for value expressions. */
 	values: z.record(z.string(), text("an expression such as errors of visit", 2_000), { error: "expected a map of names and expressions" }).optional(),
+	/** Content of the end-of-lesson summary; `called` lists the technical terms. */
 	recap: fields({
 		learned: z.array(text("a sentence", 1_000), { error: "expected a list" }).max(10, { error: "expected at most 10 entries" }),
 		called: z.array(text("a term"), { error: "expected a list" }).max(10, { error: "expected at most 10 entries" }),
@@ -80,6 +84,7 @@ const separatedList = (separator: RegExp) =>
 	);
 
 const commands = separatedList(/;/).optional();
+/** When a run pauses: at time `until`, or earlier at `event` (optionally only on `node`). */
 const stopAttributes = {
 	until: duration({ minUs: 1, maxUs: yearUs }),
 	event: z.enum(eventKinds as readonly [string, ...string[]], { error: "expected a kind of event, such as nodeCrashed" }).optional(),
@@ -100,7 +105,10 @@ const setupAttributes = {
 };
 const condition = text("a condition such as errors of visit >= 1", 2_000);
 const questionId = id("a name for the question, such as {#crash}");
-/** The solution is required, so that "Show me" can always finish the task. */
+/**
+ * For tasks. `condition` is the goal; `solution` lists commands that reach it, and is required so that a stuck student can always
+ * continue; `turn` is the simulation time that passes after each of the student's commands.
+ */
 const goalAttributes = { condition, solution: separatedList(/;/), turn: duration({ minUs: 0, maxUs: yearUs }).optional() };
 /** The condition that justifies the right answer; verified by `quorate lessons`. */
 const check = text("a condition such as errors of visit >= 1", 2_000).optional();
@@ -139,7 +147,9 @@ export const containerSchemas = {
 		unit: text("a unit").optional(),
 		condition,
 		solution: numberString("a number with which the condition is true"),
+		/** If set, the student must find the limit: a value that meets the condition, while a value `step` away does not. */
 		step: numberString("a number").optional(),
+		/** Template for the result displayed beside each tested value. */
 		shows: text("a text such as {errors of visit} errors", 1_000).optional(),
 	}),
 	chart: fields({}),

@@ -1,9 +1,14 @@
 /**
- * The lesson engine: derives a student's progress from a lesson, a seed and an action log. Each block gets a status and a run point
- * (`RunPoint`: a run's inputs and a simulation time). The page, `quorate lessons`, `assignment work` and marking all use the engine.
- * Independent of UI, storage and wall clock.
+ * The lesson engine: derives a student's progress from a lesson, a seed and an action log. The UI, the command line and grading all
+ * use it. Independent of UI, storage and wall clock. Pure.
  *
- * "Format 1" is the legacy progress format, which stored a snapshot of the answers instead of an action log. Pure.
+ * - A block is one element of a lesson step: a text, question, task or run button. Each gets a status and a run point.
+ * - A run point (`RunPoint`) is a simulation run's inputs plus a simulation time.
+ * - A case (`LessonCase`) is the lesson with the student's seed and mode. An assigned lesson is graded later and has no answers in
+ * it.
+ * - Work (`LessonWork`, `BlockWork`) is the student's input, reduced from the action log. Moves are the commands and time advances
+ * in a task.
+ * - Restored work was imported from format 1, the legacy progress format, which stored a snapshot of the answers instead of a log.
  */
 import type { AnswerInput, RecoveredRun } from "./action-log.ts";
 import type { BlockOf, Lesson, LessonBlock, LessonStep } from "./lesson.ts";
@@ -25,6 +30,7 @@ function indexSteps({ earlier, steps }: Lesson): readonly IndexedStep[] {
 	return [{ index: -1, heading: earlier.title, isOptional: false, blocks: [{ ...earlier.question, id: `earlier-${earlier.question.id}` }] }, ...ownSteps];
 }
 
+/** Evaluates every step up to the furthest one that the student has reached. Yields simulation queries; see simulation.ts. */
 export function* deriveProgress(lessonCase: LessonCase, work: LessonWork): Simulated<LessonProgress> {
 	const deriver = new ProgressDeriver(lessonCase, work);
 	const progress: StepProgress[] = [];
@@ -35,8 +41,10 @@ export function* deriveProgress(lessonCase: LessonCase, work: LessonWork): Simul
 	return progress;
 }
 
-const statusFromClosure = ({ closedBy }: BlockWork): BlockProgress["status"] => (closedBy === "skip" ? "skipped" : closedBy === "reveal" ? "revealed" : "open");
+/** The status of a block that the student has not solved. */
+const unsolvedStatus = ({ closedBy }: BlockWork): BlockProgress["status"] => (closedBy === "skip" ? "skipped" : closedBy === "reveal" ? "revealed" : "open");
 
+/** Builds the run point of a restored answer from the seed, commands and time recovered for it. */
 function* rebuildRunPoint({ setup }: RunPoint, { seed, commands, atUs }: RecoveredRun): Simulated<RunPoint> {
 	let point: RunPoint = { setup, seed, commands: [], atUs: 0 };
 	for (const command of commands) point = yield* withCommand(point, command.line, command.atUs);
@@ -45,21 +53,22 @@ function* rebuildRunPoint({ setup }: RunPoint, { seed, commands, atUs }: Recover
 
 /** Visits the blocks in order, passing the run point from each block to the next. */
 class ProgressDeriver {
-	readonly #case: LessonCase;
+	readonly #lessonCase: LessonCase;
 	readonly #work: LessonWork;
-	readonly #countByKind = new Map<string, number>();
+	readonly #blockCountByKind = new Map<string, number>();
 	#stepIndex = 0;
 	#runPoint: RunPoint | null = null;
-	/** Log position of the student's last change to the current run. */
+	/** Position in the action log of the student's last change to the current run. Earlier answers about the run may be outdated. */
 	#runRevision = 0;
 	/** The current run depends on commands that format 1 stored only in session files. */
 	#hasUnloggedCommands = false;
 
 	constructor(lessonCase: LessonCase, work: LessonWork) {
-		this.#case = lessonCase;
+		this.#lessonCase = lessonCase;
 		this.#work = work;
 	}
 
+	/** Whether the student has already moved beyond the step being derived. */
 	get #isPastStep(): boolean {
 		return this.#stepIndex < this.#work.reached;
 	}
@@ -70,10 +79,10 @@ class ProgressDeriver {
 		const blocks: BlockProgress[] = [];
 		for (const block of step.blocks) {
 			const key = this.#assignKey(block);
-			const work = this.#work.blocks.get(key) ?? emptyBlockWork;
+			const blockWork = this.#work.blocks.get(key) ?? emptyBlockWork;
 			const before = this.#runPoint;
-			const isUnreached = !this.#isPastStep && work === emptyBlockWork && blocks.some(({ status }) => status === "open");
-			const outcome = isUnreached ? {} : yield* this.#deriveBlock(block, key, work);
+			const isUnreached = !this.#isPastStep && blockWork === emptyBlockWork && blocks.some(({ status }) => status === "open");
+			const outcome = isUnreached ? {} : yield* this.#deriveBlock(block, key, blockWork);
 			blocks.push({
 				key,
 				block,
@@ -95,12 +104,12 @@ class ProgressDeriver {
 	/** The block's key in the action log: its id, or its kind and ordinal. Keys survive edits to the lesson's texts. */
 	#assignKey(block: LessonBlock): string {
 		if ("id" in block) return block.id;
-		const ordinal = (this.#countByKind.get(block.kind) ?? 0) + 1;
-		this.#countByKind.set(block.kind, ordinal);
+		const ordinal = (this.#blockCountByKind.get(block.kind) ?? 0) + 1;
+		this.#blockCountByKind.set(block.kind, ordinal);
 		return `${block.kind}:${ordinal}`;
 	}
 
-	*#deriveBlock(block: LessonBlock, key: string, work: BlockWork): Simulated<BlockOutcome> {
+	*#deriveBlock(block: LessonBlock, blockKey: string, blockWork: BlockWork): Simulated<BlockOutcome> {
 		switch (block.kind) {
 			case "text":
 			case "note":
@@ -110,19 +119,19 @@ class ProgressDeriver {
 			case "run":
 			case "continue":
 			case "compare":
-				return this.#isPastStep || work.closedBy !== null ? yield* this.#deriveRunBlock(block) : {};
+				return this.#isPastStep || blockWork.closedBy !== null ? yield* this.#deriveRunBlock(block) : {};
 			case "wait":
 			case "task":
-				return yield* this.#deriveTask(block, key, work);
+				return yield* this.#deriveTask(block, blockKey, blockWork);
 			case "try":
-				return yield* this.#deriveTry(block, work);
+				return yield* this.#deriveTry(block, blockWork);
 			case "predict":
 			case "choice":
 			case "number":
 			case "order":
 			case "write":
 			case "select":
-				return work.restored === null ? yield* this.#deriveQuestion(block, work) : yield* this.#deriveRestoredQuestion(block, work);
+				return blockWork.restored === null ? yield* this.#deriveQuestion(block, blockWork) : yield* this.#deriveRestoredQuestion(block, blockWork);
 		}
 	}
 
@@ -134,57 +143,60 @@ class ProgressDeriver {
 
 	*#deriveRunBlock(block: BlockOf<"run" | "continue" | "compare">): Simulated<BlockOutcome> {
 		if (block.kind === "compare") {
-			const start = initialRunPoint({ ...this.#case, seed: this.#runPoint?.seed ?? this.#case.seed }, block);
+			const start = initialRunPoint({ ...this.#lessonCase, seed: this.#runPoint?.seed ?? this.#lessonCase.seed }, block);
 			return { status: "done", compared: yield* runUntil(start, block) };
 		}
-		if (block.kind === "run") this.#startRun(yield* runUntil(initialRunPoint(this.#case, block), block), 0);
+		if (block.kind === "run") this.#startRun(yield* runUntil(initialRunPoint(this.#lessonCase, block), block), 0);
 		else if (this.#runPoint !== null) {
 			let point = this.#runPoint;
-			for (const line of block.commands) point = yield* withCommand(point, line);
+			for (const commandLine of block.commands) point = yield* withCommand(point, commandLine);
 			this.#runPoint = yield* runUntil(point, block);
 		}
 		return { status: "done" };
 	}
 
-	*#deriveTask(block: BlockOf<"wait" | "task">, key: string, work: BlockWork): Simulated<BlockOutcome> {
+	/** Replays the student's moves in a task, and continues the lesson from the resulting run point. */
+	*#deriveTask(block: BlockOf<"wait" | "task">, blockKey: string, blockWork: BlockWork): Simulated<BlockOutcome> {
 		const start = this.#runPoint;
 		if (start === null) return { status: "skipped" };
 		const isRestored =
-			work.moves.length === 0 && (work.restored !== null || (work === emptyBlockWork && block.kind === "wait" && this.#stepIndex < this.#work.restoredSteps));
-		if (isRestored && this.#case.isAssigned) {
+			blockWork.moves.length === 0 &&
+			(blockWork.restored !== null || (blockWork === emptyBlockWork && block.kind === "wait" && this.#stepIndex < this.#work.restoredSteps));
+		if (isRestored && this.#lessonCase.isAssigned) {
 			this.#hasUnloggedCommands = true;
-			if (work.restored === null) return { status: "done" };
-			if (work.restored.run !== null) {
-				this.#runPoint = yield* rebuildRunPoint(start, work.restored.run);
+			if (blockWork.restored === null) return { status: "done" };
+			if (blockWork.restored.run !== null) {
+				this.#runPoint = yield* rebuildRunPoint(start, blockWork.restored.run);
 				return { status: "done", verdict: { isRight: (yield* replayTask(block, this.#runPoint, [])).isReached } };
 			}
 		}
-		const { point, isReached, clock } = yield* replayTask(block, start, work.moves);
+		const { point, isReached, clock } = yield* replayTask(block, start, blockWork.moves);
 		this.#runPoint = point;
-		if (!isRestored) this.#runRevision = Math.max(this.#runRevision, work.revision);
+		if (!isRestored) this.#runRevision = Math.max(this.#runRevision, blockWork.revision);
 		if (isReached) return { status: "done", verdict: { isRight: true }, clock };
-		if (isRestored && this.#case.isAssigned) return { status: statusFromClosure(work), clock, warning: "runMissing" };
-		const status = isRestored && work.closedBy === null ? "done" : statusFromClosure(work);
+		if (isRestored && this.#lessonCase.isAssigned) return { status: unsolvedStatus(blockWork), clock, warning: "runMissing" };
+		const status = isRestored && blockWork.closedBy === null ? "done" : unsolvedStatus(blockWork);
 		// Later texts describe the solved task, so the run continues from the solution. Assigned lessons contain no solutions.
 		if (block.solution.length > 0 && (status !== "open" || this.#isPastStep))
-			this.#runPoint = (yield* replayTask(block, start, scriptMoves(key, block.solution, clock))).point;
-		return { status, clock, after: status === "open" ? point : this.#runPoint, verdict: work.moves.length > 0 ? { isRight: false } : null };
+			this.#runPoint = (yield* replayTask(block, start, scriptMoves(blockKey, block.solution, clock))).point;
+		return { status, clock, after: status === "open" ? point : this.#runPoint, verdict: blockWork.moves.length > 0 ? { isRight: false } : null };
 	}
 
-	*#deriveTry(block: BlockOf<"try">, work: BlockWork): Simulated<BlockOutcome> {
-		const lessonCase = { ...this.#case, seed: work.restored?.run?.seed ?? this.#case.seed };
+	/** Runs each parameter value that the student tested in a `try` block (a trial), up to the first that solves it. */
+	*#deriveTry(block: BlockOf<"try">, blockWork: BlockWork): Simulated<BlockOutcome> {
+		const lessonCase = { ...this.#lessonCase, seed: blockWork.restored?.run?.seed ?? this.#lessonCase.seed };
 		let trials: readonly Trial[] = [];
 		let [answer, verdict]: [AnswerInput | null, Verdict | null] = [null, null];
 		const addTrial = (trial: Trial): void => {
 			trials = [...trials.filter(({ value }) => value !== trial.value), trial];
 		};
-		for (answer of work.attempts) {
+		for (answer of blockWork.attempts) {
 			const trial = yield* tryInput(lessonCase, block, answer);
 			if (!("problem" in trial)) addTrial(trial);
 			verdict = "problem" in trial ? trial : { isRight: trial.outcome === "solved" };
 			if (isRight(verdict)) break;
 		}
-		const status = isRight(verdict) || work.restored !== null ? "done" : statusFromClosure(work);
+		const status = isRight(verdict) || blockWork.restored !== null ? "done" : unsolvedStatus(blockWork);
 		const lastTrialPoint = trials.at(-1)?.point ?? null;
 		const before = this.#runPoint;
 		let nextPoint = lastTrialPoint;
@@ -195,32 +207,32 @@ class ProgressDeriver {
 				if (status !== "open") addTrial(solutionTrial);
 			} else nextPoint ??= yield* runUntil(initialRunPoint(lessonCase, block), block);
 		}
-		if (nextPoint !== null) this.#startRun(nextPoint, work.revision);
+		if (nextPoint !== null) this.#startRun(nextPoint, blockWork.revision);
 		return { status, answer, verdict, trials, after: status === "open" ? (lastTrialPoint ?? before) : nextPoint };
 	}
 
-	*#deriveQuestion(block: Question, work: BlockWork): Simulated<BlockOutcome> {
+	*#deriveQuestion(block: Question, blockWork: BlockWork): Simulated<BlockOutcome> {
 		// A prediction cannot be changed once its result was seen.
-		const answer = work.attempts.at(block.kind === "predict" ? 0 : -1) ?? null;
-		if (answer === null) return { status: statusFromClosure(work) };
+		const answer = blockWork.attempts.at(block.kind === "predict" ? 0 : -1) ?? null;
+		if (answer === null) return { status: unsolvedStatus(blockWork) };
 		if (block.kind === "predict" || block.kind === "write") return { status: "done", answer };
-		if (this.#case.isAssigned) {
-			const isOutdated = (block.kind === "number" || block.kind === "select") && work.revision < this.#runRevision;
+		if (this.#lessonCase.isAssigned) {
+			const isOutdated = (block.kind === "number" || block.kind === "select") && blockWork.revision < this.#runRevision;
 			return { status: "done", answer, warning: isOutdated ? "runChanged" : null };
 		}
 		let verdict: Verdict | null = null;
-		for (const attempt of work.attempts) {
+		for (const attempt of blockWork.attempts) {
 			verdict = yield* checkAnswer(block, attempt, this.#runPoint);
 			if (isRight(verdict)) return { status: "done", answer: attempt, verdict };
 		}
-		return { status: statusFromClosure(work), answer, verdict };
+		return { status: unsolvedStatus(blockWork), answer, verdict };
 	}
 
-	/** Format 1 accepted wrong answers, and judged each answer at the time stored with it. */
+	/** Format 1 let a wrong answer complete a question, and checked each answer at the simulation time stored with it. */
 	*#deriveRestoredQuestion(block: Question, { attempts, restored, revision }: BlockWork): Simulated<BlockOutcome> {
-		const stored = attempts[0] as AnswerInput;
-		const answer = block.kind === "order" && stored.chosen.length === 0 ? { ...stored, chosen: format1Order(block.items.length) } : stored;
-		if (!this.#case.isAssigned) {
+		const storedAnswer = attempts[0] as AnswerInput;
+		const answer = block.kind === "order" && storedAnswer.chosen.length === 0 ? { ...storedAnswer, chosen: format1Order(block.items.length) } : storedAnswer;
+		if (!this.#lessonCase.isAssigned) {
 			const hasVerdict = block.kind !== "predict" && block.kind !== "write" && block.kind !== "select";
 			return { status: "done", answer, verdict: hasVerdict ? yield* checkAnswer(block, answer, this.#runPoint) : null };
 		}

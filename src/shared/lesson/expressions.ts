@@ -1,4 +1,7 @@
-/** Finds the value expressions in a lesson. A simulation must know them before it starts. Pure. */
+/**
+ * Collects the value expressions (such as `errors of visit`) that a lesson uses in its text placeholders, goals and answers. The
+ * simulator must know them before a run starts, in order to measure them. Pure.
+ */
 import type { Lesson, LessonBlock } from "./lesson.ts";
 import { findPlaceholders } from "./lesson-text.ts";
 
@@ -7,14 +10,18 @@ export function conditionParts(condition: string): readonly string[] {
 	return (condition.match(/(?:"[^"]*"|[^;])+/g) ?? [condition]).map((part) => part.trim());
 }
 
-/** Whether the answer of a number question is a value of the run rather than a constant. */
+/** Whether the answer to a number question is an expression to evaluate on the run, rather than a numeric constant. */
 export const isExpression = (answer: string): boolean => !/^[+-]?\d+(\.\d+)?$/.test(answer);
 
+/** The distinct expressions in the texts' `{...}` placeholders. */
 export const expressionsInTexts = (texts: readonly string[]): readonly string[] => [
 	...new Set(texts.flatMap((text) => findPlaceholders(text).map(({ expression }) => expression))),
 ];
 
-/** The Markdown texts of a block, grouped by whether their placeholders are evaluated before or after the block's run. */
+/**
+ * The Markdown texts of a block (one element of a lesson step), grouped by when their placeholders are evaluated: before the student
+ * acts on the block, or after (as for a task's feedback).
+ */
 export function blockTexts(block: LessonBlock): { readonly before: readonly string[]; readonly after: readonly string[] } {
 	switch (block.kind) {
 		case "run":
@@ -49,9 +56,9 @@ export function blockTexts(block: LessonBlock): { readonly before: readonly stri
 
 function expressionsInBlock(block: LessonBlock): readonly string[] {
 	const { before, after } = blockTexts(block);
-	const inTexts = expressionsInTexts([...before, ...after]);
-	if (block.kind === "wait" || block.kind === "task" || block.kind === "try") return [...inTexts, ...conditionParts(block.condition)];
-	return block.kind === "number" && isExpression(block.answer) ? [...inTexts, block.answer] : inTexts;
+	const placeholderExpressions = expressionsInTexts([...before, ...after]);
+	if (block.kind === "wait" || block.kind === "task" || block.kind === "try") return [...placeholderExpressions, ...conditionParts(block.condition)];
+	return block.kind === "number" && isExpression(block.answer) ? [...placeholderExpressions, block.answer] : placeholderExpressions;
 }
 
 export function expressionsInLesson({ steps }: Pick<Lesson, "steps">): readonly string[] {

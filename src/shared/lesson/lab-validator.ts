@@ -1,6 +1,6 @@
 /**
- * Validates a lesson's commands, node names and expressions against the plan of the current run, while the file is parsed. Checks
- * nothing without a plan. Pure.
+ * Validates a lesson's commands, node names and expressions while its file is parsed. Tracks the simulation run that the lesson has
+ * started most recently, and checks against that run's plan (its compiled lab definition). Checks no names without a plan. Pure.
  */
 import { parseNodes } from "../check/check-nodes.ts";
 import { parseValueExpression } from "../check/value-expression.ts";
@@ -31,15 +31,16 @@ type ErrorReporter = (position: number, message: string) => void;
 export class LabValidator {
 	readonly #compilePlan: PlanCompiler | undefined;
 	#plan: Plan | undefined;
+	/** The simulation time that the lesson has advanced the current run to. */
 	#atUs = 0;
 	/** A task has let the student advance the run, so its time is unknown. */
 	#isTimeUnknown = false;
-	/** Whether any block has started a run yet. */
+	/** Whether the lesson has started a run before the current position in the file. */
 	hasRun = false;
 
 	/** Texts of the lab files that were used, by id. */
 	readonly labs = new Map<string, string>();
-	readonly #fileNames = new Map<string, string>();
+	readonly #fileNameByLabId = new Map<string, string>();
 	readonly #labFiles: LabFiles;
 
 	constructor(compilePlan: PlanCompiler | undefined, labFiles: LabFiles = {}) {
@@ -54,13 +55,13 @@ export class LabValidator {
 	labId(labName: string): string {
 		const fileName = labName.replace(/^\.\//, "");
 		const id = fileName.replace(".", "-");
-		if (id !== fileName) this.#fileNames.set(id, fileName);
+		if (id !== fileName) this.#fileNameByLabId.set(id, fileName);
 		return id;
 	}
 
 	/** @throws QuorateError `lab-not-found` */
 	#loadLabText(id: string): string | undefined {
-		const fileName = this.#fileNames.get(id);
+		const fileName = this.#fileNameByLabId.get(id);
 		if (fileName === undefined) return undefined;
 		const text = this.#labFiles[fileName];
 		if (text === undefined) throw new QuorateError("lab-not-found", `expected the file ${fileName} beside the lesson`);
@@ -68,15 +69,15 @@ export class LabValidator {
 		return text;
 	}
 
-	/** Starts tracking a new run. @param report receives the invalid part of the setup */
-	startRun(setup: RunSetup, untilUs: number, report: (part: "lab" | "variant" | "parameters" | "commands" | "until", message: string) => void): void {
+	/** Starts tracking a new run. @param report receives the name of the invalid setup field, and the error message */
+	startRun(setup: RunSetup, untilUs: number, report: (field: "lab" | "variant" | "parameters" | "commands" | "until", message: string) => void): void {
 		this.startInvalidRun();
 		const plan = this.#compile(setup, report);
 		this.#plan = plan;
 		this.advanceTo(untilUs, (_, message) => report("until", message));
 	}
 
-	/** Starts a run whose setup is invalid, so that later blocks are not checked against it. */
+	/** Starts tracking a run that has no plan because its setup is invalid. This suppresses follow-up errors. */
 	startInvalidRun(): void {
 		this.hasRun = true;
 		this.#isTimeUnknown = false;
@@ -84,18 +85,18 @@ export class LabValidator {
 		this.#atUs = 0;
 	}
 
-	/** Validates the second run of a `compare` block, without replacing the current run. */
-	validateComparedRun(setup: RunSetup, report: (part: "lab" | "variant" | "parameters" | "commands", message: string) => void): void {
+	/** Validates the setup of a run that is displayed beside the current one for comparison, without replacing the current run. */
+	validateComparedRun(setup: RunSetup, report: (field: "lab" | "variant" | "parameters" | "commands", message: string) => void): void {
 		this.#compile(setup, report);
 	}
 
-	#compile(setup: RunSetup, report: (part: "lab" | "variant" | "parameters" | "commands", message: string) => void): Plan | undefined {
+	#compile(setup: RunSetup, report: (field: "lab" | "variant" | "parameters" | "commands", message: string) => void): Plan | undefined {
 		if (this.#compilePlan === undefined) return undefined;
 		try {
 			return this.#compilePlan({ ...setup, labText: this.#loadLabText(setup.lab) });
 		} catch (error) {
 			if (!(error instanceof QuorateError) || error.code === "internal") throw error;
-			const part =
+			const field =
 				error.code === "lab-not-found" || error.code === "lab-invalid"
 					? "lab"
 					: error instanceof GrammarError
@@ -103,15 +104,20 @@ export class LabValidator {
 						: /variant/.test(error.message)
 							? "variant"
 							: "parameters";
-			report(part, error.message);
+			report(field, error.message);
 			return undefined;
 		}
 	}
 
+	/** Call after a task, in which the student advances the run by an unknown amount. */
 	markTimeUnknown(): void {
 		this.#isTimeUnknown = true;
 	}
 
+	/**
+	 * Records that the run continues until `untilUs`. Reports an error if that time is, or may be, in the past, or is after the run's
+	 * end.
+	 */
 	advanceTo(untilUs: number, report: ErrorReporter): void {
 		if (this.#isTimeUnknown) report(0, "the run may be at a later time: the student let it go on; begin a new one with ::run");
 		if (untilUs < this.#atUs) report(0, `the run is at ${formatDurationUs(this.#atUs)} already`);
@@ -120,8 +126,8 @@ export class LabValidator {
 		this.#atUs = untilUs;
 	}
 
-	validateCommand(line: string, report: ErrorReporter): void {
-		this.#tryParse((plan) => parseCommand(line, plan), report);
+	validateCommand(commandLine: string, report: ErrorReporter): void {
+		this.#tryParse((plan) => parseCommand(commandLine, plan), report);
 	}
 
 	validateValue(expression: string, report: ErrorReporter): void {

@@ -1,4 +1,4 @@
-/** The export formats for lessons, shared by the command line and the window. Pure. */
+/** The export formats for lessons, shared by the command line and the UI. `page` is a printable sheet for the teacher. Pure. */
 
 export const lessonFormats = ["page", "moodle", "qti"] as const;
 export type LessonFormat = (typeof lessonFormats)[number];

@@ -1,4 +1,4 @@
-/** Ids for lessons that come from a teacher's files. Pure. */
+/** Derives a unique lesson id from the name of a teacher's lesson file. Pure. */
 
 /** `Week 3.md` becomes `week-3`, or `week-3-2` if that is taken. */
 export function lessonIdFor(fileName: string, takenIds: readonly string[]): string {

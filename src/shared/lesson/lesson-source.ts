@@ -34,8 +34,8 @@ const nestingMax = 12;
 const headPattern = /^---[ \t]*\r?\n([\s\S]*?\r?\n)?(---[ \t]*)(?:\r?\n|$)/;
 
 /**
- * Parses block structure only. Inline syntax is left to the renderer; here it would only cost time, and a lot of it for hostile
- * input.
+ * Parser extension for block-level Markdown only. Inline syntax is left to the renderer; parsing it here is unnecessary, and very
+ * slow for hostile input.
  */
 const blockSyntaxOnly = {
 	flow: directive().flow ?? {},
@@ -60,7 +60,7 @@ const blockSyntaxOnly = {
 /** Finds lists or quotes nested too deeply, and nested container directives, before the parser runs. */
 function findNestingError(text: string, headLineCount: number): { readonly line: number; readonly message: string } | undefined {
 	const lines = text.split("\n");
-	let openContainer = "";
+	let openContainerName = "";
 	for (let index = headLineCount; index < lines.length; index++) {
 		const line = lines[index] as string;
 		const markerCount = /^[\s>*+\d.)-]*/.exec(line)?.[0].match(/[>*+-]|\d+[.)]/g)?.length ?? 0;
@@ -68,8 +68,8 @@ function findNestingError(text: string, headLineCount: number): { readonly line:
 			return { line: index + 1, message: `lists and quotations are nested deeper than ${nestingMax} levels` };
 		const [, colons, name = ""] = /^ {0,3}(:{3,})([a-z][\w-]*)?/i.exec(line) ?? [];
 		if (colons === undefined) continue;
-		if (name !== "" && openContainer !== "") return { line: index + 1, message: `expected a line with ::: first, where ${openContainer} ends` };
-		openContainer = name === "" ? "" : `:::${name}`;
+		if (name !== "" && openContainerName !== "") return { line: index + 1, message: `expected a line with ::: first, where ${openContainerName} ends` };
+		openContainerName = name === "" ? "" : `:::${name}`;
 	}
 	return undefined;
 }
@@ -79,7 +79,10 @@ function blankOut(text: string): string {
 	return text.replace(/[^\t\n\r ]/g, (character) => (normaliseLine(character) === "" || normaliseLineEnds(character) === "\n" ? character : " "));
 }
 
-/** Preserves lines and columns. Keeps two trailing spaces within a paragraph, which are a Markdown line break. */
+/**
+ * Trims line ends without changing line or column numbers. Keeps two trailing spaces within a paragraph, which are a Markdown line
+ * break.
+ */
 function withoutTrailingSpaces(text: string): string {
 	const lines = text.split("\n");
 	const isProse = (line = ""): boolean => /^\s*(?!::)\S/.test(line);
@@ -89,8 +92,8 @@ function withoutTrailingSpaces(text: string): string {
 /** Replaces the typographic quotes that word processors put into a directive's attributes. */
 function normaliseQuotes(text: string): string {
 	return text.replace(/^ {0,3}::+[a-z].*\{.*$/gim, (line) => {
-		const brace = line.indexOf("{");
-		return line.slice(0, brace) + line.slice(brace).replace(/[“”„‟«»″]/g, '"');
+		const braceIndex = line.indexOf("{");
+		return line.slice(0, braceIndex) + line.slice(braceIndex).replace(/[“”„‟«»″]/g, '"');
 	});
 }
 
@@ -145,6 +148,7 @@ export interface Directive {
 	readonly children: readonly MarkdownNode[];
 }
 
+/** A node's start (`at`) and end offset in the file. */
 export function rangeOf(node: MarkdownNode): { readonly at: number; readonly end: number } {
 	return { at: node.position?.start.offset ?? 0, end: node.position?.end.offset ?? 0 };
 }

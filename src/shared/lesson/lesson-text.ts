@@ -1,6 +1,6 @@
 /**
- * Value placeholders in lesson Markdown: `{errors of visit}` is replaced by a value of the run, and `\{` is a literal brace.
- * Inserted values are escaped. Pure.
+ * Helpers for lesson Markdown: value placeholders, plain-text conversion and time links. The placeholder `{errors of visit}` is
+ * replaced by that expression's value in the simulation run, and `\{` is a literal brace. Inserted values are escaped. Pure.
  */
 import { tryParseDurationUs } from "../units.ts";
 import type { Lesson } from "./lesson.ts";

@@ -1,42 +1,54 @@
 /**
- * Reduces an action log to the student's input per block. Needs neither the lesson nor a simulation, so lists of learners can use
- * it; engine.ts evaluates the input. "Format 1" is the legacy progress format, which stored a snapshot instead of a log. Pure.
+ * Reduces a student's action log to their "work": their position in the lesson, and their input for each block (a question, task or
+ * run button). Needs neither the lesson nor a simulation, so it is cheap enough for lists of learners; engine.ts evaluates the
+ * input.
+ * "Format 1" is the legacy progress format, which stored a snapshot instead of a log. Pure.
  */
 import type { ActionLog, ActionOf, AnswerInput, LessonAction, RecoveredRun, Votes } from "./action-log.ts";
 
-/** An action within a task: a command, or advancing simulation time. */
+/** A student's action within a task: issuing a command to the simulation, or advancing simulation time. */
 export type Move = ActionOf<"command" | "advance">;
 
+/** A student's input for one block. */
 export interface BlockWork {
+	/** Input that is not submitted yet. */
 	readonly draft: AnswerInput | null;
 	/** Submitted answers, oldest first. */
 	readonly attempts: readonly AnswerInput[];
 	readonly moves: readonly Move[];
-	/** How the block was closed, other than by an answer or by reaching its goal. */
+	/**
+	 * The action that closed the block: executing its run, skipping it, or revealing its solution. Answers and solved tasks leave it
+	 * null.
+	 */
 	readonly closedBy: "run" | "skip" | "reveal" | null;
-	/** Set while the block has an answer that was accepted under format 1. */
+	/** Set while the block's answer comes from a format 1 snapshot. `run` is the run that it referred to, if that could be recovered. */
 	readonly restored: { readonly run: RecoveredRun | null } | null;
-	/** Log position of the last change, from 1; 0 if the block is untouched. */
+	/** Position in the log of the block's last change, counted from 1; 0 if the block is untouched. */
 	readonly revision: number;
 }
 
 export interface LessonWork {
-	/** Index into the steps of the lesson file; -1 before the first. */
+	/** The current step, as an index into the steps of the lesson file; -1 before the first. */
 	readonly step: number;
-	/** The furthest step that was opened. */
+	/** Index of the furthest step that was opened. */
 	readonly reached: number;
-	/** Steps before this one were completed under format 1, which did not store their commands. */
+	/** Number of leading steps that were completed under format 1, which did not store their commands. */
 	readonly restoredSteps: number;
-	/** The required part is complete. */
+	/** All required steps are complete; optional ones may remain. */
 	readonly isDone: boolean;
+	/** The student has finished the required steps and has not navigated since, so a practice lesson displays its summary. */
 	readonly isOnSummary: boolean;
+	/** By block key. */
 	readonly blocks: ReadonlyMap<string, BlockWork>;
+	/** A class's show-of-hands votes, by block key. */
 	readonly votes: ReadonlyMap<string, Votes>;
+	/** Ids of the recorded sessions linked to this lesson. */
 	readonly sessions: ReadonlySet<string>;
 }
 
 export const emptyBlockWork: BlockWork = { draft: null, attempts: [], moves: [], closedBy: null, restored: null, revision: 0 };
 
+/** Applies the log's actions in order, and returns the resulting state. */
 export function foldLog(log: ActionLog): LessonWork {
 	const reducer = new WorkReducer();
 	for (const action of log) reducer.apply(action);
@@ -44,14 +56,14 @@ export function foldLog(log: ActionLog): LessonWork {
 }
 
 /**
- * Compacts the log for a hand-in. The result yields the same answers, but omits replaced drafts, changed answers and restarted
- * attempts.
+ * Compacts the log for submitting an assignment. The result yields the same answers, but omits replaced drafts, changed answers and
+ * restarted attempts. Scans from newest to oldest.
  */
 export function compactLog(log: ActionLog): ActionLog {
 	const blocksWithLaterInput = new Set<string>();
 	const discardedBlocks = new Set<string>();
 	const isNeeded = (action: LessonAction): boolean => {
-		if (action.kind === "restart") for (const block of action.blocks) discardedBlocks.add(block);
+		if (action.kind === "restart") for (const blockKey of action.blocks) discardedBlocks.add(blockKey);
 		if (!("block" in action)) return action.kind !== "attach" && action.kind !== "back";
 		const { kind, block } = action;
 		if (discardedBlocks.has(block) || (kind === "draft" && blocksWithLaterInput.has(block))) return false;
@@ -73,7 +85,7 @@ class WorkReducer implements LessonWork {
 	readonly blocks = new Map<string, BlockWork>();
 	readonly votes = new Map<string, Votes>();
 	readonly sessions = new Set<string>();
-	/** Blocks with input from the log itself, as opposed to a snapshot. */
+	/** Keys of the blocks with input from the log itself, as opposed to a snapshot. */
 	readonly #editedBlocks = new Set<string>();
 	#revision = 0;
 
@@ -82,29 +94,29 @@ class WorkReducer implements LessonWork {
 		if (action.kind === "draft" || action.kind === "answer" || action.kind === "command") this.#editedBlocks.add(action.block);
 		switch (action.kind) {
 			case "draft":
-				this.#update(action.block, () => ({ draft: toAnswerInput(action) }));
+				this.#updateBlock(action.block, () => ({ draft: toAnswerInput(action) }));
 				break;
 			case "answer":
-				this.#update(action.block, ({ attempts }) => ({ draft: null, attempts: [...attempts, toAnswerInput(action)], restored: null }));
+				this.#updateBlock(action.block, ({ attempts }) => ({ draft: null, attempts: [...attempts, toAnswerInput(action)], restored: null }));
 				break;
 			case "reopen":
-				this.#update(action.block, ({ draft, attempts }) => ({ ...emptyBlockWork, draft: attempts.at(-1) ?? draft }));
+				this.#updateBlock(action.block, ({ draft, attempts }) => ({ ...emptyBlockWork, draft: attempts.at(-1) ?? draft }));
 				break;
 			case "command":
 			case "advance":
-				this.#update(action.block, ({ moves }) => ({ moves: [...moves, action] }));
+				this.#updateBlock(action.block, ({ moves }) => ({ moves: [...moves, action] }));
 				break;
 			case "run":
 			case "skip":
 			case "reveal":
-				this.#update(action.block, () => ({ closedBy: action.kind }));
+				this.#updateBlock(action.block, () => ({ closedBy: action.kind }));
 				break;
 			case "restart":
-				for (const block of action.blocks) this.#update(block, () => emptyBlockWork);
+				for (const blockKey of action.blocks) this.#updateBlock(blockKey, () => emptyBlockWork);
 				break;
 			case "next":
 			case "back":
-				this.#goTo(action.to);
+				this.#goToStep(action.to);
 				break;
 			case "finish":
 				this.isDone = true;
@@ -122,30 +134,30 @@ class WorkReducer implements LessonWork {
 		}
 	}
 
-	#update(block: string, change: (before: BlockWork) => Partial<BlockWork>): void {
-		const before = this.blocks.get(block) ?? emptyBlockWork;
-		this.blocks.set(block, { ...before, ...change(before), revision: this.#revision });
+	#updateBlock(blockKey: string, change: (before: BlockWork) => Partial<BlockWork>): void {
+		const before = this.blocks.get(blockKey) ?? emptyBlockWork;
+		this.blocks.set(blockKey, { ...before, ...change(before), revision: this.#revision });
 	}
 
-	#goTo(step: number): void {
-		this.step = step;
-		this.reached = Math.max(this.reached, step);
+	#goToStep(stepIndex: number): void {
+		this.step = stepIndex;
+		this.reached = Math.max(this.reached, stepIndex);
 		this.isOnSummary = false;
 	}
 
-	/** A snapshot can be imported late, so it never overwrites work that is in the log already. */
+	/** Merges a format 1 snapshot. It may be imported after newer input was logged, so it never overwrites that input. */
 	#restore({ step, reached, isDone, answers, hands }: ActionOf<"restore">): void {
-		if (reached >= this.reached) this.#goTo(step);
+		if (reached >= this.reached) this.#goToStep(step);
 		this.reached = Math.max(this.reached, reached);
 		this.restoredSteps = Math.max(this.restoredSteps, reached);
 		this.isDone ||= isDone;
-		for (const [block, voteCounts] of Object.entries(hands)) if (!this.votes.has(block)) this.votes.set(block, voteCounts);
-		for (const [block, answer] of Object.entries(answers)) {
-			if (this.#editedBlocks.has(block)) continue;
-			const { restored } = this.blocks.get(block) ?? emptyBlockWork;
-			if (!answer.isGiven) this.#update(block, () => ({ draft: toAnswerInput(answer) }));
+		for (const [blockKey, voteCounts] of Object.entries(hands)) if (!this.votes.has(blockKey)) this.votes.set(blockKey, voteCounts);
+		for (const [blockKey, answer] of Object.entries(answers)) {
+			if (this.#editedBlocks.has(blockKey)) continue;
+			const { restored } = this.blocks.get(blockKey) ?? emptyBlockWork;
+			if (!answer.isGiven) this.#updateBlock(blockKey, () => ({ draft: toAnswerInput(answer) }));
 			else
-				this.#update(block, () => ({
+				this.#updateBlock(blockKey, () => ({
 					attempts: [toAnswerInput(answer)],
 					restored: { run: answer.run ?? restored?.run ?? null },
 					closedBy: answer.wasShown ? "reveal" : null,

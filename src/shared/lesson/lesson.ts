@@ -1,5 +1,6 @@
 /**
- * Schema of a parsed lesson: steps that consist of blocks. Assignments and keys embed it, so it is a stored format. See
+ * Schema of a parsed lesson. A lesson is a sequence of steps (pages), each a list of blocks: texts, questions, tasks, drawings, and
+ * buttons that start or continue a simulation run of a lab. Assignment files and answer keys embed it, so it is a stored format. See
  * docs/lesson-format.md for the source file. Pure.
  *
  * Texts are Markdown, with two extensions (see lesson-text.ts):
@@ -9,6 +10,7 @@
 import { type Infer, list, text, timeUs, z } from "../contract/schema.ts";
 import { kind } from "../contract/views.ts";
 
+/** `blocks` is per step, `options` per question; `people` is the number of students who may work together as one learner. */
 export const lessonLimits = { fileChars: 65_536, fileLines: 2_000, steps: 40, blocks: 40, options: 12, textChars: 8_192, people: 3 } as const;
 
 const id = z.string().regex(/^[a-z][a-z0-9-]{0,62}$/);
@@ -47,8 +49,8 @@ const goalFields = {
 	/** One more hint is shown every 30 seconds. */
 	hints: list(markdown, 5),
 	/**
-	 * Commands that "Show me" issues at the run's current time, before running until the condition is true. They may have a delay: `3s
-	 * resume server-1` (see delay.ts).
+	 * Commands that solve the task. Revealing the solution issues them at the task's start time, then runs until the condition is
+	 * true. Each may have a delay: `3s resume server-1` (see delay.ts).
 	 */
 	solution: list(line, 20),
 	/** Simulation time that passes after each command of the student. Default: a tenth of the lab's duration. */
@@ -57,12 +59,16 @@ const goalFields = {
 
 const questionFields = { id, text: markdown };
 
+/** Multiple choice. `severalRight`: more than one option is correct. */
 const choice = z.strictObject({ kind: z.literal("choice"), ...questionFields, severalRight: z.boolean(), options: list(option, lessonLimits.options) });
 /** `answer` is a number or an expression. */
 const number = z.strictObject({ kind: z.literal("number"), ...questionFields, answer: line, tolerance: z.number().min(0), unit: label, feedback: markdown });
 /** `items` are in the right order; the page shuffles them. */
 const order = z.strictObject({ kind: z.literal("order"), ...questionFields, items: list(markdown, lessonLimits.options), feedback: markdown });
-/** Free text, which the student compares with the model answer. Not marked automatically. */
+/**
+ * Free text, which the student compares with the `model` answer and the `criteria`. `start` suggests its first words. Not graded
+ * automatically.
+ */
 const write = z.strictObject({ kind: z.literal("write"), ...questionFields, start: markdown, model: markdown, criteria: list(markdown, 10) });
 
 /** Questions that need no run, so a later lesson can repeat them. */
@@ -74,12 +80,12 @@ const block = z.discriminatedUnion("kind", [
 	z.strictObject({ kind: z.literal("run"), button: label, ...runFields }),
 	/** Issues commands at the run's current time, then continues it. */
 	z.strictObject({ kind: z.literal("continue"), button: label, commands: list(line, 100), ...stopFields }),
-	/** Selects the view of the run, until a later `show`. A step displays at most two, one below the other. */
+	/** Selects how the run is drawn, until a later `show` block. A step displays at most two drawings, one below the other. */
 	z.strictObject({
 		kind: z.literal("show"),
 		/** `topology`, `timeline`, `chart` or the name of a service with a view, such as `pair`. */
 		view: label,
-		/** States what to notice: "Each server is less than half busy". */
+		/** Tells the student what to notice: "Each server is less than half busy". */
 		heading: markdown,
 		/** For charts: one line or bar series per expression. The data comes from `log.chart`. */
 		series: list(z.strictObject({ label, expression: line }), 6),
@@ -90,7 +96,7 @@ const block = z.discriminatedUnion("kind", [
 	}),
 	/** A single-choice prediction, made before the result is visible. Not scored. */
 	z.strictObject({ kind: z.literal("predict"), ...questionFields, options: list(option, lessonLimits.options) }),
-	/** Shows the prediction `of` and its feedback next to the actual outcome. */
+	/** Shows the student's answer to the prediction with id `of`, and its feedback, next to the actual outcome (`happened`). */
 	z.strictObject({ kind: z.literal("result"), of: id, happened: markdown }),
 	choice,
 	number,
@@ -98,10 +104,10 @@ const block = z.discriminatedUnion("kind", [
 	write,
 	/**
 	 * The student selects something in the drawing. `condition` defines the matches (see selection.ts): `node web-3`, `link server-1
-	 * server-2`, `event nodeCrashed`, `fact pair.record with was`. "Show me" selects the first match.
+	 * server-2`, `event nodeCrashed`, `fact pair.record with was`. The solution is the first match.
 	 */
 	z.strictObject({ kind: z.literal("select"), ...questionFields, condition: line, hints: list(markdown, 5), feedback: markdown }),
-	/** The next step opens when the condition is true. */
+	/** An unnamed task: the student issues commands to the run, and the next step opens when the condition is true. */
 	z.strictObject({ kind: z.literal("wait"), text: markdown, ...goalFields }),
 	/** Like `wait`, but with an id and feedback: "Make two servers write." */
 	z.strictObject({ kind: z.literal("task"), ...questionFields, ...goalFields, feedback: markdown }),
@@ -118,11 +124,11 @@ const block = z.discriminatedUnion("kind", [
 		/** Shown after the input field. A time unit or percent sign is also appended to the value; see parameter-value.ts. */
 		unit: label,
 		condition: line,
-		/** A value with which the condition is true. "Show me" tries it. */
+		/** A value for which the condition is true. It is run when the student reveals the solution. */
 		solution: label,
 		/** For "find the largest" or "smallest": the condition must be true for the value, and false one step further. */
 		step: z.number().positive().nullable(),
-		/** Shown next to each tried value. */
+		/** Template for the result displayed next to each tested value, such as `{errors} errors`. */
 		shows: markdown,
 		hints: list(markdown, 5),
 		feedback: markdown,
@@ -149,7 +155,7 @@ export const lessonSummary = z.strictObject({
 	minutes: z.int().min(1).max(600),
 	/** Groups lessons on the start page. */
 	chapter: label,
-	/** Sort key on the lesson path. */
+	/** Position in the recommended order of lessons. */
 	number: z.int().min(1).max(1_000).nullable(),
 	/** One sentence for the start page. */
 	summary: markdown,
@@ -158,14 +164,17 @@ export const lessonSummary = z.strictObject({
 
 export const lesson = z.strictObject({
 	...lessonSummary.shape,
-	/** "You will be able to ...". */
+	/** Learning objectives, displayed under "You will be able to". */
 	goals: list(markdown, 10),
 	/** A review question from an earlier lesson, asked before the first step. */
 	earlier: z.strictObject({ lesson: id, title: label, question: earlierQuestion }).nullable(),
 	/** Definitions of the clickable terms. */
 	terms: z.record(label, markdown),
 	steps: list(step, lessonLimits.steps).min(1),
-	/** For the summary page; `called` lists the technical terms. Without a recap, the page shows `goals` and `terms`. */
+	/**
+	 * The summary displayed after the last required step; `called` lists the technical terms. Without a recap, `goals` and `terms` are
+	 * displayed.
+	 */
 	recap: z.strictObject({ learned: list(markdown, 10), called: list(label, 10), realSystem: markdown }).optional(),
 	/** Texts of the lab files in the lesson's folder, by the id that its runs use. */
 	labs: z.record(id, text(lessonLimits.fileChars)).optional(),

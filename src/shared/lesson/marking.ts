@@ -1,4 +1,7 @@
-/** Decides whether an answer is right. The page's feedback and the teacher's marks both come from here. Pure. */
+/**
+ * Checks a student's answer to a lesson question. Both instant feedback and assignment grading use it. Answers may depend on the
+ * simulation state at a run point (a run's inputs and a simulation time), so the functions yield simulation queries. Pure.
+ */
 import type { AnswerInput } from "./action-log.ts";
 import { isExpression } from "./expressions.ts";
 import type { BlockOf } from "./lesson.ts";
@@ -12,21 +15,24 @@ export const isRight = (verdict: Verdict | null): boolean => verdict !== null &&
 
 const noAnswerProblem: NumberProblem = { problem: "This run has no answer to the question." };
 
-/** The correct number, rounded as the page displays it, because students answer with the displayed value. */
+/** The correct answer to a number question, rounded as the UI displays it, because students answer with the displayed value. */
 export function* expectedNumber({ answer, unit }: BlockOf<"number">, point: RunPoint | null): Simulated<ReturnType<typeof readPrintedNumber>> {
-	const printed = isExpression(answer) ? (yield* valuesAt(point, [answer])).get(answer)?.text : answer;
-	return readPrintedNumber(printed ?? "", unit);
+	const expectedText = isExpression(answer) ? (yield* valuesAt(point, [answer])).get(answer)?.text : answer;
+	return readPrintedNumber(expectedText ?? "", unit);
 }
 
-/** The first selection that matches a `select` block; empty if there is none. */
+/**
+ * Finds the first node, link or event that correctly answers a `select` question, as text such as `node web-3`. Empty if there is
+ * none.
+ */
 export function* firstSelection({ condition }: BlockOf<"select">, point: RunPoint | null): Simulated<string> {
 	return point === null ? "" : (yield { kind: "selection", point, condition, selected: null }).text;
 }
 
-function* checkNumber(question: BlockOf<"number">, typed: string, point: RunPoint | null): Simulated<Verdict> {
+function* checkNumber(question: BlockOf<"number">, typedText: string, point: RunPoint | null): Simulated<Verdict> {
 	const expected = yield* expectedNumber(question, point);
 	if (expected === null) return noAnswerProblem;
-	const parsed = readTypedNumber(typed, expected.unit);
+	const parsed = readTypedNumber(typedText, expected.unit);
 	if ("problem" in parsed) return parsed;
 	const isWithinTolerance = (value: number): boolean => Math.abs(value - expected.value) <= question.tolerance + 1e-9;
 	if (isWithinTolerance(parsed.value) || (expected.unit === "" && parsed.unit === "%" && isWithinTolerance(parsed.value / 100))) return { isRight: true };

@@ -24,9 +24,9 @@ test.each([
 	expect(inflectNoun("1", plural, { language: "de" })).toBe(plural);
 });
 
-test("nouns agree with the values of a run", () => {
-	const filled = (errors: string): string =>
-		fillPlaceholders("{errors} visitors got {errors} errors. Step {errors} is next. \\{errors} errors", () => errors, english);
-	expect(filled("1")).toBe("1 visitor got 1 error. Step 1 is next. \\{errors} errors");
-	expect(filled("12")).toBe("12 visitors got 12 errors. Step 12 is next. \\{errors} errors");
+test("a noun after a placeholder agrees with the inserted number", () => {
+	const fillWithCount = (count: string): string =>
+		fillPlaceholders("{errors} visitors got {errors} errors. Step {errors} is next. \\{errors} errors", () => count, english);
+	expect(fillWithCount("1")).toBe("1 visitor got 1 error. Step 1 is next. \\{errors} errors");
+	expect(fillWithCount("12")).toBe("12 visitors got 12 errors. Step 12 is next. \\{errors} errors");
 });

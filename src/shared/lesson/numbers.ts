@@ -1,5 +1,6 @@
 /**
- * Per-student numbers of a lesson. The front matter lists rows of values that belong together:
+ * Per-student constants in a lesson, so that students get different versions of an assignment. The YAML front matter lists rows of
+ * values under `numbers`, and each student gets one row:
  *
  * - `{ visitors: 400, spare: 2 }`
  * - `{ visitors: 600, spare: 1 }`
@@ -10,19 +11,20 @@ import { parse } from "yaml";
 
 export type LessonNumbers = { readonly [name: string]: unknown };
 
-const headPattern = /^\ufeff?---\r?\n([\s\S]*?)\r?\n---/;
+const frontMatterPattern = /^\ufeff?---\r?\n([\s\S]*?)\r?\n---/;
 
 /** The `numbers` rows of the front matter. Empty if the front matter is invalid; the lesson parser reports that. */
 export function readNumberRows(text: string): readonly LessonNumbers[] {
 	try {
-		const head = parse(headPattern.exec(text)?.[1] ?? "") as { readonly numbers?: unknown } | null;
-		const rows: unknown = head?.numbers;
+		const frontMatter = parse(frontMatterPattern.exec(text)?.[1] ?? "") as { readonly numbers?: unknown } | null;
+		const rows: unknown = frontMatter?.numbers;
 		return Array.isArray(rows) ? rows.filter((row): row is LessonNumbers => typeof row === "object" && row !== null) : [];
 	} catch {
 		return [];
 	}
 }
 
+/** Replaces each `{name}` that the row defines, and leaves other placeholders unchanged. */
 export function substituteNumbers(text: string, numbers: LessonNumbers | undefined): string {
 	return numbers === undefined
 		? text

@@ -1,4 +1,7 @@
-/** Converts the number that a student types in a `try` block to a lab parameter. Pure. */
+/**
+ * Helpers for `try` blocks: lesson exercises in which the student types a number, and the simulation runs with it as the value of a
+ * lab parameter. Pure.
+ */
 import type { BlockOf } from "./lesson.ts";
 
 type TryBlock = Pick<BlockOf<"try">, "parameters" | "parameter" | "unit">;
@@ -6,6 +9,7 @@ type TryBlock = Pick<BlockOf<"try">, "parameters" | "parameter" | "unit">;
 /** Units that are part of a parameter's value: `5ms` and `2%`, but `50` servers. */
 const suffixUnits = ["us", "ms", "s", "min", "h", "d", "%"];
 
+/** Returns the block's lab parameters, with the one under test (`parameter`) set to `value`. */
 export function parametersWithValue({ parameters, parameter, unit }: TryBlock, value: number): { readonly [name: string]: string } {
 	return { ...parameters, [parameter]: `${value}${suffixUnits.includes(unit) ? unit : ""}` };
 }

@@ -26,7 +26,7 @@ function parseErrors(text: string): readonly string[] {
 	return [];
 }
 
-const head = `---
+const frontMatter = `---
 title: Pings
 summary: Two nodes.
 lab: front-door
@@ -36,14 +36,14 @@ values:
 ---
 `;
 
-const minimalLesson = `${head}
+const minimalLesson = `${frontMatter}
 ## First
 
 Some *text* with {errors} errors: <b>no HTML</b>.
 `;
 
 /** Every directive, as docs/lesson-format.md describes it. */
-const allDirectives = `${head}
+const allDirectives = `${frontMatter}
 ## Start
 
 Text, and
@@ -136,8 +136,8 @@ describe("parseLesson", () => {
 	test("parses every kind of block and preserves the Markdown", () => {
 		const { lesson, claims, lines } = parse(allDirectives);
 		expect(lessonSchema.parse(lesson)).toEqual(lesson);
-		const [start, ask, answers, explore] = lesson.steps;
-		expect(start?.blocks).toEqual([
+		const [startStep, askStep, answersStep, exploreStep] = lesson.steps;
+		expect(startStep?.blocks).toEqual([
 			{ kind: "text", text: "Text, and\nmore text." },
 			{
 				kind: "show",
@@ -159,32 +159,32 @@ describe("parseLesson", () => {
 				waitFor: null,
 			},
 		]);
-		expect(ask?.blocks[0]).toMatchObject({
+		expect(askStep?.blocks[0]).toMatchObject({
 			options: [
 				{ text: "Nothing", isRight: false, feedback: "Look at `web-3`." },
 				{ text: "Something", isRight: true, feedback: "" },
 			],
 		});
-		expect(ask?.blocks[1]).toMatchObject({
+		expect(askStep?.blocks[1]).toMatchObject({
 			commands: ["crash web-3", "slow web-1 2x"],
 			untilUs: 8_000_000,
 			waitFor: { kind: "event", event: "nodeCrashed", node: "web-3" },
 		});
 		const kinds = ["result", "choice", "number", "order", "write", "select", "show", "wait", "note", "compare"];
-		expect(answers?.blocks.map(({ kind }) => kind)).toEqual(kinds);
-		expect(answers?.blocks[0]).toEqual({ kind: "result", of: "crash", happened: "{errors of visit} errors." });
-		expect(answers?.blocks[2]).toMatchObject({ answer: "errors of visit", tolerance: 0.5, feedback: "As many as you see." });
-		expect(answers?.blocks[6]).toMatchObject({
+		expect(answersStep?.blocks.map(({ kind }) => kind)).toEqual(kinds);
+		expect(answersStep?.blocks[0]).toEqual({ kind: "result", of: "crash", happened: "{errors of visit} errors." });
+		expect(answersStep?.blocks[2]).toMatchObject({ answer: "errors of visit", tolerance: 0.5, feedback: "As many as you see." });
+		expect(answersStep?.blocks[6]).toMatchObject({
 			series: [
 				{ label: "Errors", expression: "errors of visit" },
 				{ label: "", expression: "throughput of visit" },
 			],
 		});
-		expect(answers?.blocks[8]).toMatchObject({ text: "It is *different*.\n\n- in a list" });
-		expect(explore).toMatchObject({ heading: "Explore", isOptional: true });
-		const lineOf = (start: string): number => allDirectives.split("\n").findIndex((line) => line.startsWith(start)) + 1;
-		expect(claims).toEqual([{ condition: "errors of visit >= 0", line: lineOf(":::result"), step: 2, block: 0 }]);
-		expect(lines[1]).toEqual([lineOf(":::predict"), lineOf("::continue")]);
+		expect(answersStep?.blocks[8]).toMatchObject({ text: "It is *different*.\n\n- in a list" });
+		expect(exploreStep).toMatchObject({ heading: "Explore", isOptional: true });
+		const findLineNumber = (prefix: string): number => allDirectives.split("\n").findIndex((line) => line.startsWith(prefix)) + 1;
+		expect(claims).toEqual([{ condition: "errors of visit >= 0", line: findLineNumber(":::result"), step: 2, block: 0 }]);
+		expect(lines[1]).toEqual([findLineNumber(":::predict"), findLineNumber("::continue")]);
 	});
 
 	test("ignores differences in line endings, spaces, invisible characters and quotation marks", () => {
@@ -200,22 +200,26 @@ describe("parseLesson", () => {
 
 	test("keeps HTML as plain text", () => {
 		const text = '<script>alert(1)</script>\n\n<img src=x onerror="y">';
-		expect(parse(`${head}\n## A\n\n${text}\n`).lesson.steps[0]?.blocks).toEqual([{ kind: "text", text }]);
+		expect(parse(`${frontMatter}\n## A\n\n${text}\n`).lesson.steps[0]?.blocks).toEqual([{ kind: "text", text }]);
 	});
 });
 
-/** A lesson with a `try` block. @param values attributes that extend or override the defaults */
-const tryLesson = (values = "", end = ""): string => `${head}
+/**
+ * A lesson with a `try` block.
+ * @param extraAttributes attributes that extend or override the defaults
+ * @param suffix text appended after the block
+ */
+const tryLesson = (extraAttributes = "", suffix = ""): string => `${frontMatter}
 ## A
 
-:::try[Test it]{#enough parameter=servers solution=50 until=3s condition="errors == 0" shows="{errors} errors"${values}}
+:::try[Test it]{#enough parameter=servers solution=50 until=3s condition="errors == 0" shows="{errors} errors"${extraAttributes}}
 How many?
 
 - Calculate.
 
 > {errors} errors.
 :::
-${end}`;
+${suffix}`;
 
 test("a try block starts a run that later blocks can continue", () => {
 	const { lesson } = parse(
@@ -247,7 +251,7 @@ test("a try block starts a run that later blocks can continue", () => {
 	]);
 });
 
-const lessonWithBody = (text: string): string => `${head}\n## A\n\n::run[Start]{until=5s}\n\n## B\n\n${text}\n`;
+const lessonWithBody = (text: string): string => `${frontMatter}\n## A\n\n::run[Start]{until=5s}\n\n## B\n\n${text}\n`;
 
 describe("errors are reported with line and column", () => {
 	test.each([
@@ -283,8 +287,8 @@ describe("errors are reported with line and column", () => {
 		["a parameter to try", tryLesson().replace("=servers", "=severs"), "12:35: unknown parameter: severs; did you mean servers?"],
 		["a solution that the lab does not allow", tryLesson().replace("=50", "=51"), "12:35: expected a whole number from 3 to 50 for servers"],
 		["a value in shows", tryLesson().replace('{errors} errors"', '{erors} errors"'), "12:96: expected the value to check"],
-		["a text after a run", `${head}\n## A\n\n::run[Start]{until=5s}\n\nText\n`, "14:1: a step ends where its run goes on"],
-		["a text before a heading", `${head}\nText\n`, "10:1: expected a heading"],
+		["a text after a run", `${frontMatter}\n## A\n\n::run[Start]{until=5s}\n\nText\n`, "14:1: a step ends where its run goes on"],
+		["a text before a heading", `${frontMatter}\nText\n`, "10:1: expected a heading"],
 	])("%s", (_, text, expected) => {
 		const errors = parseErrors(text);
 		expect(
@@ -300,7 +304,7 @@ describe("errors are reported with line and column", () => {
 	});
 
 	test("an invalid run causes no follow-up errors", () => {
-		expect(parseErrors(`${head}\n## A\n\n::run[Start]{until=5}\n\n## B\n\nSome {errors}.\n`)).toHaveLength(1);
+		expect(parseErrors(`${frontMatter}\n## A\n\n::run[Start]{until=5}\n\n## B\n\nSome {errors}.\n`)).toHaveLength(1);
 	});
 
 	test("all errors are reported together, in file order", () => {
@@ -316,7 +320,7 @@ test.each([
 	expect(parseErrors(lessonWithBody(block))).toEqual([expect.stringMatching(new RegExp(`^16:1: ${field}: `))]);
 });
 
-test("arbitrary input gives a lesson or a list of errors", () => {
+test("arbitrary input either parses or is rejected with lesson errors", () => {
 	const pieces = [
 		"\n",
 		"\n\n",
@@ -345,8 +349,8 @@ test("arbitrary input gives a lesson or a list of errors", () => {
 	];
 	const arbitraryText = fc.array(fc.constantFrom(...pieces), { maxLength: 60 }).map((list) => list.join(""));
 	fc.assert(
-		fc.property(arbitraryText, fc.boolean(), (text, hasHead) => {
-			parseErrors(hasHead ? head + text : text);
+		fc.property(arbitraryText, fc.boolean(), (text, hasFrontMatter) => {
+			parseErrors(hasFrontMatter ? frontMatter + text : text);
 		}),
 		{ numRuns: 500 },
 	);
@@ -362,7 +366,7 @@ test.each([
 ])(
 	"a file of nothing but %s is rejected quickly",
 	(_, text) => {
-		expect(parseErrors(`${head}\n## A\n\n${text}`)).not.toEqual([]);
+		expect(parseErrors(`${frontMatter}\n## A\n\n${text}`)).not.toEqual([]);
 	},
 	20_000,
 );

@@ -1,6 +1,7 @@
 /**
- * Parses a lesson file (docs/lesson-format.md) and reports all errors together, with line and column. With `compilePlan`, it also
- * validates labs, variants, nodes, facts, commands and expressions against the lab that each block uses. Runs no simulation. Pure.
+ * Parses a lesson file (docs/lesson-format.md) into steps, each a list of blocks (texts, questions, tasks, run buttons). Reports all
+ * errors together, with line and column. With `compilePlan`, it also validates labs, variants, nodes, facts, commands and
+ * expressions against the lab that each block uses. Runs no simulation. "Head" is the file's YAML front matter. Pure.
  */
 import { readShape } from "../lab/shape.ts";
 import { suggestionHint } from "../nearest.ts";
@@ -17,7 +18,9 @@ import { TextReader } from "./text-reader.ts";
 /** A condition that the lesson's author asserts about the run; `quorate lessons` verifies it. */
 export interface Claim {
 	readonly condition: string;
+	/** Line number in the lesson file. */
 	readonly line: number;
+	/** Indices of the step and block before which the condition must hold. */
 	readonly step: number;
 	readonly block: number;
 }
@@ -27,12 +30,12 @@ export type EarlierQuestionLookup = (lesson: string, question: string) => NonNul
 
 export interface LessonFile {
 	readonly text: string;
-	/** For messages only. */
+	/** Used only in error messages. */
 	readonly fileName: string;
 	readonly id: string;
 	readonly language: string;
 	readonly labFiles?: LabFiles | undefined;
-	/** Compiles a run's plan. Without it, names are not validated. */
+	/** Compiles a run's lab definition. Without it, names are not validated. */
 	readonly compilePlan?: PlanCompiler | undefined;
 	/** Without it, the review question from an earlier lesson is omitted. */
 	readonly findEarlierQuestion?: EarlierQuestionLookup | undefined;
@@ -42,13 +45,12 @@ export interface ParsedLesson {
 	readonly lesson: Lesson;
 	/** The lab named in the front matter; empty if only the runs name labs. */
 	readonly lab: string;
-	/** Assertions about the run. Each must hold just before block `block` of step `step`. */
 	readonly claims: readonly Claim[];
-	/** The first line of each block, indexed by step and block. */
+	/** The line number at which each block starts, indexed by step and block. */
 	readonly lines: readonly (readonly number[])[];
-	/** Number of words that a student reads before the optional part. */
+	/** Number of words that a student reads in the required (non-optional) steps. */
 	readonly requiredWords: number;
-	/** Separate from `lesson`, so that it is never sent to a student's window. */
+	/** The teacher's notes. Separate from `lesson`, so that they are never sent to a student's UI. */
 	readonly teacher: TeacherNotes | null;
 }
 
@@ -61,8 +63,8 @@ export function parseLesson({ text: rawText, fileName, id, language, labFiles, c
 	const validator = new LabValidator(head === undefined ? undefined : compilePlan, labFiles);
 	const reader = new LessonReader(source, head ?? { title: "", summary: "", lab: "unknown" }, validator);
 	const { steps, lines } = reader.read();
-	const [otherLesson = "", question = ""] = head?.repeats?.split(" ") ?? [];
-	const earlier = otherLesson === "" ? undefined : findEarlierQuestion?.(otherLesson, question);
+	const [earlierLessonId = "", earlierQuestionId = ""] = head?.repeats?.split(" ") ?? [];
+	const earlier = earlierLessonId === "" ? undefined : findEarlierQuestion?.(earlierLessonId, earlierQuestionId);
 	if (typeof earlier === "string") source.head.report(["repeats"], earlier);
 	checkDiscussionPrompts(source, head?.teacher, steps);
 	source.throwIfAny();
@@ -86,23 +88,24 @@ export function parseLesson({ text: rawText, fileName, id, language, labFiles, c
 	return { lesson, lab: validator.labId(lab), claims: reader.claims, lines, requiredWords: countRequiredWords(lesson), teacher: head?.teacher ?? null };
 }
 
-/** Validates against the contract's schema, so that any lesson that parses can be displayed. @throws QuorateError `lab-invalid` */
+/** Validates against the `Lesson` schema, so that any lesson that parses can be displayed. @throws QuorateError `lab-invalid` */
 function checkLimits(source: LessonSource, parsed: Lesson, lines: readonly (readonly number[])[]): void {
 	const { error } = lessonShape.safeParse(parsed);
-	const offsetOf = (line: number): number => source.text.split("\n", line - 1).reduce((sum, lineText) => sum + lineText.length + 1, 0);
+	const lineStartOffset = (line: number): number => source.text.split("\n", line - 1).reduce((sum, lineText) => sum + lineText.length + 1, 0);
 	for (const { path, message } of error?.issues ?? []) {
-		const [, step = 0, , block = 0] = path.map(Number);
+		const [, stepIndex = 0, , blockIndex = 0] = path.map(Number);
 		const field = path.filter((part) => typeof part === "string").at(-1) ?? "lesson";
-		source.report(offsetOf(path[0] === "steps" ? (lines[step]?.[block] ?? 1) : 1), `${String(field)}: ${message}`);
+		source.report(lineStartOffset(path[0] === "steps" ? (lines[stepIndex]?.[blockIndex] ?? 1) : 1), `${String(field)}: ${message}`);
 	}
 	source.throwIfAny();
 }
 
 /** Each discussion prompt must name an existing question. */
 function checkDiscussionPrompts({ head }: LessonSource, teacher: TeacherNotes | undefined, steps: readonly LessonStep[]): void {
-	const questions = steps.flatMap(({ blocks }) => blocks.flatMap((block) => ("id" in block ? [block.id] : [])));
-	for (const name of Object.keys(teacher?.discuss ?? {}))
-		if (!questions.includes(name)) head.report(["teacher", "discuss", name], `no question is called ${name}${suggestionHint(name, questions)}`);
+	const questionIds = steps.flatMap(({ blocks }) => blocks.flatMap((block) => ("id" in block ? [block.id] : [])));
+	for (const questionId of Object.keys(teacher?.discuss ?? {}))
+		if (!questionIds.includes(questionId))
+			head.report(["teacher", "discuss", questionId], `no question is called ${questionId}${suggestionHint(questionId, questionIds)}`);
 }
 
 type StepDraft = { heading: string; isOptional: boolean; blocks: LessonBlock[]; lines: number[] };
@@ -112,7 +115,7 @@ class LessonReader {
 	readonly #textReader: TextReader;
 	readonly #blockReader: BlockReader;
 	readonly #steps: StepDraft[] = [];
-	#isOptional = false;
+	#isInOptionalPart = false;
 	readonly claims: Claim[] = [];
 
 	constructor(source: LessonSource, head: LessonHead, validator: LabValidator) {
@@ -156,9 +159,9 @@ class LessonReader {
 		const heading = this.#textReader.readMarkdown(at, end).replace(/^#+\s*/, "");
 		if (node.depth === 1 && this.#steps.length === 0)
 			this.#source.report(at, "the title stands in the head; type ## for a step (# begins the part for those who have time left)");
-		if (node.depth === 1) this.#isOptional = true;
+		if (node.depth === 1) this.#isInOptionalPart = true;
 		if (node.depth > 2) this.#source.report(at, "expected ## for a step, or # for the part for those who have time left");
-		this.#steps.push({ heading, isOptional: this.#isOptional, blocks: [], lines: [] });
+		this.#steps.push({ heading, isOptional: this.#isInOptionalPart, blocks: [], lines: [] });
 	}
 
 	#addProse(nodes: readonly MarkdownNode[]): void {
@@ -180,19 +183,19 @@ class LessonReader {
 			this.#source.report(at, `a step ends where its run goes on; begin the next one with a heading such as ## What happened? before this`);
 		if (step.blocks.length === lessonLimits.blocks) this.#source.report(at, `expected at most ${lessonLimits.blocks} texts and directives in a step`);
 		step.blocks.push(block);
-		step.lines.push(this.#lineAt(at));
+		step.lines.push(this.#lineNumberAt(at));
 	}
 
 	#addClaim(condition: string, at: number): void {
 		this.claims.push({
 			condition: this.#textReader.expandNamedValue(condition),
-			line: this.#lineAt(at),
+			line: this.#lineNumberAt(at),
 			step: this.#steps.length - 1,
 			block: this.#steps.at(-1)?.blocks.length ?? 0,
 		});
 	}
 
-	#lineAt(at: number): number {
+	#lineNumberAt(at: number): number {
 		return this.#source.text.slice(0, at).split("\n").length;
 	}
 }

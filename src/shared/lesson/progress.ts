@@ -1,18 +1,24 @@
-/** The progress that the lesson engine derives from a lesson, a seed and an action log. Types and accessors only. Pure. */
+/**
+ * Types and accessors for a student's progress, which the lesson engine derives from a lesson, a seed and an action log. Pure.
+ *
+ * A lesson consists of steps (pages), and a step of blocks (texts, questions, tasks, run buttons). In a task, the student issues
+ * commands to a simulation run until a goal is reached. A run point (`RunPoint`) is a run's inputs plus a simulation time.
+ */
 import type { AnswerInput } from "./action-log.ts";
 import type { BlockOf, Lesson, LessonBlock, LessonStep } from "./lesson.ts";
 import type { Verdict } from "./marking.ts";
 import type { RunPoint } from "./simulation.ts";
 
+/** A lesson as one student gets it: the engine's fixed inputs. */
 export interface LessonCase {
 	readonly lesson: Lesson;
 	/** The seed for runs that do not specify one. */
 	readonly seed: number;
-	/** An assigned lesson has no answers or solutions in it, and gives no feedback. */
+	/** Part of a graded assignment, as opposed to practice. An assigned lesson contains no answers or solutions, and gives no feedback. */
 	readonly isAssigned: boolean;
 }
 
-/** One value that the student tested in a `try` block, and the end of its run. */
+/** One parameter value that the student tested in a `try` block, and the end of the run with that value. */
 export interface Trial {
 	readonly value: number;
 	readonly point: RunPoint;
@@ -25,9 +31,9 @@ export interface TaskClock {
 	readonly elapsedUs: number;
 	/** Simulation time that passes after each command. */
 	readonly turnUs: number;
-	/** Simulation time that passes when the student presses "Let time pass". */
+	/** Simulation time that passes when the student waits without issuing a command. */
 	readonly waitUs: number;
-	/** How long a list of commands may take to reach the goal. */
+	/** Simulation time that a scripted list of commands, such as the solution, may take to reach the goal. */
 	readonly scriptUs: number;
 	/** The attempt has reached its limit of time or commands. */
 	readonly isExhausted: boolean;
@@ -37,28 +43,31 @@ export interface BlockProgress {
 	/** Identifies the block in the action log. */
 	readonly key: string;
 	readonly block: LessonBlock;
+	/** `open`: still needs the student's input. `revealed`: the student gave up and was shown the solution. */
 	readonly status: "open" | "done" | "skipped" | "revealed";
-	/**
-	 * The run points (run and simulation time) before and after the block; for an open task, `after` is the attempt's current state.
-	 * Null if there is no run.
-	 */
+	/** The run points before and after the block; for an open task, `after` is the attempt's current state. Null if there is no run. */
 	readonly before: RunPoint | null;
 	readonly after: RunPoint | null;
-	/** The answer that counts; while the block is open, the last attempt. */
+	/** The accepted answer; while the block is open, the last attempt. */
 	readonly answer: AnswerInput | null;
 	/** The result of checking `answer` or a task. Null if the lesson cannot check it. */
 	readonly verdict: Verdict | null;
 	readonly trials: readonly Trial[];
 	readonly clock: TaskClock | null;
-	/** The second run of a `compare` block. */
+	/** The end of the second run, which a `compare` block displays beside the main one. */
 	readonly compared: RunPoint | null;
-	/** `runChanged`: a task was redone after this answer about its run. `runMissing`: format 1 work whose session file is gone. */
+	/**
+	 * Why an answer may not be gradable as given.
+	 * - `runChanged`: the student changed the run after answering this question about it.
+	 * - `runMissing`: the answer was imported from the legacy progress format, and its run could not be recovered.
+	 */
 	readonly warning: "runChanged" | "runMissing" | null;
 }
 
 export interface StepProgress extends Omit<LessonStep, "blocks"> {
 	/** Index into the steps of the lesson file; -1 for the question from an earlier lesson. */
 	readonly index: number;
+	/** The run point at the start of the step. */
 	readonly before: RunPoint | null;
 	readonly blocks: readonly BlockProgress[];
 }
@@ -66,17 +75,18 @@ export interface StepProgress extends Omit<LessonStep, "blocks"> {
 /** The steps that the student has reached. */
 export type LessonProgress = readonly StepProgress[];
 
+/** Whether the block starts or advances a run as scripted by the lesson. */
 export const isRunBlock = (block: LessonBlock | undefined): block is BlockOf<"run" | "continue" | "compare"> =>
 	block?.kind === "run" || block?.kind === "continue" || block?.kind === "compare";
 
-/** Blocks that "Restart this step" resets. */
+/** Whether the block is an interactive exercise on a run. These have hints, and are reset when their step is restarted. */
 export const isTaskBlock = (block: LessonBlock | undefined): block is BlockOf<"wait" | "task" | "try" | "select"> =>
 	block?.kind === "wait" || block?.kind === "task" || block?.kind === "try" || block?.kind === "select";
 
-/** The first block that waits for the student. */
+/** The step's first block that still needs the student's input. */
 export const findOpenBlock = ({ blocks }: StepProgress): BlockProgress | undefined => blocks.find(({ status }) => status === "open");
 
-/** The nearest step that was reached: a log may come from a longer or shorter edition of the lesson. */
+/** The reached step with this index, or else the nearest one: a log may come from a longer or shorter edition of the lesson. */
 export const stepAt = (progress: LessonProgress, index: number): StepProgress =>
 	(progress.find((step) => step.index >= index) ?? progress.at(-1)) as StepProgress;
 

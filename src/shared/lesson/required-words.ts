@@ -9,7 +9,10 @@ export function countRequiredWords({ steps, earlier }: Pick<Lesson, "steps" | "e
 	]);
 }
 
-/** The texts shown to a student who needs no hint and picks the right option. Excludes expressions, ids and commands. */
+/**
+ * The texts of one block (an element of a lesson step) that are shown to a student who needs no hint and answers correctly. Excludes
+ * expressions, ids and commands.
+ */
 function requiredTexts(block: LessonBlock): readonly string[] {
 	switch (block.kind) {
 		case "predict":

@@ -1,11 +1,13 @@
 /**
- * Parses and matches the conditions of `select` blocks. Pure.
+ * Supports `select` questions, which a student answers by clicking a node, link or event of a simulation run. Parses the condition
+ * that defines the correct answers, and serialises what the student selected. Pure.
  *
+ * Conditions:
  * - `node web-3`: one of these nodes; also `web-*` or `role:web`
- * - `hiddenFault`: the node that a hidden fault hit
+ * - `hiddenFault`: the node affected by a hidden fault (a randomly placed fault that the student must find)
  * - `link server-1 server-2`
  * - `event nodeCrashed of web-*`: an event of this kind
- * - `fact pair.record with was`: a published fact, or the item that a view draws for it
+ * - `fact pair.record with was`: a fact (a value that a service publishes), or the item that a view draws for it
  */
 import type { Subject } from "../check/check.ts";
 import { parseValue } from "../check/check-grammar.ts";
@@ -19,11 +21,13 @@ import { decodeOrNull } from "../projection/preview.ts";
 import { GrammarError } from "../scanner.ts";
 import type { LessonBlock } from "./lesson.ts";
 
+/** An event filter from the check grammar: `count` matches events by kind, `facts` matches published facts by name and fields. */
 type EventSubject = Extract<Subject, { kind: "count" | "facts" }>;
 
+/** A parsed condition. Nodes and links are indices into the plan (the compiled lab). */
 export type Selection =
 	| { readonly kind: "node"; readonly nodes: readonly number[] }
-	/** `nodes` are the candidates. To find the node that was hit, evaluate `hiddenFault of NODE` for each of them. */
+	/** `nodes` are the candidates. To find the affected node, evaluate `hiddenFault of NODE` for each of them. */
 	| { readonly kind: "hiddenFault"; readonly nodes: readonly number[] }
 	| { readonly kind: "link"; readonly link: number }
 	| { readonly kind: "event"; readonly subject: EventSubject };
@@ -83,16 +87,17 @@ function parseLink(text: string, plan: Plan): number {
 	return link;
 }
 
-function parseEventSubject(word: "count" | "facts", text: string, plan: Plan): EventSubject {
+/** Parses an event filter by prefixing `keyword`, which makes it a value expression of the check grammar. */
+function parseEventSubject(keyword: "count" | "facts", text: string, plan: Plan): EventSubject {
 	try {
-		return parseValue(`${word}${text}`, plan).subject as EventSubject;
+		return parseValue(`${keyword}${text}`, plan).subject as EventSubject;
 	} catch (error) {
 		if (!(error instanceof GrammarError)) throw error;
-		throw new GrammarError(error.code, error.complaint, error.position - word.length, usage);
+		throw new GrammarError(error.code, error.complaint, error.position - keyword.length, usage);
 	}
 }
 
-/** Formats a selection as action logs and answer sheets store it. */
+/** Serialises a selection in the form that action logs and answer sheets store: `node web-3`, `link web-3 balancer`, `event 812`. */
 export function formatSelected(selected: Selected, plan: Plan): string {
 	const { vertexNames } = planIndexOf(plan);
 	if (selected.kind === "event") return `event ${selected.index}`;

@@ -1,15 +1,15 @@
 /**
- * Shuffles options and items for display. Answers store indices into the lesson file, so they do not depend on the display order.
- * Pure.
+ * Deterministically shuffles a multiple-choice question's options, or an ordering question's items, for display. Each function
+ * returns indices into the original list. Answers store those indices, so they do not depend on the display order. Pure.
  */
 import { sha256 } from "@noble/hashes/sha2.js";
 import { utf8ToBytes } from "@noble/hashes/utils.js";
 
-/** A stable hash below 2^48. Students' seeds depend on it. */
+/** A hash below 2^48. It must never change, because students' seeds are derived from it. */
 export function stableHash(text: string): number {
 	return sha256(utf8ToBytes(text))
 		.subarray(0, 6)
-		.reduce((number, byte) => number * 256 + byte, 0);
+		.reduce((hash, byte) => hash * 256 + byte, 0);
 }
 
 /** Sorts by a hash of the content, so that knowing the salt does not reveal the original order. */
@@ -18,7 +18,7 @@ function shuffledIndices(texts: readonly string[], salt: string): readonly numbe
 	return ranked.sort((a, b) => a.rank - b.rank).map(({ index }) => index);
 }
 
-/** An option such as "None of these" must stay last. */
+/** Whether an option refers to the other options, as "None of these" does. Such an option must stay last. */
 export const refersToOthers = ({ text }: { readonly text: string }): boolean => /^(all|none|both|neither) of (these|them|the above)\b/i.test(text);
 
 export function shuffledOptions(options: readonly { readonly text: string }[], salt: string): readonly number[] {
@@ -30,7 +30,7 @@ export function shuffledOptions(options: readonly { readonly text: string }[], s
 /** Returns a permutation of the indices that is never the correct order. */
 export function shuffledItems(items: readonly string[], salt: string): readonly number[] {
 	const order = shuffledIndices(items, salt);
-	return order.every((item, position) => items[item] === items[position]) ? [...order.slice(1), ...order.slice(0, 1)] : order;
+	return order.every((itemIndex, position) => items[itemIndex] === items[position]) ? [...order.slice(1), ...order.slice(0, 1)] : order;
 }
 
 /** The initial item order of the legacy progress format 1, which stored no order if the student left it unchanged. */

@@ -1,7 +1,7 @@
 /**
  * The lesson engine's interface to a simulator. Runs are deterministic, so a query is plain data and its result can be cached.
- * Engine functions are generators that yield queries: the command line executes them synchronously, and the page sends them to the
- * lab service. Pure.
+ * Engine functions are generators that yield queries: the command line executes them synchronously, and the UI sends them to the lab
+ * service (the simulation backend). Pure.
  */
 import { type Infer, list, text, timeUs, z } from "../contract/schema.ts";
 import { timedCommands } from "./action-log.ts";
@@ -28,29 +28,32 @@ const runPoint = z.strictObject({
 export type RunPoint = Infer<typeof runPoint>;
 
 const simulationQuery = z.discriminatedUnion("kind", [
-	/** Compiles the lab and parses a command, without running. `atUs` of the result is the lab's duration. */
+	/** Compiles the lab and parses the command `line`, if any, without running. `atUs` of the result is the lab's duration. */
 	z.strictObject({ kind: z.literal("validate"), setup: runPoint.shape.setup, line: text(4_096).nullable() }),
+	/** Evaluates the expressions at the run point. */
 	z.strictObject({ kind: z.literal("values"), point: runPoint, expressions }),
 	/** Runs until the condition is true, or until `untilUs`. */
 	z.strictObject({ kind: z.literal("goal"), point: runPoint, condition: expression, untilUs: timeUs }),
+	/** Runs until the `waitFor` event occurs, or until `untilUs`. */
 	z.strictObject({ kind: z.literal("event"), point: runPoint, waitFor: eventBreakpoint, untilUs: timeUs }),
 	/** Whether `selected` matches the condition; if it is null, finds the first match. `text` of the result names the match. */
 	z.strictObject({ kind: z.literal("selection"), point: runPoint, condition: expression, selected: text(lessonLimits.textChars).nullable() }),
 ]);
 export type SimulationQuery = Infer<typeof simulationQuery>;
 
-/** `watch` lists what later queries will read, so that they can continue the same run instead of repeating it. */
+/** `watch` lists the expressions that later queries will read, so that they can continue the same run instead of repeating it. */
 export const simulationRequest = z.strictObject({ query: simulationQuery, watch: expressions });
 export type SimulationRequest = Infer<typeof simulationRequest>;
 
 /**
- * `text` has a unit ("81%", "250 ms"), and is empty if there is nothing to measure. `number` is the raw value: microseconds for a
- * duration, 0 to 1 for a ratio.
+ * The value of an expression. `text` is formatted with a unit ("81%", "250 ms"), and is empty if there is nothing to measure.
+ * `number` is the raw value: microseconds for a duration, 0 to 1 for a ratio.
  */
 const runValue = z.strictObject({ text: text(4_096), number: z.number().nullable() });
 export type RunValue = Infer<typeof runValue>;
 
 export const simulationResult = z.strictObject({
+	/** Depending on the query: the input is valid, the goal was reached, or the selection matches. */
 	ok: z.boolean(),
 	atUs: timeUs,
 	/** The selection that was found, or why validation failed. */
@@ -63,18 +66,19 @@ export type SimulationResult = Infer<typeof simulationResult>;
 /** A computation that yields simulation queries, receives their results and finally returns `Result`. */
 export type Simulated<Result> = Generator<SimulationQuery, Result, SimulationResult>;
 
+/** Values by expression. */
 export type RunValues = ReadonlyMap<string, RunValue | null>;
 
 export function* valuesAt(point: RunPoint | null, valueExpressions: readonly string[]): Simulated<RunValues> {
 	if (point === null || valueExpressions.length === 0) return new Map();
 	const { values } = yield { kind: "values", point, expressions: valueExpressions };
-	return new Map(valueExpressions.map((name, index) => [name, values[index] ?? null]));
+	return new Map(valueExpressions.map((valueExpression, index) => [valueExpression, values[index] ?? null]));
 }
 
 /** Replaces the placeholders in Markdown with their values at a run point. */
 export function* filledText(markdown: string, point: RunPoint | null): Simulated<string> {
 	const values = yield* valuesAt(point, expressionsInTexts([markdown]));
-	return fillPlaceholders(markdown, (name) => values.get(name)?.text ?? "…");
+	return fillPlaceholders(markdown, (valueExpression) => values.get(valueExpression)?.text ?? "…");
 }
 
 /**
@@ -86,7 +90,7 @@ export function* withCommand(point: RunPoint, line: string, atUs = point.atUs): 
 	return ok ? { ...point, commands: [...point.commands, { atUs: Math.max(atUs, point.atUs), line }] } : point;
 }
 
-/** Whether a run at `from` can be continued to `to`. */
+/** Whether a run at `from` can reach `to` without a restart: same setup and seed, and `to` only adds time and future commands. */
 export function canContinueTo(from: RunPoint, to: RunPoint): boolean {
 	if (from.seed !== to.seed || from.atUs > to.atUs || from.commands.length > to.commands.length) return false;
 	const hasCompatibleCommands = to.commands.every(({ atUs, line }, index) => {

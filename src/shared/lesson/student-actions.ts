@@ -1,27 +1,37 @@
-/** The actions that a student's buttons append to the log. Pure. */
+/**
+ * Builds the actions to append to a student's action log when they issue commands, restart a step or go to the next step. Pure.
+ *
+ * A lesson consists of steps (pages), and a step of blocks (texts, questions, tasks). In a task, the student issues commands to a
+ * paused simulation until a goal is reached.
+ */
 import type { ActionLog } from "./action-log.ts";
 import { type BlockProgress, isTaskBlock, type LessonCase, type StepProgress } from "./progress.ts";
 
 /**
- * Issues commands at the task's current time, then advances simulation time by one turn (`turnUs`). With no commands, this is "Let
- * time pass".
+ * Actions that issue the commands at the task's current simulation time, then advance that time by `clock.turnUs`. With no commands,
+ * they only advance it, by `clock.waitUs`. Empty if the block has no task clock, or its limit of time or commands is used up.
  */
-export function turnActions({ key: block, clock }: BlockProgress, lines: readonly string[]): ActionLog {
+export function turnActions({ key: blockKey, clock }: BlockProgress, commandLines: readonly string[]): ActionLog {
 	if (clock === null || clock.isExhausted) return [];
-	const commands = lines.map((line) => ({ kind: "command" as const, block, line, offsetUs: clock.elapsedUs }));
-	return [...commands, { kind: "advance", block, durationUs: lines.length === 0 ? clock.waitUs : clock.turnUs }];
+	const commandActions = commandLines.map((commandLine) => ({ kind: "command" as const, block: blockKey, line: commandLine, offsetUs: clock.elapsedUs }));
+	return [...commandActions, { kind: "advance", block: blockKey, durationUs: commandLines.length === 0 ? clock.waitUs : clock.turnUs }];
 }
 
-/** Resets the tasks of a step, but not the answers to its questions. */
+/** An action that resets the tasks of a step, but not the answers to its questions. */
 export function restartActions({ blocks }: StepProgress): ActionLog {
 	return [{ kind: "restart", blocks: blocks.flatMap(({ key, block }) => (isTaskBlock(block) ? [key] : [])) }];
 }
 
-/** Moves to the next step. The required part of a practice lesson ends on the summary page, which an assigned lesson does not have. */
+/**
+ * Actions that leave a step: normally `next`, or `finish` after the lesson's last step.
+ *
+ * After the last required step, when optional steps follow, the result is `finish` as well. A practice lesson stops there; an
+ * assigned (graded) lesson also advances to the first optional step.
+ */
 export function nextActions({ lesson, isAssigned }: LessonCase, { index, isOptional }: StepProgress): ActionLog {
 	const nextStep = lesson.steps[index + 1];
-	const next = { kind: "next", to: index + 1 } as const;
+	const goToNextStep = { kind: "next", to: index + 1 } as const;
 	if (nextStep === undefined) return [{ kind: "finish" }];
-	if (isOptional || !nextStep.isOptional) return [next];
-	return isAssigned ? [{ kind: "finish" }, next] : [{ kind: "finish" }];
+	if (isOptional || !nextStep.isOptional) return [goToNextStep];
+	return isAssigned ? [{ kind: "finish" }, goToNextStep] : [{ kind: "finish" }];
 }

@@ -1,6 +1,10 @@
 /**
- * The lesson engine's rules for blocks that advance a run. Each function maps a run point (a run's inputs and a simulation time) to
- * a later one. Simulation time passes only by logged actions, never by the wall clock. Pure.
+ * The lesson engine's rules for the exercises that advance a simulation run. Simulation time passes only by logged actions, never by
+ * the wall clock. Pure.
+ *
+ * - In a `wait` or `task` block, the student makes moves (issues a command, or advances time) until a goal condition is true.
+ * - In a `try` block, the student tests values for a lab parameter, each in a new run.
+ * - A run point (`RunPoint`) is a run's inputs plus a simulation time.
  */
 import { type AnswerInput, logLimits } from "./action-log.ts";
 import { parseDelayedCommand } from "./delay.ts";
@@ -11,29 +15,40 @@ import { initialRunPoint, type LessonCase, type TaskClock, type Trial } from "./
 import { type RunPoint, type Simulated, withCommand } from "./simulation.ts";
 import { type NumberProblem, readTypedNumber } from "./typed-number.ts";
 
-/** Limits one attempt to this many "Let time pass" intervals, which bounds the size of its recording. */
+/** Limits the simulation time of one task attempt to this multiple of `TaskClock.waitUs`, which bounds the size of its recording. */
 export const waitsMax = 60;
-/** Leaves room for the commands of the lesson's own blocks. */
+/** Half of a run's command limit; the rest is left for the commands that the lesson itself issues. */
 const commandsMax = logLimits.commands / 2;
 
+/** Advances a run point to `untilUs`, or to the `waitFor` event if that comes first. */
 export function* runUntil(point: RunPoint, { untilUs, waitFor }: Pick<BlockOf<"run">, "untilUs" | "waitFor">): Simulated<RunPoint> {
 	if (untilUs <= point.atUs) return point;
 	return { ...point, atUs: waitFor === null ? untilUs : (yield { kind: "event", point, waitFor, untilUs }).atUs };
 }
 
-/** Moves for a list of commands with optional delays (`3s resume server-1`), as in solutions and answer sheets. */
-export function scriptMoves(block: string, lines: readonly string[], { scriptUs }: TaskClock): readonly Move[] {
-	const commands = lines.map(parseDelayedCommand).map(({ delayUs, command }) => ({ kind: "command" as const, block, line: command, offsetUs: delayUs }));
-	return [...commands, { kind: "advance", block, durationUs: scriptUs + Math.max(0, ...commands.map(({ offsetUs }) => offsetUs)) }];
+/**
+ * Converts a script (commands with optional delays, such as `3s resume server-1`) to moves that issue the commands and then let the
+ * run reach the goal. Solutions and answer sheets are scripts.
+ */
+export function scriptMoves(blockKey: string, commandLines: readonly string[], { scriptUs }: TaskClock): readonly Move[] {
+	const commands = commandLines
+		.map(parseDelayedCommand)
+		.map(({ delayUs, command }) => ({ kind: "command" as const, block: blockKey, line: command, offsetUs: delayUs }));
+	return [...commands, { kind: "advance", block: blockKey, durationUs: scriptUs + Math.max(0, ...commands.map(({ offsetUs }) => offsetUs)) }];
 }
 
 export interface TaskAttempt {
+	/** The state of the run after the last effective move. */
 	readonly point: RunPoint;
+	/** Whether the task's goal was reached. */
 	readonly isReached: boolean;
 	readonly clock: TaskClock;
 }
 
-/** Replays moves until the goal is reached. Later moves, such as those of a stale tab, have no effect. */
+/**
+ * Replays moves until the goal is reached or the attempt's limit is used up. Later moves, such as those of a stale tab, have no
+ * effect.
+ */
 export function* replayTask({ condition, turnUs }: BlockOf<"wait" | "task">, start: RunPoint, moves: readonly Move[]): Simulated<TaskAttempt> {
 	const { setup } = start;
 	const { atUs: labDurationUs } = yield { kind: "validate", setup, line: null };
@@ -56,6 +71,7 @@ export function* replayTask({ condition, turnUs }: BlockOf<"wait" | "task">, sta
 		// At least 1, because a run point includes only the events strictly before its time.
 		turnUs: Math.max(1, turnUs ?? defaultTurnUs),
 		waitUs,
+		// The rest of the lab's duration, or all of it if the task starts near or after the lab's end.
 		scriptUs: start.atUs + waitUs < labDurationUs ? labDurationUs - start.atUs : labDurationUs,
 		isExhausted: isExhausted(),
 	};
@@ -68,6 +84,7 @@ function toStudentMessage(message: string): NumberProblem {
 	return { problem: range === undefined ? message : `Type ${range}.` };
 }
 
+/** Runs the lab with the parameter set to `value`, and checks the goal at the end. Returns a problem if the lab rejects the value. */
 function* runWithValue(lessonCase: LessonCase, block: BlockOf<"try">, value: number): Simulated<Pick<TaskAttempt, "point" | "isReached"> | NumberProblem> {
 	const start = initialRunPoint(lessonCase, { ...block, parameters: parametersWithValue(block, value) });
 	const { ok, text } = yield { kind: "validate", setup: start.setup, line: null };
@@ -76,7 +93,10 @@ function* runWithValue(lessonCase: LessonCase, block: BlockOf<"try">, value: num
 	return { point, isReached: (yield { kind: "goal", point, condition: block.condition, untilUs: point.atUs }).ok };
 }
 
-/** With `step`, a value solves the task only if the condition is false one step further. */
+/**
+ * Evaluates one value for a `try` block. If `block.step` is set, the student must find the limit: the goal must be met with the
+ * value, and missed with a value `block.step` above or below it.
+ */
 export function* tryValue(lessonCase: LessonCase, block: BlockOf<"try">, value: number): Simulated<Trial | NumberProblem> {
 	const run = yield* runWithValue(lessonCase, block, value);
 	if ("problem" in run) return run;
@@ -89,6 +109,7 @@ export function* tryValue(lessonCase: LessonCase, block: BlockOf<"try">, value: 
 	return { value, point, outcome: "notLimit" };
 }
 
+/** Parses the number that the student typed, and evaluates it with `tryValue`. */
 export function* tryInput(lessonCase: LessonCase, block: BlockOf<"try">, { text }: AnswerInput): Simulated<Trial | NumberProblem> {
 	const parsed = readTypedNumber(text, block.unit);
 	return "problem" in parsed ? parsed : yield* tryValue(lessonCase, block, parsed.value);

@@ -2,7 +2,8 @@
 import { z } from "zod";
 import { fields } from "../lab/values.ts";
 
-const sentences = (expected: string) =>
+/** A required text without `{...}` placeholders. @param expected describes the field in error messages */
+const noteText = (expected: string) =>
 	z
 		.string({ error: `expected ${expected}` })
 		.trim()
@@ -12,12 +13,12 @@ const sentences = (expected: string) =>
 
 export const teacherNotes = fields({
 	/** What the class should remember. */
-	idea: sentences("a sentence with the idea of the lesson"),
+	idea: noteText("a sentence with the idea of the lesson"),
 	/** The common misconception. */
-	wrongIdea: sentences("a sentence with the usual wrong idea"),
+	wrongIdea: noteText("a sentence with the usual wrong idea"),
 	/** Discussion prompts, by question id. */
 	discuss: z
-		.record(z.string(), sentences("what to discuss"), { error: "expected a map of questions and what to discuss, such as { crash: Who chose what? }" })
+		.record(z.string(), noteText("what to discuss"), { error: "expected a map of questions and what to discuss, such as { crash: Who chose what? }" })
 		.optional(),
 });
 export type TeacherNotes = z.output<typeof teacherNotes>;

@@ -1,6 +1,7 @@
 /**
- * Extracts a lesson's texts and validates their placeholders: expressions such as `{errors of visit}`, or names defined under
- * `values` in the front matter. Errors are reported where the expression is written. Pure.
+ * Extracts the texts of a lesson file and validates their placeholders. A placeholder contains an expression to evaluate on the
+ * simulation run (`{errors of visit}`), or a "named value": an alias that the front matter (`head`) defines under `values`. Errors
+ * are reported at the file offset (`at`) where the expression is written. Pure.
  */
 
 import { suggestionHint } from "../nearest.ts";
@@ -21,15 +22,15 @@ export class TextReader {
 		this.#validator = validator;
 	}
 
-	/** A range of the file as Markdown, without list or block quote markers. */
+	/** Returns a range of the file as Markdown, with named values expanded and without list or block quote markers. */
 	readMarkdown(at: number, end: number): string {
 		const rawText = this.#source.text.slice(at, end);
-		for (const value of findPlaceholders(rawText)) this.validateValue(value.expression, at + value.at);
+		for (const placeholder of findPlaceholders(rawText)) this.validateValue(placeholder.expression, at + placeholder.at);
 		if (rawText.length > lessonLimits.textChars) this.#source.report(at, `expected at most ${lessonLimits.textChars} characters`);
 		return mapPlaceholders(stripBlockMarkers(rawText), (name) => this.expandNamedValue(name));
 	}
 
-	/** Expands a named value to its expression, also before a comparison: `lost orders >= 1`. */
+	/** Replaces a named value with its expression, keeping any comparison that follows it, as in `lost orders >= 1`. */
 	expandNamedValue(rawText: string): string {
 		const name = stripComparison(rawText);
 		const { values = {} } = this.#head;
@@ -66,7 +67,10 @@ export class TextReader {
 		else if (this.#validateNamedValue(rawText)) this.#validator.validateCondition(expression, (_, message) => report(0, message));
 	}
 
-	/** Reports an error in a named value at its definition, so that it appears once however often the name is used. */
+	/**
+	 * Returns whether a named value's expression is valid. Reports an error at its definition, so that the error appears once however
+	 * often the name is used.
+	 */
 	#validateNamedValue(rawText: string): boolean {
 		const { values = {} } = this.#head;
 		const name = stripComparison(rawText);
@@ -96,6 +100,6 @@ function stripBlockMarkers(rawText: string): string {
 			.join("\n")
 			.trim();
 	if (listMarker === undefined) return lines.join("\n").trim();
-	const indented = new RegExp(`^ {0,${listMarker.length}}`);
-	return [(lines[0] as string).slice(listMarker.length), ...lines.slice(1).map((line) => line.replace(indented, ""))].join("\n").trim();
+	const indentPattern = new RegExp(`^ {0,${listMarker.length}}`);
+	return [(lines[0] as string).slice(listMarker.length), ...lines.slice(1).map((line) => line.replace(indentPattern, ""))].join("\n").trim();
 }

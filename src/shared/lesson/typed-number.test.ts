@@ -28,7 +28,7 @@ test.each([
 	["５０", "servers", 50],
 	["−3", "", -3],
 	["10 MB/s", "MB/s", 10],
-])("%j in a field of %j is %d", (typed, unit, value) => expect(readTypedNumber(typed, unit)).toMatchObject({ value }));
+])("%j in a field with unit %j is read as %d", (typed, unit, value) => expect(readTypedNumber(typed, unit)).toMatchObject({ value }));
 
 test.each([
 	["", ""],
@@ -51,15 +51,17 @@ test.each([
 	["1/8", "%"],
 	["1,250", "s"],
 	["10.000", "answers"],
-])("%j in a field of %j asks for a correction", (typed, unit) => expect(readTypedNumber(typed, unit)).toEqual({ problem: expect.stringContaining("Type ") }));
+])("%j in a field with unit %j is rejected with a correction message", (typed, unit) =>
+	expect(readTypedNumber(typed, unit)).toEqual({ problem: expect.stringContaining("Type ") }),
+);
 
-test("both spellings that an ambiguous number suggests are unambiguous", () => {
+test("the message for an ambiguous number suggests two unambiguous spellings", () => {
 	expect(readTypedNumber("1,125", "s")).toEqual({ problem: "This can mean two numbers. Type 1125 or 1.1250." });
 	expect(["1125", "1.1250"].map((typed) => readTypedNumber(typed, "s"))).toEqual([1_125, 1.125].map((value) => ({ value, unit: "s", alternative: null })));
 });
 
-test("a value typed as the page prints it is read as that value", () => {
-	const fields = fc.constantFrom(
+test("a value typed exactly as the UI formats it is read as that value", () => {
+	const kindAndUnit = fc.constantFrom(
 		...([
 			["count", "errors"],
 			["count", ""],
@@ -69,7 +71,7 @@ test("a value typed as the page prints it is read as that value", () => {
 			["ratio", "%"],
 		] as const),
 	);
-	const property = fc.property(fc.nat(), fields, (value, [kind, unit]) => {
+	const property = fc.property(fc.nat(), kindAndUnit, (value, [kind, unit]) => {
 		const printed = valueText(value, kind);
 		expect(readTypedNumber(printed, unit)).toMatchObject({ value: readPrintedNumber(printed, unit)?.value });
 	});

@@ -1,4 +1,7 @@
-/** Reads numbers as students type them: `0,125`, `.125`, `1/8`, `two`, `10 000`, `0.5 s`. Rejects ambiguous input. Pure. */
+/**
+ * Parses numbers as students type them into an answer field, which may have a unit: `0,125`, `.125`, `1/8`, `two`, `10 000`, `0.5
+ * s`. Rejects ambiguous input. Pure.
+ */
 import { normaliseLine } from "../typed-text.ts";
 
 export interface TypedNumber {
@@ -12,8 +15,9 @@ export interface TypedNumber {
 	readonly alternative: number | null;
 }
 
+/** Input that cannot be read as one number. */
 export interface NumberProblem {
-	/** Asks the student for a correction. */
+	/** A message that asks the student to correct the input. */
 	readonly problem: string;
 }
 
@@ -31,7 +35,7 @@ const wordsBelowTwenty =
 const tensWords = "twenty thirty forty fifty sixty seventy eighty ninety".split(" ");
 const multipliers = new Map(Object.entries({ hundred: 100, k: 1e3, thousand: 1e3, million: 1e6, billion: 1e9 }));
 /** Words after a number that change its value, so they must not be treated as the counted noun. */
-const quantityWord =
+const quantityWordPattern =
 	/^(dozen|half|halves|third|quarter|[a-z]+th|hundred|thousand|[a-z]+illion|mio|more|less|fewer|plus|minus|point|squared|[a-z]*(byte|bit|second|metre|meter)|month|year)s?$/;
 
 const unreadableProblem: NumberProblem = { problem: "Type one number, such as 12 or 0.5." };
@@ -46,10 +50,13 @@ const normalise = (text: string): string =>
 const usPerUnit = (unit: string): number | undefined => timeUnits.find(([pattern]) => pattern.test(unit))?.[1];
 const isPercent = (unit: string): boolean => /^(%|per ?cent)$/.test(unit);
 const isTimeOrPercent = (unit: string): boolean => isPercent(unit) || usPerUnit(unit) !== undefined;
-const isNoun = (unit: string): boolean => /^\p{L}{3,}$/u.test(unit) && !isTimeOrPercent(unit) && !quantityWord.test(unit) && readWords(unit) === null;
+/** Whether the unit is a counted noun, such as `servers`. */
+const isNoun = (unit: string): boolean =>
+	/^\p{L}{3,}$/u.test(unit) && !isTimeOrPercent(unit) && !quantityWordPattern.test(unit) && readNumberWords(unit) === null;
 /** Removes binary rounding noise: 0.57 s is 570 ms, not 569.9999999999999. */
 const trimFloatError = (value: number): number => Number(value.toPrecision(15));
 
+/** A number parsed from the start of a text. */
 interface NumberPrefix {
 	readonly value: number;
 	readonly alternative?: number;
@@ -58,7 +65,7 @@ interface NumberPrefix {
 	readonly rest: string;
 }
 
-function readWords(text: string): NumberPrefix | null {
+function readNumberWords(text: string): NumberPrefix | null {
 	const [first = "", second = ""] = text.split(/[ -]/);
 	const rest = text.slice(first.length);
 	if (first === "none") return { value: 0, rest };
@@ -88,14 +95,15 @@ function readDigits(text: string): NumberPrefix | null {
 }
 
 /** The factor from the typed unit to the field's; null if the units are incompatible. */
-function conversionFactor(typed: string, fieldUnit: string): number | null {
-	if (typed === "" || typed === fieldUnit || (isPercent(typed) && isPercent(fieldUnit))) return 1;
-	const [from, to] = [usPerUnit(typed), usPerUnit(fieldUnit)];
-	if (from !== undefined && to !== undefined) return from / to;
-	if (fieldUnit === "") return isTimeOrPercent(typed) || isNoun(typed) ? 1 : null;
-	return isNoun(typed) && isNoun(fieldUnit) ? 1 : null;
+function conversionFactor(typedUnit: string, fieldUnit: string): number | null {
+	if (typedUnit === "" || typedUnit === fieldUnit || (isPercent(typedUnit) && isPercent(fieldUnit))) return 1;
+	const [typedUnitUs, fieldUnitUs] = [usPerUnit(typedUnit), usPerUnit(fieldUnit)];
+	if (typedUnitUs !== undefined && fieldUnitUs !== undefined) return typedUnitUs / fieldUnitUs;
+	if (fieldUnit === "") return isTimeOrPercent(typedUnit) || isNoun(typedUnit) ? 1 : null;
+	return isNoun(typedUnit) && isNoun(fieldUnit) ? 1 : null;
 }
 
+/** Asks the student to choose between two readings of the input, and suggests an unambiguous spelling for each. */
 export function ambiguityProblem(value: number, alternative: number): NumberProblem {
 	const [decimal, integer] = Math.abs(value) < Math.abs(alternative) ? [value, alternative] : [alternative, value];
 	// Three decimals would be ambiguous again.
@@ -108,7 +116,7 @@ export function readTypedNumber(typed: string, unit: string): TypedNumber | Numb
 	if (typed.length > 100 || /[²³¹⁰-₉]/u.test(typed)) return unreadableProblem;
 	const [, sign = "", text = ""] =
 		/^(?:(?:about|around|roughly|approx\.?|approximately|ca\.?|at|[~≈=]) ?)?([+−–-]|minus )? ?(.*?)\.?$/.exec(normalise(typed)) ?? [];
-	const prefix = readFraction(text) ?? readDigits(text) ?? readWords(text);
+	const prefix = readFraction(text) ?? readDigits(text) ?? readNumberWords(text);
 	if (prefix === null || !Number.isFinite(prefix.value)) return unreadableProblem;
 	const fieldUnit = normalise(unit);
 	const rest = prefix.rest.trim();
@@ -119,8 +127,8 @@ export function readTypedNumber(typed: string, unit: string): TypedNumber | Numb
 	if (factor === null || (prefix.isFraction === true && isPercent(fieldUnit) && typedUnit === ""))
 		return fieldUnit === "" || /\d/.test(typedUnit) ? unreadableProblem : { problem: `Type one number. Its unit is “${unit}”.` };
 	const { value, alternative } = prefix;
-	// The page never displays a time with a thousands separator or a count with three decimals, so such input may be in another
-	// locale's notation.
+	// The UI never displays a time with a thousands separator or a count with three decimals, so such input may be in another locale's
+	// notation.
 	if (alternative !== undefined && (value > alternative ? isTimeOrPercent(typedUnit || fieldUnit) : isNoun(fieldUnit)))
 		return ambiguityProblem(value, alternative);
 	const scale = (sign === "" || sign === "+" ? 1 : -1) * (multiplier ?? 1) * factor;

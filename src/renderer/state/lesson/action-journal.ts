@@ -1,19 +1,22 @@
-/** The page's copy of an action log: the stored actions, followed by those not written yet. Failed writes are retried. */
+/**
+ * Write-behind buffer for a student's action log (the append-only record of their input in one lesson). Exposes the stored actions
+ * followed by those not written yet, and retries failed writes.
+ */
 import { QuorateError } from "../../../shared/errors.ts";
 import type { ActionLog, LessonLogStore } from "../../../shared/lesson/action-log.ts";
 
-const retryMs = 3_000;
+const retryDelayMs = 3_000;
 
-/** Journals with pending actions. They outlive their lesson page, so that leaving it loses nothing. */
+/** Journals with unsaved actions. They keep retrying after their lesson is closed, so that leaving a lesson loses nothing. */
 const unsavedJournals = new Set<ActionJournal>();
 
-/** Call before reading a log. @returns whether everything is stored */
+/** Writes the pending actions of all journals. Call before reading a log. @returns whether everything is stored */
 export async function flushJournals(): Promise<boolean> {
 	await Promise.all([...unsavedJournals].map((journal) => journal.sync()));
 	return unsavedJournals.size === 0;
 }
 
-/** Whether closing the page would lose actions. Writes already in flight complete without the page. */
+/** Whether closing the browser tab would lose actions. Writes already in flight complete without the tab. */
 export const hasPendingActions = (): boolean => [...unsavedJournals].some((journal) => journal.hasPending);
 
 export class ActionJournal {
@@ -41,17 +44,20 @@ export class ActionJournal {
 		return this.#pending.length > 0;
 	}
 
-	/** The actions are part of `log` at once. Resolves when they are stored, or `error` is set. */
+	/**
+	 * Adds the actions to `log` immediately; a draft replaces a directly preceding unsent draft for the same lesson block. Resolves
+	 * when the actions are stored, or `error` is set.
+	 */
 	append(actions: ActionLog): Promise<void> {
-		const [last, first] = [this.#pending.at(-1), actions[0]];
-		const isSuperseded = last?.kind === "draft" && first?.kind === "draft" && last.block === first.block;
-		this.#pending = [...(isSuperseded ? this.#pending.slice(0, -1) : this.#pending), ...actions];
+		const [lastPending, firstNew] = [this.#pending.at(-1), actions[0]];
+		const replacesLastDraft = lastPending?.kind === "draft" && firstNew?.kind === "draft" && lastPending.block === firstNew.block;
+		this.#pending = [...(replacesLastDraft ? this.#pending.slice(0, -1) : this.#pending), ...actions];
 		unsavedJournals.add(this);
 		this.onChange();
 		return this.sync();
 	}
 
-	/** Writes the pending actions, and reads those of other writers. Never rejects. */
+	/** Writes the pending actions, and reads those that other writers (such as other tabs) appended. Never rejects. */
 	sync(): Promise<void> {
 		if (!this.#isWriteQueued) this.#lastWrite = this.#lastWrite.then(() => this.#write());
 		this.#isWriteQueued = true;
@@ -73,7 +79,7 @@ export class ActionJournal {
 		// Retrying cannot help if the learner was removed, or the log is full.
 		const isPermanent = this.error instanceof QuorateError && this.error.code === "usage";
 		if (this.#pending.length === 0 || isPermanent) unsavedJournals.delete(this);
-		else if (this.error !== null) this.#retryTimer = setTimeout(() => void this.sync(), retryMs);
+		else if (this.error !== null) this.#retryTimer = setTimeout(() => void this.sync(), retryDelayMs);
 		this.onChange();
 	}
 }

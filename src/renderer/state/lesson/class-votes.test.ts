@@ -2,21 +2,21 @@ import { expect, test } from "vitest";
 import { lessonAction } from "../../../shared/lesson/action-log.ts";
 import { mostChosen, withVoteCount } from "./class-votes.ts";
 
-test("the second vote does not change the first", () => {
-	const first = withVoteCount(undefined, { vote: 0, option: 1, options: 3, hands: 12 });
-	expect(withVoteCount(first, { vote: 1, option: 2, options: 3, hands: 20 })).toEqual([
+test("a count for the second voting round leaves the first round unchanged", () => {
+	const firstRound = withVoteCount(undefined, { vote: 0, option: 1, options: 3, hands: 12 });
+	expect(withVoteCount(firstRound, { vote: 1, option: 2, options: 3, hands: 20 })).toEqual([
 		[0, 12, 0],
 		[0, 0, 20],
 	]);
 });
 
-test("out-of-range counts are clamped to a valid vote action", () => {
+test("out-of-range vote counts are clamped to what the action log accepts", () => {
 	for (const hands of [-1, 12_345_678]) {
 		const votes = withVoteCount(undefined, { vote: 0, option: 0, options: 2, hands });
 		expect(lessonAction.safeParse({ kind: "vote", block: "question", votes }).success).toBe(true);
 	}
 });
 
-test("mostChosen returns the option with the most hands, or null without votes", () => {
+test("returns the option with the most votes, or null if nobody voted", () => {
 	expect([mostChosen([3, 14, 9]), mostChosen([0, 0]), mostChosen()]).toEqual([1, null, null]);
 });

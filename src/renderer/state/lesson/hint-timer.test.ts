@@ -4,7 +4,7 @@ import { HintTimer } from "./hint-timer.ts";
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-test('offers a hint every 30 seconds, then "Show me"', () => {
+test("offers a hint every 30 seconds, then the solution", () => {
 	const offered: (number | string)[] = [];
 	const timer = new HintTimer({ onHint: (shownCount) => offered.push(shownCount), onSolutionAvailable: () => offered.push("show me") });
 	timer.start(2);

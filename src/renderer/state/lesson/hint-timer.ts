@@ -1,4 +1,4 @@
-/** Timer that reveals one hint every 30 seconds, and finally offers "Show me". */
+/** Helps a student who is stuck on a task: reveals one more hint every 30 seconds, and offers the solution after the last hint. */
 
 const hintIntervalMs = 30_000;
 

@@ -1,6 +1,11 @@
 /**
- * Connects the lesson page to the lesson engine. Each input becomes actions in the log; the controller then derives the progress,
- * advances the run to match, and updates the store. Inputs are handled one at a time.
+ * Connects the lesson UI to the lesson engine. Each user input is appended to the student's action log; the controller then derives
+ * the progress from the log, advances the displayed simulation run to match, and updates the store. Inputs are handled one at a
+ * time.
+ *
+ * A lesson consists of steps (pages), and a step of blocks (texts, questions, tasks, run buttons). The open block is the first one
+ * that still needs input. A run point (`RunPoint`) is a run's inputs plus a simulation time. An assigned lesson is graded later and
+ * gives no feedback; any other is a practice lesson.
  */
 import type { ActionLog, AnswerInput, LessonAction, LessonLogStore } from "../../../shared/lesson/action-log.ts";
 import { deriveProgress } from "../../../shared/lesson/engine.ts";
@@ -22,12 +27,13 @@ import { type Animation, RunPlayer } from "./run-player.ts";
 import { SimulationClient } from "./simulation-client.ts";
 import { shownPoint, stepValues } from "./step-view.ts";
 
-const busyDelayMs = 200;
+/** How long an operation may take before the busy indicator appears. */
+const busyIndicatorDelayMs = 200;
 
-/** Counts the actions that can change the progress. */
+/** Counts the actions that can change the progress; drafts and votes cannot. */
 const countProgressActions = (log: ActionLog): number => log.filter(({ kind }) => kind !== "draft" && kind !== "vote").length;
 
-/** The animation for a block's change from `previous` to its state in `progress`. */
+/** Chooses the part of a run to animate when a block changes from `previous` to its state in `progress`. Null if there is none. */
 function chooseAnimation(previous: BlockProgress, progress: LessonProgress): Animation | null {
 	const current = progress.flatMap(({ blocks }) => blocks).find(({ key }) => key === previous.key);
 	if (current === undefined || current.after === null || (current.verdict !== null && "problem" in current.verdict && current.status === "open")) return null;
@@ -46,12 +52,12 @@ export class LessonController {
 	readonly #journal: ActionJournal;
 	readonly #simulation: SimulationClient;
 	readonly #hintTimer: HintTimer;
-	/** Runs forked by "Explore with all tools", keyed by their serialised `RunPoint`. */
+	/** Copies of the lesson's runs made by `explore`, keyed by their serialised `RunPoint`. */
 	readonly #exploredRuns = new Map<string, RunView>();
 	#queue: Promise<void> = Promise.resolve();
-	#queuedCount = 0;
-	/** `countProgressActions` of the log that the published progress was derived from. */
-	#derivedCount = 0;
+	#queuedInputCount = 0;
+	/** `countProgressActions` of the log that the store's progress was derived from. */
+	#derivedActionCount = 0;
 	#hintedBlockKey = "";
 	#unwatchSelection: () => void = () => {};
 	#isClosed = false;
@@ -71,7 +77,11 @@ export class LessonController {
 		void this.#enqueue(() => this.#apply([]));
 	}
 
-	/** @throws QuorateError if the log cannot be read, or its runs cannot be rebuilt */
+	/**
+	 * Loads the student's log and resumes the lesson where they left it.
+	 * @param lessonCase the lesson, the student's seed, and whether the lesson is assigned
+	 * @throws QuorateError if the log cannot be read, or its runs cannot be rebuilt
+	 */
 	static async open(host: RunHost, lessonCase: LessonCase, logStore: LessonLogStore): Promise<LessonController> {
 		await flushJournals();
 		const journal = new ActionJournal(logStore, await logStore.append([]));
@@ -123,57 +133,66 @@ export class LessonController {
 	/** Applies actions logged by other tabs, without changing the displayed step. */
 	async refresh(): Promise<void> {
 		await this.#journal.sync();
-		if (this.#queuedCount === 0 && countProgressActions(this.#journal.log) !== this.#derivedCount) await this.#enqueue(() => this.#apply([]));
+		if (this.#queuedInputCount === 0 && countProgressActions(this.#journal.log) !== this.#derivedActionCount) await this.#enqueue(() => this.#apply([]));
 	}
 
-	/** Presses the step's main button. */
+	/** Performs the step's primary action: submits the open question, executes the step's run block, or goes to the next step. */
 	async performMainAction(): Promise<void> {
 		const { state } = this;
 		if (state.activity !== "idle") return;
 		const action = mainAction(state);
-		const submit = (target: BlockProgress): LessonAction => ({ kind: "answer", block: target.key, ...currentInput(state, target) });
-		if (action.kind === "next") await this.#perform(nextActions(state, state.step));
-		if (action.kind === "submit") await this.#perform([submit(action.target)], action.target);
+		const toAnswerAction = (target: BlockProgress): LessonAction => ({ kind: "answer", block: target.key, ...currentInput(state, target) });
+		if (action.kind === "next") await this.#enqueueActions(nextActions(state, state.step));
+		if (action.kind === "submit") await this.#enqueueActions([toAnswerAction(action.target)], action.target);
 		if (action.kind !== "run") return;
 		const { target, prediction } = action;
 		// The next step explains the run, so advance to it automatically.
-		const next = state.step.index < state.lesson.steps.length - 1 ? nextActions(state, state.step) : [];
-		await this.#perform([...(prediction === null ? [] : [submit(prediction)]), { kind: "run", block: target.key }, ...next], target);
+		const navigationActions = state.step.index < state.lesson.steps.length - 1 ? nextActions(state, state.step) : [];
+		await this.#enqueueActions(
+			[...(prediction === null ? [] : [toAnswerAction(prediction)]), { kind: "run", block: target.key }, ...navigationActions],
+			target,
+		);
 	}
 
+	/** Goes to the previous step, or from the end-of-lesson summary to the step before it. */
 	async back(): Promise<void> {
 		const { step, progress, isOnSummary, activity } = this.state;
-		if (activity === "idle" && (isOnSummary || step !== progress[0])) await this.#perform([{ kind: "back", to: isOnSummary ? step.index : step.index - 1 }]);
+		if (activity === "idle" && (isOnSummary || step !== progress[0]))
+			await this.#enqueueActions([{ kind: "back", to: isOnSummary ? step.index : step.index - 1 }]);
 	}
 
-	/** Moves from the summary to the first optional step. */
+	/** Leaves the summary, which follows the last required step, for the first optional step. */
 	openOptional(): Promise<void> {
-		return this.#perform([{ kind: "next", to: this.state.lesson.steps.findIndex(({ isOptional }) => isOptional) }]);
+		return this.#enqueueActions([{ kind: "next", to: this.state.lesson.steps.findIndex(({ isOptional }) => isOptional) }]);
 	}
 
-	/** Stores input that is not submitted yet. */
+	/** Saves unsubmitted input as a draft. */
 	edit(target: BlockProgress, changes: Partial<AnswerInput>): Promise<void> {
 		return this.#journal.append([{ kind: "draft", block: target.key, ...currentInput(this.state, target), ...changes }]);
 	}
 
 	submit({ key }: BlockProgress, input: AnswerInput): Promise<void> {
-		return this.#perform([{ kind: "answer", block: key, ...input }]);
+		return this.#enqueueActions([{ kind: "answer", block: key, ...input }]);
 	}
 
+	/** Turns a submitted or skipped answer back into an editable draft. */
 	reopen({ key }: BlockProgress): Promise<void> {
-		return this.#perform([{ kind: "reopen", block: key }]);
+		return this.#enqueueActions([{ kind: "reopen", block: key }]);
 	}
 
+	/** Discards the attempts at the current step's tasks. */
 	restartStep(): Promise<void> {
-		return this.#perform(restartActions(this.state.step));
+		return this.#enqueueActions(restartActions(this.state.step));
 	}
 
+	/** Closes the open block without solving it. */
 	skip(): Promise<void> {
-		return this.#onOpenBlock(({ key }) => this.#apply([{ kind: "skip", block: key }]));
+		return this.#enqueueForOpenBlock(({ key }) => this.#apply([{ kind: "skip", block: key }]));
 	}
 
+	/** Closes the open block by showing its solution. For a `select` block, selects the first correct item. */
 	revealSolution(): Promise<void> {
-		return this.#onOpenBlock(async (target) => {
+		return this.#enqueueForOpenBlock(async (target) => {
 			await this.#apply([{ kind: "reveal", block: target.key }], target);
 			const controller = this.state.run?.controller;
 			if (target.block.kind === "select" && controller !== undefined)
@@ -182,21 +201,27 @@ export class LessonController {
 	}
 
 	/**
-	 * Issues the commands at the same simulation time and advances the run by one turn of the task. With no commands, only advances.
-	 * Commands issued during a turn wait for its end.
+	 * Issues the commands to the open task's run, all at the same simulation time, then advances the run by the task's `turnUs`. With
+	 * no commands, advances by its `waitUs`. Commands issued while the run is advancing are queued until it stops.
 	 */
-	command(...lines: readonly string[]): Promise<void> {
-		return this.#onOpenBlock(async (target) => {
+	command(...commandLines: readonly string[]): Promise<void> {
+		return this.#enqueueForOpenBlock(async (target) => {
 			if (target.before === null) return;
-			for (const line of lines) {
-				const { ok, text } = await this.#host.client.call("lessons.simulate", { query: { kind: "validate", setup: target.before.setup, line }, watch: [] });
-				if (!ok) return this.#host.showRejection(strings.run.rejected(line, text));
+			for (const commandLine of commandLines) {
+				const { ok, text } = await this.#host.client.call("lessons.simulate", {
+					query: { kind: "validate", setup: target.before.setup, line: commandLine },
+					watch: [],
+				});
+				if (!ok) return this.#host.showRejection(strings.run.rejected(commandLine, text));
 			}
-			await this.#apply(turnActions(target, lines), target);
+			await this.#apply(turnActions(target, commandLines), target);
 		});
 	}
 
-	/** Copies the shown run into a session of its own, so that exploring cannot change the lesson. Null if there is no run. */
+	/**
+	 * Forks the displayed run into a separate session, so that experiments with it cannot affect the lesson. Reuses an earlier fork of
+	 * the same run point. Null if there is no run.
+	 */
 	async explore(): Promise<RunView | null> {
 		await this.settled;
 		const { run, step, isAssigned } = this.state;
@@ -206,7 +231,7 @@ export class LessonController {
 		const key = JSON.stringify(point);
 		const existing = (await client.call("runs.list", {})).runs.find((view) => view.run === this.#exploredRuns.get(key)?.run);
 		if (existing !== undefined) return existing;
-		const copy = await client.call("runs.fork", {
+		const fork = await client.call("runs.fork", {
 			run: run.controller.id,
 			atUs: point.atUs,
 			commands: [],
@@ -215,98 +240,102 @@ export class LessonController {
 			speed: 1,
 			startPaused: true,
 		});
-		this.#exploredRuns.set(key, copy.run);
-		if (isAssigned) await this.#journal.append([{ kind: "attach", session: copy.run.session }]);
-		return copy.run;
+		this.#exploredRuns.set(key, fork.run);
+		if (isAssigned) await this.#journal.append([{ kind: "attach", session: fork.run.session }]);
+		return fork.run;
 	}
 
 	/**
 	 * Queues `handle` for the currently open block. It is dropped if that block closes first, so that the input cannot reach the next
 	 * block.
 	 */
-	#onOpenBlock(handle: (target: BlockProgress) => Promise<void>): Promise<void> {
+	#enqueueForOpenBlock(operation: (target: BlockProgress) => Promise<void>): Promise<void> {
 		const key = findOpenBlock(this.state.step)?.key;
 		return this.#enqueue(async () => {
 			const target = findOpenBlock(this.state.step);
-			if (target !== undefined && target.key === key) await handle(target);
+			if (target !== undefined && target.key === key) await operation(target);
 		});
 	}
 
-	#perform(actions: ActionLog, animated?: BlockProgress): Promise<void> {
-		return this.#enqueue(() => this.#apply(actions, animated));
+	#enqueueActions(actions: ActionLog, animatedBlock?: BlockProgress): Promise<void> {
+		return this.#enqueue(() => this.#apply(actions, animatedBlock));
 	}
 
 	#enqueue(operation: () => Promise<void>): Promise<void> {
-		if (this.#queuedCount++ > 0) this.player.skip();
+		if (this.#queuedInputCount++ > 0) this.player.skip();
 		if (this.state.activity === "idle") this.store.set({ activity: "saving" });
-		const timer = setTimeout(() => this.state.activity === "saving" && this.store.set({ activity: "starting" }), busyDelayMs);
+		const busyTimer = setTimeout(() => this.state.activity === "saving" && this.store.set({ activity: "starting" }), busyIndicatorDelayMs);
 		this.#queue = this.#queue
 			.then(operation)
-			.catch((error: unknown) => this.#report(error))
+			.catch((error: unknown) => this.#reportError(error))
 			.finally(() => {
-				clearTimeout(timer);
-				if (--this.#queuedCount === 0) this.store.set({ activity: "idle" });
+				clearTimeout(busyTimer);
+				if (--this.#queuedInputCount === 0) this.store.set({ activity: "idle" });
 			});
 		return this.#queue;
 	}
 
-	#report(error: unknown): void {
+	#reportError(error: unknown): void {
 		if (!this.#isClosed) this.#host.fail(error);
 	}
 
-	/** @param animated the block whose change is played before it is published */
-	async #apply(actions: ActionLog, animated?: BlockProgress): Promise<void> {
+	/**
+	 * Appends the actions to the log, derives the new progress, and updates the store and the displayed runs.
+	 * @param animatedBlock a block whose effect on the run is animated before the store gets the new progress
+	 */
+	async #apply(actions: ActionLog, animatedBlock?: BlockProgress): Promise<void> {
 		if (actions.length > 0) await this.#journal.append(actions);
 		if (this.#isClosed) return;
 		const previousState = this.state;
-		this.#derivedCount = countProgressActions(this.#journal.log);
+		this.#derivedActionCount = countProgressActions(this.#journal.log);
 		const progress = await this.#simulation.run(deriveProgress(previousState, previousState.work));
 		const navigation = actions.findLast((action) => action.kind === "next" || action.kind === "back");
 		const step = stepAt(progress, navigation?.to ?? previousState.step.index);
 		const isOnSummary = navigation === undefined && !previousState.isAssigned && (previousState.isOnSummary || actions.at(-1)?.kind === "finish");
-		const animation = animated === undefined ? null : chooseAnimation(animated, progress);
+		const animation = animatedBlock === undefined ? null : chooseAnimation(animatedBlock, progress);
 		if (animation !== null) this.classView.showPage("drawing");
 		const [values] = await Promise.all([
 			this.#simulation.run(stepValues(previousState.lesson, step)),
 			// A failed animation must not block the student's progress.
-			animation === null ? undefined : this.player.play(animation, () => this.#queuedCount > 1).catch((error: unknown) => this.#report(error)),
+			animation === null ? undefined : this.player.play(animation, () => this.#queuedInputCount > 1).catch((error: unknown) => this.#reportError(error)),
 		]);
 		this.store.set({ progress, step, isOnSummary, values });
-		if (navigation !== undefined || animated?.block.kind === "try") this.classView.showPage("text");
+		if (navigation !== undefined || animatedBlock?.block.kind === "try") this.classView.showPage("text");
 		await this.#updateView();
 	}
 
 	async #updateView(): Promise<void> {
 		const { step, progress, lesson } = this.state;
-		const open = findOpenBlock(step);
-		this.#offerHints(open);
+		const openBlock = findOpenBlock(step);
+		this.#offerHints(openBlock);
 		this.#unwatchSelection();
-		// A comparison remains visible during the following step, unless that step has a task.
+		// The second run of a `compare` block remains visible during the following step, unless a task is open there.
 		const candidateSteps = [progress[progress.indexOf(step) - 1], step.index === lesson.steps.length - 1 ? step : undefined];
 		const compared = candidateSteps.map((candidate) => candidate?.blocks.at(-1)?.compared).findLast((point) => point != null) ?? null;
-		await this.player.show("compared", isTaskBlock(open?.block) ? null : compared);
-		await this.player.show("run", shownPoint(this.state, step), { maySeek: open === undefined && step !== progress.at(-1) });
-		if (open?.block.kind === "select") this.#watchSelection(open);
+		await this.player.show("compared", isTaskBlock(openBlock?.block) ? null : compared);
+		await this.player.show("run", shownPoint(this.state, step), { maySeek: openBlock === undefined && step !== progress.at(-1) });
+		if (openBlock?.block.kind === "select") this.#watchSelection(openBlock);
 	}
 
-	#offerHints(open: BlockProgress | undefined): void {
-		if (this.#isClosed || this.#hintedBlockKey === open?.key) return;
-		this.#hintedBlockKey = open?.key ?? "";
+	/** Restarts the hint timer whenever a different block becomes the open one. */
+	#offerHints(openBlock: BlockProgress | undefined): void {
+		if (this.#isClosed || this.#hintedBlockKey === openBlock?.key) return;
+		this.#hintedBlockKey = openBlock?.key ?? "";
 		this.#hintTimer.stop();
 		this.store.set({ shownHintCount: 0, canShowSolution: false });
-		if (isTaskBlock(open?.block)) this.#hintTimer.start(open.block.hints.length);
+		if (isTaskBlock(openBlock?.block)) this.#hintTimer.start(openBlock.block.hints.length);
 	}
 
-	/** Records the student's selections: as attempts in a practice lesson, or as a draft to submit in an assignment. */
+	/** Records what the student selects in the drawing: as answer attempts in a practice lesson, or as a draft in an assigned one. */
 	#watchSelection(target: BlockProgress): void {
 		const controller = this.state.run?.controller;
 		if (controller === undefined) return;
 		if (currentInput(this.state, target).text === "") void controller.select(null);
-		let last = controller.state.selection;
+		let lastSelection = controller.state.selection;
 		this.#unwatchSelection = controller.store.subscribe(() => {
 			const { selection } = controller.state;
-			if (selection === last) return;
-			last = selection;
+			if (selection === lastSelection) return;
+			lastSelection = selection;
 			if (selection?.kind !== "node" && selection?.kind !== "link" && selection?.kind !== "event") return;
 			const input = { chosen: [], text: formatSelected(selection, controller.plan) };
 			void (this.state.isAssigned ? this.edit(target, input) : this.submit(target, input));

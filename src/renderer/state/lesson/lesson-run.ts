@@ -1,6 +1,6 @@
 /**
- * A temporary run that displays a `RunPoint` of the lesson engine: a lab setup, seed, commands and time. It does not affect
- * progress, and a reload rebuilds it from the action log.
+ * A temporary simulation run that the lesson UI displays. It is driven to run points (`RunPoint`: a lab setup, seed, commands and
+ * simulation time) that the lesson engine computed. It does not affect the student's progress, and is rebuilt after a reload.
  */
 import { canContinueTo, type RunPoint } from "../../../shared/lesson/simulation.ts";
 import type { Speed } from "../../maths/speed-scale.ts";
@@ -10,13 +10,13 @@ import type { RunHost } from "../run-host.ts";
 
 export class LessonRun {
 	readonly controller: RunController;
-	/** Start of the last played segment, for "Watch again". */
+	/** Simulation time at which the latest `advance` began. Replays start here. */
 	segmentFromUs = 0;
 	readonly #host: RunHost;
 	readonly #unsubscribe: readonly (() => void)[];
 	/** The run's current position, or its target while it advances. */
 	#target: RunPoint;
-	#cancelWait: () => void = () => {};
+	#recheckWait: () => void = () => {};
 	#isClosed = false;
 
 	private constructor(host: RunHost, controller: RunController, point: RunPoint) {
@@ -33,6 +33,7 @@ export class LessonRun {
 
 	/** Starts paused at time 0. @throws QuorateError if the lab service rejects the request */
 	static async start(host: RunHost, lessonTitle: string, { setup, seed }: RunPoint): Promise<LessonRun> {
+		// `story` is the API's name for the scenario's timed commands.
 		const { commands: story, ...lab } = setup;
 		const { run } = await host.client.call("runs.start", {
 			...lab,
@@ -40,7 +41,7 @@ export class LessonRun {
 			seed,
 			untilUs: null,
 			detail: "full",
-			// This selects the inline executor: a lesson can have dozens of nodes.
+			// Speed "max" selects the inline executor, which suits lessons with dozens of nodes.
 			speed: "max",
 			startPaused: true,
 			exploreRaces: false,
@@ -51,15 +52,20 @@ export class LessonRun {
 		return new LessonRun(host, await RunController.open(host, run), { setup, seed, commands: [], atUs: 0 });
 	}
 
+	/** The run's current position, or its target while it advances. */
 	get point(): RunPoint {
 		return this.#target;
 	}
 
+	/** Whether the run can get to `point` by continuing, without a restart. */
 	canReach(point: RunPoint): boolean {
 		return this.controller.canAdvance && canContinueTo(this.#target, point);
 	}
 
-	/** Sends the commands of a reachable `RunPoint` that were not sent yet. @returns those that the cluster rejected immediately */
+	/**
+	 * Sends the point's commands that were not sent yet. Requires `canReach(point)`.
+	 * @returns the commands that the cluster rejected immediately; `refusal` is the reason
+	 */
 	async schedule({ commands }: RunPoint): Promise<readonly { readonly line: string; readonly refusal: string }[]> {
 		this.toPresent();
 		const replies = [];
@@ -71,22 +77,22 @@ export class LessonRun {
 		return replies.filter(({ refusal }) => refusal !== "");
 	}
 
-	/** Resolves when the run has paused at this time, has failed, or is closed. */
+	/** Runs until `atUs`. Resolves when the run has paused there, has failed, or is closed. */
 	async advance(atUs: number, speed: Speed): Promise<void> {
 		if (atUs <= this.#target.atUs || this.#isClosed) return;
 		this.segmentFromUs = this.#target.atUs;
 		this.#target = { ...this.#target, atUs };
 		await this.resume(speed);
 		await new Promise<void>((resolve) => {
-			const check = (): void => {
+			const resolveIfStopped = (): void => {
 				const { mode, virtualUs } = this.controller.state.run;
 				if (!this.#isClosed && this.controller.canAdvance && (mode === "running" || virtualUs < atUs)) return;
 				unsubscribe();
 				resolve();
 			};
-			const unsubscribe = this.controller.store.subscribe(check);
-			this.#cancelWait = check;
-			check();
+			const unsubscribe = this.controller.store.subscribe(resolveIfStopped);
+			this.#recheckWait = resolveIfStopped;
+			resolveIfStopped();
 		});
 	}
 
@@ -97,6 +103,7 @@ export class LessonRun {
 		await Promise.all([controller.setSpeed(speed), this.#host.client.call("runs.runUntil", { run: controller.id, untilUs: this.#target.atUs, waitFor: null })]);
 	}
 
+	/** If the user has rewound the view, moves it back to the run's latest time. */
 	toPresent(): void {
 		if (this.controller.state.cursorUs !== null) void this.controller.toEnd();
 	}
@@ -104,7 +111,7 @@ export class LessonRun {
 	close(): void {
 		if (this.#isClosed) return;
 		this.#isClosed = true;
-		this.#cancelWait();
+		this.#recheckWait();
 		for (const unsubscribe of this.#unsubscribe) unsubscribe();
 		this.controller.close();
 		this.#host.client.call("runs.stop", { run: this.controller.id }).catch(ignoreRejection);

@@ -1,4 +1,9 @@
-/** The state of the lesson page, and selectors on it. The rules of a lesson are in the engine. Pure. */
+/**
+ * The state of the lesson UI, and selectors on it. The rules of a lesson are in shared/lesson/engine.ts. Pure.
+ *
+ * A lesson consists of steps (pages), and a step of blocks (texts, questions, tasks, run buttons). The open block is the first one
+ * that still needs input. A prediction is a question about a simulation run that the student answers before seeing the run.
+ */
 import type { AnswerInput } from "../../../shared/lesson/action-log.ts";
 import type { LessonWork } from "../../../shared/lesson/lesson-work.ts";
 import { type BlockProgress, findOpenBlock, isRunBlock, type LessonCase, type LessonProgress, type StepProgress } from "../../../shared/lesson/progress.ts";
@@ -7,89 +12,97 @@ import { readTypedNumber } from "../../../shared/lesson/typed-number.ts";
 import type { LessonRun } from "./lesson-run.ts";
 import { openBlockIndex, type StepValues } from "./step-view.ts";
 
+/** Playback speeds of animations. */
 export const paces = ["slow", "normal", "fast"] as const;
 export type Pace = (typeof paces)[number];
 
+/** Extends the lesson's fixed inputs (`LessonCase`): the lesson, the student's seed, and whether it is part of an assignment. */
 export interface LessonState extends LessonCase {
-	/** Updated as soon as the log changes; includes drafts. */
+	/** The student's input per block, including drafts. Updated as soon as the action log changes. */
 	readonly work: LessonWork;
-	/** Updated only after the animation ends, so that the text does not reveal a result early. */
+	/** The engine's evaluation of `work`. Updated only after an animation ends, so that the text does not reveal a result early. */
 	readonly progress: LessonProgress;
 	/** The displayed step, which is local to this tab. */
 	readonly step: StepProgress;
+	/** The summary that follows the last required step is displayed instead of `step`. */
 	readonly isOnSummary: boolean;
+	/** Simulation results that the displayed step's texts refer to. */
 	readonly values: StepValues;
 	/** Why the latest actions are not stored yet. */
 	readonly saveError: Error | null;
 	readonly run: LessonRun | null;
+	/** The second run, which a `compare` block displays beside `run`. */
 	readonly compared: LessonRun | null;
 	/** `saving` has no busy indicator; it becomes `starting`, which has one, if the operation takes longer. */
 	readonly activity: "idle" | "saving" | "starting" | "running";
 	readonly shownHintCount: number;
-	/** "Show me" is offered. */
+	/** The student may reveal the open task's solution, because all hints have been shown. */
 	readonly canShowSolution: boolean;
 	readonly pace: Pace;
-	/** The page that the projector shows. Null outside of the class view. */
+	/** In the class view (projector mode), whether the step's text or its drawing is displayed. Null while that mode is off. */
 	readonly classPage: "text" | "drawing" | null;
-	/** Ids of the questions that are in their second vote. */
+	/** Ids of the questions that the class has discussed, and that are therefore in their second round of voting. */
 	readonly discussed: ReadonlySet<string>;
 }
 
-const noInput: AnswerInput = { chosen: [], text: "" };
+const emptyInput: AnswerInput = { chosen: [], text: "" };
 
-export const shuffleSalt = ({ lesson, seed }: LessonCase, key: string): string => `${seed} ${lesson.id} ${key}`;
+/** Makes the shuffled order of a question's options stable per student and question. */
+export const shuffleSalt = ({ lesson, seed }: LessonCase, blockKey: string): string => `${seed} ${lesson.id} ${blockKey}`;
 
 /** The input to display for a question: the submitted answer, the draft or the last attempt. */
 export function currentInput(state: LessonState, { key, block, status, answer }: BlockProgress): AnswerInput {
-	const work = state.work.blocks.get(key);
-	// Ticking a criterion of a `write` block is a new attempt, and must show without waiting for the engine.
-	const submitted = block.kind === "write" ? (work?.attempts.at(-1) ?? answer) : answer;
-	const input = (status === "done" ? submitted : (work?.draft ?? work?.attempts.at(-1))) ?? noInput;
+	const blockWork = state.work.blocks.get(key);
+	// In a free-text (`write`) question, ticking a self-assessment criterion logs a new attempt, which must be displayed without
+	// waiting for the engine.
+	const submitted = block.kind === "write" ? (blockWork?.attempts.at(-1) ?? answer) : answer;
+	const input = (status === "done" ? submitted : (blockWork?.draft ?? blockWork?.attempts.at(-1))) ?? emptyInput;
 	if (block.kind !== "order" || input.chosen.length === block.items.length) return input;
 	// An assignment file has its items shuffled already, and a second shuffle could restore the correct order.
 	return { text: "", chosen: state.isAssigned ? [...block.items.keys()] : shuffledItems(block.items, shuffleSalt(state, key)) };
 }
 
-/** The input was rejected, and has not been edited since. */
-export function isRejected(state: LessonState, progress: BlockProgress): boolean {
-	const { status, verdict, answer } = progress;
-	const { text, chosen } = currentInput(state, progress);
+/** Whether the last attempt was wrong or unreadable, and the input has not been edited since. */
+export function isRejected(state: LessonState, blockProgress: BlockProgress): boolean {
+	const { status, verdict, answer } = blockProgress;
+	const { text, chosen } = currentInput(state, blockProgress);
 	return status === "open" && verdict !== null && answer?.text === text && answer.chosen.join() === chosen.join();
 }
 
-function canSubmit(state: LessonState, progress: BlockProgress): boolean {
-	const { block } = progress;
-	const { text, chosen } = currentInput(state, progress);
+function canSubmit(state: LessonState, blockProgress: BlockProgress): boolean {
+	const { block } = blockProgress;
+	const { text, chosen } = currentInput(state, blockProgress);
 	if (block.kind === "number" || block.kind === "try") return !("problem" in readTypedNumber(text, block.unit));
 	return block.kind === "write" || block.kind === "select" ? text.trim() !== "" : chosen.length > 0;
 }
 
+/** `target` is the block to act on. With `incomplete` (no submittable input) and `rejected` (see `isRejected`), nothing can be submitted. */
 export type MainAction =
-	/** A prediction is submitted by starting the run that answers it. */
+	/** Executes a run block. If `prediction` is set, that question is submitted first. */
 	| { readonly kind: "run"; readonly target: BlockProgress; readonly prediction: BlockProgress | null }
 	| { readonly kind: "submit" | "incomplete" | "rejected"; readonly target: BlockProgress }
 	| { readonly kind: "next" };
 
-/** What the step's main button does. */
+/** Determines the step's primary action from its open block: run, submit, or go to the next step if no block is open. */
 export function mainAction(state: LessonState): MainAction {
-	const [target, following] = state.step.blocks.slice(openBlockIndex(state.step));
+	const [target, nextBlock] = state.step.blocks.slice(openBlockIndex(state.step));
 	if (target === undefined) return { kind: "next" };
 	const { block } = target;
 	if (isRunBlock(block)) return { kind: "run", target, prediction: null };
 	if (!canSubmit(state, target) || (block.kind === "select" && !state.isAssigned)) return { kind: "incomplete", target };
 	if (isRejected(state, target)) return { kind: "rejected", target };
-	return block.kind === "predict" && following !== undefined && isRunBlock(following.block)
-		? { kind: "run", target: following, prediction: target }
+	return block.kind === "predict" && nextBlock !== undefined && isRunBlock(nextBlock.block)
+		? { kind: "run", target: nextBlock, prediction: target }
 		: { kind: "submit", target };
 }
 
-/** Whether the furthest step has an unanswered prediction, whose result the full workspace would reveal. */
+/** Whether the furthest step reached has an unanswered prediction, whose result free exploration of the run would give away. */
 export const isPredictionOpen = ({ progress }: LessonState): boolean => findOpenBlock(progress.at(-1) as StepProgress)?.block.kind === "predict";
 
 /** Playback controls are disabled while the displayed step asks for a prediction. */
 export const isPlaybackLocked = ({ step }: LessonState): boolean => findOpenBlock(step)?.block.kind === "predict";
 
-/** Whether the open task accepts commands. */
+/** Whether the open block is a task that has not used up its limit of simulation time or commands. */
 export const canIssueCommands = ({ step }: LessonState): boolean => findOpenBlock(step)?.clock?.isExhausted === false;
 
 /** Whether the lesson is complete and its last step is displayed with no open block. */

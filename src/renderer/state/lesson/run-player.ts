@@ -1,6 +1,6 @@
 /**
- * Moves the displayed run to a `RunPoint` (a lab setup, seed, commands and time), instantly or animated, and implements play, seek
- * and speed. Never affects the lesson's progress.
+ * Moves the simulation runs that a lesson displays to a run point (`RunPoint`: a lab setup, seed, commands and simulation time),
+ * instantly or animated, and implements play, seek and speed. Never affects the student's progress.
  */
 import { canContinueTo, type RunPoint } from "../../../shared/lesson/simulation.ts";
 import type { Speed } from "../../maths/speed-scale.ts";
@@ -12,14 +12,19 @@ import type { Store } from "../store.ts";
 import { LessonRun } from "./lesson-run.ts";
 import { isPlaybackLocked, type LessonState, type Pace } from "./lesson-state.ts";
 
-/** Target wall-clock duration of an animation: a scripted run `segment`, or one `turn` of a task. Longer ones are sped up to fit. */
+/**
+ * Target wall-clock duration of an animation; longer ones are sped up to fit. A `segment` is a stretch of the run that the lesson
+ * scripts; a `turn` is the stretch that follows a student's command in a task.
+ */
 const targetDurationMs = { segment: 6_000, turn: 2_500 } as const;
-const paceRatios: { readonly [pace in Pace]: number } = { slow: 0.25, normal: 1, fast: 4 };
+/** Speed multiplier for each playback speed that the user can choose. */
+const speedFactorByPace: { readonly [pace in Pace]: number } = { slow: 0.25, normal: 1, fast: 4 };
 
-type Slot = "run" | "compared";
+/** Which displayed run: the main one, or the second one shown beside it for comparison. */
+type RunSlot = "run" | "compared";
 
 export interface Animation {
-	readonly slot: Slot;
+	readonly slot: RunSlot;
 	readonly kind: keyof typeof targetDurationMs;
 	/** Null: from the start of the run. */
 	readonly from: RunPoint | null;
@@ -39,11 +44,14 @@ export class RunPlayer {
 	}
 
 	get #speed(): Speed {
-		return this.#baseSpeed * paceRatios[this.#store.get().pace];
+		return this.#baseSpeed * speedFactorByPace[this.#store.get().pace];
 	}
 
-	/** @param maySeek an earlier point may be shown by rewinding, which leaves the later events on the time bar */
-	async show(slot: Slot, point: RunPoint | null, { maySeek = false }: { readonly maySeek?: boolean } = {}): Promise<void> {
+	/**
+	 * Brings a slot's run to `point` without animation, restarting the run if it cannot continue there. A null point clears the slot.
+	 * @param maySeek allows showing an earlier point by rewinding the view, which leaves the later events visible on the time bar
+	 */
+	async show(slot: RunSlot, point: RunPoint | null, { maySeek = false }: { readonly maySeek?: boolean } = {}): Promise<void> {
 		if (this.#isClosed) return;
 		let run = this.#store.get()[slot];
 		if (maySeek && point !== null && run !== null && point.atUs < run.point.atUs && canContinueTo(point, run.point)) {
@@ -52,10 +60,10 @@ export class RunPlayer {
 			return;
 		}
 		if (point === null || run?.canReach(point) !== true) {
-			const replaced = run;
+			const previousRun = run;
 			run = point === null ? null : await LessonRun.start(this.#host, this.#store.get().lesson.title, point);
 			this.#store.set({ [slot]: run });
-			replaced?.close();
+			previousRun?.close();
 		}
 		if (this.#isClosed) run?.close();
 		else if (point !== null) {
@@ -64,7 +72,10 @@ export class RunPlayer {
 		}
 	}
 
-	/** @param hasQueuedInput if it returns true, the animation runs at full speed */
+	/**
+	 * Animates a run from `from` to `to`, and resolves when it gets there.
+	 * @param hasQueuedInput if it returns true, the animation runs at maximum speed
+	 */
 	async play({ slot, kind, from, to }: Animation, hasQueuedInput: () => boolean): Promise<void> {
 		const start = from !== null && canContinueTo(from, to) ? from : { ...to, commands: [], atUs: 0 };
 		if (slot === "run") await this.show("compared", null);
@@ -74,15 +85,17 @@ export class RunPlayer {
 		const [rejected] = await run.schedule(to);
 		if (kind === "turn" && rejected !== undefined) this.#host.showRejection(strings.run.rejected(rejected.line, rejected.refusal));
 		this.#fitSpeed(to.atUs - start.atUs, kind);
-		const arrival = run.advance(to.atUs, hasQueuedInput() ? "max" : this.#speed);
+		const finished = run.advance(to.atUs, hasQueuedInput() ? "max" : this.#speed);
 		this.#store.set({ activity: "running" });
-		await arrival;
+		await finished;
 	}
 
+	/** Sets the speed so that `durationUs` of simulation time plays within the target duration, but never slower than real time. */
 	#fitSpeed(durationUs: number, kind: Animation["kind"]): void {
 		this.#baseSpeed = Math.max(1, Math.round(durationUs / 1_000 / targetDurationMs[kind]));
 	}
 
+	/** During an animation, pauses or resumes it. Otherwise starts or pauses a replay of the last animated stretch. */
 	async togglePlay(): Promise<void> {
 		const state = this.#store.get();
 		const run = state.activity === "running" ? (state.compared ?? state.run) : state.run;

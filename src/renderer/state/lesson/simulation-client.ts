@@ -1,6 +1,6 @@
 /**
- * Runs the lesson engine's generator functions in the page: sends the queries that they yield to the lab service, and caches the
- * results.
+ * Executes the lesson engine's computations in the renderer. Each is a generator that yields simulation queries; this class sends
+ * them to the lab service (the simulation backend) and caches the results.
  */
 import { LRUCache } from "lru-cache";
 import type { LabClient } from "../../../shared/contract/client.ts";
@@ -10,6 +10,7 @@ import type { Simulated, SimulationResult } from "../../../shared/lesson/simulat
 
 export class SimulationClient {
 	readonly #client: LabClient;
+	/** Every value expression that the lesson may query. Sent with each query, so that the service can track them all in one run. */
 	readonly #watchedExpressions: readonly string[];
 	readonly #cache = new LRUCache<string, SimulationResult>({ max: 2_000 });
 
@@ -18,15 +19,15 @@ export class SimulationClient {
 		this.#watchedExpressions = expressionsInLesson(lesson);
 	}
 
-	/** @throws QuorateError if the lab service rejects a query */
-	async run<Result>(task: Simulated<Result>): Promise<Result> {
-		let next = task.next();
-		while (next.done !== true) {
-			const key = JSON.stringify(next.value);
-			const result = this.#cache.get(key) ?? (await this.#client.call("lessons.simulate", { query: next.value, watch: this.#watchedExpressions }));
-			this.#cache.set(key, result);
-			next = task.next(result);
+	/** Drives the generator to completion and returns its result. @throws QuorateError if the lab service rejects a query */
+	async run<Result>(computation: Simulated<Result>): Promise<Result> {
+		let iteration = computation.next();
+		while (iteration.done !== true) {
+			const cacheKey = JSON.stringify(iteration.value);
+			const result = this.#cache.get(cacheKey) ?? (await this.#client.call("lessons.simulate", { query: iteration.value, watch: this.#watchedExpressions }));
+			this.#cache.set(cacheKey, result);
+			iteration = computation.next(result);
 		}
-		return next.value;
+		return iteration.value;
 	}
 }

@@ -1,6 +1,7 @@
 /**
- * Derives the data that the page shows for one step. A point (`RunPoint`) identifies a run state: lab setup, seed, commands and
- * time. Pure.
+ * Derives the display data for one lesson step: which simulation state to draw, and the values to insert into its texts. A step is a
+ * list of blocks (texts, questions, tasks, run buttons). A run point (`RunPoint`) identifies a simulation state by lab setup, seed,
+ * commands and time. Pure.
  */
 import { expressionsInLesson } from "../../../shared/lesson/expressions.ts";
 import type { Lesson } from "../../../shared/lesson/lesson.ts";
@@ -11,53 +12,59 @@ import { type RunPoint, type RunValues, type Simulated, valuesAt } from "../../.
 import type { TypedNumber } from "../../../shared/lesson/typed-number.ts";
 
 export interface StepValues {
-	/** The values before each visible block, and after the last. */
+	/** The values of the lesson's expressions before each visible block, and after the last. */
 	readonly byBlockIndex: readonly RunValues[];
-	/** The result text of each tried value, by block key. */
+	/** For `try` blocks, in which the student tests parameter values: the result text for each tested value, by block key. */
 	readonly trials: ReadonlyMap<string, readonly string[]>;
-	/** The right answers of number questions, by block key. */
+	/** The correct answers to number questions, by block key. */
 	readonly expected: ReadonlyMap<string, Pick<TypedNumber, "value" | "unit"> | null>;
 }
 
-/** Index of the block that waits for the student; the number of blocks if none does. Later blocks are hidden. */
+/** Index of the first block that still needs the student's input, or the number of blocks if none does. Later blocks are hidden. */
 export function openBlockIndex({ blocks }: StepProgress): number {
 	const index = blocks.findIndex(({ status }) => status === "open");
 	return index < 0 ? blocks.length : index;
 }
 
-/** The run state that a text at this block index refers to. */
+/** The run point just before a block, which its text refers to. For the index past the last block, the point after that block. */
 export function pointBefore({ before, blocks }: StepProgress, blockIndex: number): RunPoint | null {
 	return blocks[blockIndex]?.before ?? blocks[blockIndex - 1]?.after ?? before;
 }
 
-/** The run state to draw. A completed step shows the state that its texts describe, from before its final run block. */
+/**
+ * The run point to draw. A completed step that ends by advancing the run is drawn as it was before that, which is the state that its
+ * texts describe. The lesson's last step is drawn after it.
+ */
 export function shownPoint(lessonCase: LessonCase, step: StepProgress): RunPoint | null {
-	const last = step.blocks.at(-1);
-	const endsWithRun = isRunBlock(last?.block) && step.index < lessonCase.lesson.steps.length - 1;
-	const open = findOpenBlock(step);
-	const point = open !== undefined ? open.after : pointBefore(step, step.blocks.length - Number(endsWithRun));
+	const lastBlock = step.blocks.at(-1);
+	const endsWithRun = isRunBlock(lastBlock?.block) && step.index < lessonCase.lesson.steps.length - 1;
+	const openBlock = findOpenBlock(step);
+	const point = openBlock !== undefined ? openBlock.after : pointBefore(step, step.blocks.length - Number(endsWithRun));
 	if (point !== null) return point;
-	// Before the first run, its cluster is drawn at time 0.
-	const upcoming = step.blocks.map(({ block }) => block).find((block) => block.kind === "run" || block.kind === "try");
-	return upcoming === undefined ? null : initialRunPoint(lessonCase, upcoming);
+	// No run has started yet, so draw the step's upcoming run at time 0.
+	const upcomingRunBlock = step.blocks.map(({ block }) => block).find((block) => block.kind === "run" || block.kind === "try");
+	return upcomingRunBlock === undefined ? null : initialRunPoint(lessonCase, upcomingRunBlock);
 }
 
+/** Queries the simulator for every value that the step's visible blocks display. */
 export function* stepValues(lesson: Lesson, step: StepProgress): Simulated<StepValues> {
 	const expressions = expressionsInLesson(lesson);
-	const visible = step.blocks.slice(0, openBlockIndex(step) + 1).filter(({ block }) => !isRunBlock(block));
+	const visibleBlocks = step.blocks.slice(0, openBlockIndex(step) + 1).filter(({ block }) => !isRunBlock(block));
 	const byBlockIndex: RunValues[] = [];
-	for (let blockIndex = 0; blockIndex <= visible.length; blockIndex++) byBlockIndex.push(yield* valuesAt(pointBefore(step, blockIndex), expressions));
-	const trials = new Map<string, readonly string[]>();
+	for (let blockIndex = 0; blockIndex <= visibleBlocks.length; blockIndex++) byBlockIndex.push(yield* valuesAt(pointBefore(step, blockIndex), expressions));
+	const trialTexts = new Map<string, readonly string[]>();
 	const expected = new Map<string, Pick<TypedNumber, "value" | "unit"> | null>();
-	for (const { key, block, before, trials: tried } of visible) {
+	for (const { key, block, before, trials } of visibleBlocks) {
 		if (block.kind === "number" && block.answer !== "") expected.set(key, yield* expectedNumber(block, before));
 		if (block.kind !== "try") continue;
 		const texts: string[] = [];
-		for (const { point } of tried) texts.push(interpolateValues(block.shows, yield* valuesAt(point, expressions), lesson));
-		trials.set(key, texts);
+		// `shows` is the author's template for a trial's result, such as `{errors} errors`.
+		for (const { point } of trials) texts.push(interpolateValues(block.shows, yield* valuesAt(point, expressions), lesson));
+		trialTexts.set(key, texts);
 	}
-	return { byBlockIndex, trials, expected };
+	return { byBlockIndex, trials: trialTexts, expected };
 }
 
+/** Replaces each `{expression}` placeholder with its value, or with a dash if it has none. */
 export const interpolateValues = (markdown: string, values: RunValues | undefined, lesson: Lesson): string =>
 	fillPlaceholders(markdown, (expression) => values?.get(expression)?.text || "–", lesson);
