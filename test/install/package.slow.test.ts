@@ -41,7 +41,10 @@ beforeAll(() => {
 test("the tarball contains only runtime files", () => {
 	expect(
 		paths.filter(
-			(path) => !/^(out\/(main|renderer)|resources\/(labs|lessons)|scripts)\/|^(package\.json|README\.md|LICENSE|resources\/lab\.schema\.json)$/.test(path),
+			(path) =>
+				!/^(out\/(main|renderer)|resources\/(labs|lessons)|scripts)\/|^(package\.json|README\.md|LICENSE|out\/THIRD-PARTY-NOTICES\.txt|resources\/lab\.schema\.json)$/.test(
+					path,
+				),
 		),
 	).toEqual([]);
 	expect(paths.filter((path) => /\.(ts|tsx|map|test\.\w+)$/.test(path))).toEqual([]);

@@ -25,7 +25,7 @@ export interface TopologyLayout {
 	/** One per vertex: nodes, then switches. */
 	readonly circles: readonly VertexCircle[];
 	readonly typography: LabelTypography;
-	/** Number of label lines for each node; 0 if not even the name fits. */
+	/** Level of detail of each node's label; 0 if not even the name fits. */
 	readonly levels: readonly LabelLevel[];
 	/** The name to show for each node; only its number if the full name does not fit. */
 	readonly texts: readonly string[];
