@@ -1,7 +1,7 @@
 /** Entry point of the desktop app: manages the process lifecycle. Runs on Electron's main thread and must not block. */
 import { app } from "electron";
 import { defaultLibraryFolder } from "./lab-service/library.ts";
-import { sessionFilesInArgs } from "./lab-service/session-files.ts";
+import { findSessionAndLabFiles } from "./lab-service/session-files.ts";
 import { ErrorLog } from "./run/error-log.ts";
 import { Desktop } from "./window/desktop.ts";
 import { FatalErrorHandler } from "./window/fatal-error-handler.ts";
@@ -12,7 +12,7 @@ function startApp(): void {
 	const fatalErrors = new FatalErrorHandler(new ErrorLog(defaultLibraryFolder()));
 	let desktop: Desktop | null = null;
 	/** Files requested before the app was ready. */
-	let pendingFiles: readonly string[] = sessionFilesInArgs(process.argv.slice(1), process.cwd());
+	let pendingFiles: readonly string[] = findSessionAndLabFiles(process.argv.slice(1), process.cwd());
 	let isClosed = false;
 	const open = (paths: readonly string[]): void => {
 		if (desktop === null) pendingFiles = [...pendingFiles, ...paths];
@@ -23,7 +23,7 @@ function startApp(): void {
 	app.enableSandbox();
 	app.on("second-instance", (_event, args, folder) => {
 		if (args.includes(quitFlag)) app.quit();
-		else open(sessionFilesInArgs(args.slice(1), folder));
+		else open(findSessionAndLabFiles(args.slice(1), folder));
 	});
 	app.on("open-file", (event, path) => {
 		event.preventDefault();

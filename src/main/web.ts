@@ -2,7 +2,7 @@
 import { errorSentences } from "../shared/errors.ts";
 import { Terminal } from "./cli/terminal.ts";
 import { defaultLibraryFolder } from "./lab-service/library.ts";
-import { sessionFilesInArgs } from "./lab-service/session-files.ts";
+import { findSessionAndLabFiles } from "./lab-service/session-files.ts";
 import { ErrorLog } from "./run/error-log.ts";
 import { serve } from "./web/serve.ts";
 
@@ -14,7 +14,7 @@ const terminal = new Terminal();
 serve({
 	open: true,
 	exitsWithWindow: true,
-	files: sessionFilesInArgs(process.argv.slice(2), process.cwd()),
+	files: findSessionAndLabFiles(process.argv.slice(2), process.cwd()),
 	print: (line) => terminal.line(line),
 	note: (line) => terminal.note(line),
 }).catch((error: unknown) => {

@@ -8,7 +8,7 @@ import { buildThumbnail } from "../../src/main/log-queries/thumbnails.ts";
 import { openSession } from "../../src/main/session-store/reader.ts";
 import { registry } from "../../src/os/registry.ts";
 import { parseValueExpression } from "../../src/shared/check/value-expression.ts";
-import { parseSelection } from "../../src/shared/lesson/selection.ts";
+import { parseSelectionCondition } from "../../src/shared/lesson/selection.ts";
 import { quorate, TempFolder } from "../support/command-line.ts";
 import { labPlan } from "../support/lab-run.ts";
 
@@ -26,8 +26,8 @@ test("the plan lists the candidates but not the outcome", () => {
 });
 
 test("a lesson can refer to hiddenFault only if the run has one", () => {
-	expect(parseSelection("hiddenFault", plan)).toEqual({ kind: "hiddenFault", nodes: [2, 3, 4, 5, 6, 7] });
-	expect(() => parseSelection("hiddenFault", labPlan("shopping-cart"))).toThrow("this run has no hidden fault");
+	expect(parseSelectionCondition("hiddenFault", plan)).toEqual({ kind: "hiddenFault", nodes: [2, 3, 4, 5, 6, 7] });
+	expect(() => parseSelectionCondition("hiddenFault", labPlan("shopping-cart"))).toThrow("this run has no hidden fault");
 	expect(() => parseValueExpression("hiddenFault", labPlan("shopping-cart"))).toThrow("hiddenFault is for lessons whose run has a hidden fault");
 });
 

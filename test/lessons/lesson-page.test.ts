@@ -7,7 +7,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi 
 import { parseWithLabs } from "../../src/main/run/lesson-catalog.ts";
 import { openSession } from "../../src/main/session-store/reader.ts";
 import { flushJournals, hasPendingActions } from "../../src/renderer/state/lesson/action-journal.ts";
-import { canIssueCommands, currentInput, isPlaybackLocked, mainAction } from "../../src/renderer/state/lesson/lesson-state.ts";
+import { canIssueCommands, chooseMainAction, currentInput, isPlaybackLocked } from "../../src/renderer/state/lesson/lesson-state.ts";
 import { StoredRuns } from "../../src/renderer/state/stored-runs.ts";
 import type { AssignmentKey } from "../../src/shared/assignment/assignment.ts";
 import { handInField } from "../../src/shared/assignment/hand-in.ts";
@@ -148,7 +148,7 @@ describe("in practice mode", () => {
 		await tab.answer({ text: "1,125" });
 		expect(tab.block("answers").verdict).toEqual({ problem: expect.stringContaining("two numbers") });
 		await tab.answer({ text: "2" });
-		expect([tab.block("answers").verdict, mainAction(tab.lesson.state).kind]).toEqual([{ isRight: false }, "rejected"]);
+		expect([tab.block("answers").verdict, chooseMainAction(tab.lesson.state).kind]).toEqual([{ isRight: false }, "rejected"]);
 		await tab.answer({ text: "9/8" });
 		await tab.answer({ chosen: [0] });
 		expect(tab.openBlock?.key).toBe("who");

@@ -8,7 +8,7 @@ import { foldLog } from "../../src/shared/lesson/lesson-work.ts";
 import type { ParsedLesson } from "../../src/shared/lesson/parse-lesson.ts";
 import { type BlockProgress, type StepProgress, stepAt } from "../../src/shared/lesson/progress.ts";
 import { defaultLessonSeed } from "../../src/shared/lesson/simulation.ts";
-import { turnActions } from "../../src/shared/lesson/student-actions.ts";
+import { buildCommandActions } from "../../src/shared/lesson/student-actions.ts";
 
 const simulator = new LessonSimulator(createPlanCache());
 const lessons = new Map<string, ParsedLesson>();
@@ -73,7 +73,7 @@ export function attemptTask({ lesson: id, task, inputs, seed = defaultLessonSeed
 			const { ok, text } = simulator.answer({ query: { kind: "validate", setup: progress.before.setup, line }, watch });
 			if (!ok) throw new Error(text);
 		}
-		log.push(...turnActions(progress, lines));
+		log.push(...buildCommandActions(progress, lines));
 	}
 	const progress = taskProgress();
 	const isSolved = progress.status === "done";

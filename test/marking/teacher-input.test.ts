@@ -5,7 +5,7 @@ import { unzipSync, zipSync } from "fflate/browser";
 import { describe, expect, test } from "vitest";
 import { correctKeyFile, readKeyFile } from "../../src/main/marking/key-file.ts";
 import { MarkingFolder } from "../../src/main/marking/marking-folder.ts";
-import { guardCell, guardOwnCell, guardText, unguard } from "../../src/main/marking/tables.ts";
+import { escapeCustomCell, escapeFormulaCell, escapeTextCell, unescapeCell } from "../../src/main/marking/tables.ts";
 import { deriveClassResults } from "../../src/shared/marking/class-results.ts";
 import { emptyMark, type MarkValue } from "../../src/shared/marking/records.ts";
 import { buildHandIn, Course, key, moodlePath, pool } from "./course.ts";
@@ -96,14 +96,14 @@ describe("texts.csv", () => {
 
 	test("escapes cells that a spreadsheet would convert to dates, numbers or booleans", () => {
 		const converted = ["12 Mai", "(5)", "50 €", "falsch", "007", "3.10"];
-		for (const guard of [guardText, guardOwnCell]) expect(converted.map(guard)).toEqual(converted.map((cell) => `'${cell}`));
-		expect([guardText("2 of 3 causes"), guardOwnCell("1,5")]).toEqual(["2 of 3 causes", "1,5"]);
+		for (const guard of [escapeTextCell, escapeCustomCell]) expect(converted.map(guard)).toEqual(converted.map((cell) => `'${cell}`));
+		expect([escapeTextCell("2 of 3 causes"), escapeCustomCell("1,5")]).toEqual(["2 of 3 causes", "1,5"]);
 	});
 
 	test("escapes formulas reversibly", () => {
 		const cells = fc.string({ unit: fc.constantFrom(..."'\"=-+;\n 1a") });
 		fc.assert(
-			fc.property(cells, (cell) => [guardCell, guardOwnCell, guardText].every((guard) => unguard(guard(cell)) === cell)),
+			fc.property(cells, (cell) => [escapeFormulaCell, escapeCustomCell, escapeTextCell].every((guard) => unescapeCell(guard(cell)) === cell)),
 			{ numRuns: 2_000 },
 		);
 	});

@@ -1,7 +1,7 @@
 /** Cleanup of old checkpoints after crashes, and recovery from lost checkpoints. For jobs under random faults see faults.test.ts. */
 import { describe, expect, test } from "vitest";
 import type { Scenario } from "../support/files-run.ts";
-import { type JobsFaultRun, machines, runJobsFaults, wrongAnswers } from "../support/jobs-faults.ts";
+import { type JobsFaultRun, runJobsFaults, workerNodes, wrongAnswers } from "../support/jobs-faults.ts";
 
 const listProblems = ({ problems, exchanges }: JobsFaultRun): readonly string[] => [...problems, ...wrongAnswers(exchanges)];
 
@@ -36,8 +36,8 @@ describe("old checkpoints", () => {
 
 test("if all copies of a checkpoint are lost, its steps are computed again once, and the user still gets the answer", () => {
 	const story: Scenario = [
-		...machines.map((machine) => [650_000, `ask ${machine} "scrap 0"`] as const),
-		...machines.map((machine) => [650_000, `ask ${machine} "scrap 1"`] as const),
+		...workerNodes.map((machine) => [650_000, `ask ${machine} "scrap 0"`] as const),
+		...workerNodes.map((machine) => [650_000, `ask ${machine} "scrap 1"`] as const),
 		[660_000, "crash m1 m2 m3"],
 		[700_000, "restart m1 m2 m3"],
 	];

@@ -43,7 +43,7 @@ export interface JobsFaultRun {
 
 export const jobsRegistry = new Map([...builtInServices, ["probe", probeDefinition]]);
 
-export const machines = ["m1", "m2", "m3"] as const;
+export const workerNodes = ["m1", "m2", "m3"] as const;
 const databaseNodes = ["k1", "k2", "k3"] as const;
 
 export function jobsPlan(lab: JobsFaultLab): Plan {
@@ -71,7 +71,7 @@ export function jobsPlan(lab: JobsFaultLab): Plan {
 		{
 			nodes: {
 				...Object.fromEntries(databaseNodes.map((name) => [name, databaseNode])),
-				...Object.fromEntries(machines.map((name) => [name, workerNode])),
+				...Object.fromEntries(workerNodes.map((name) => [name, workerNode])),
 				user: { services: [{ service: "shell", config: {} }] },
 				probe: { services: ["probe"] },
 			},
@@ -153,7 +153,7 @@ export function runJobsFaults(lab: JobsFaultLab, seed: number): JobsFaultRun {
  * Time allowed for recovery after the last fault is healed. Covers detecting a crash, the expiry of a file's write lease and of the
  * active metadata server's lease, and the remaining work.
  */
-export const jobsBoundUs = 4_000_000;
+export const jobsRecoveryUsMax = 4_000_000;
 
 /** Valid answers by command prefix. Faults must not be visible to the user. */
 const validAnswers: { readonly [line: string]: RegExp } = {
@@ -169,7 +169,7 @@ const validAnswers: { readonly [line: string]: RegExp } = {
 export function wrongAnswers(exchanges: readonly { readonly line: string; readonly answer: string | null }[]): readonly string[] {
 	const hasKillCommand = exchanges.some(({ line }) => line === "kill 2");
 	return exchanges.flatMap(({ line, answer }) => {
-		if (answer === null) return [`${line} was not answered within ${jobsBoundUs / 1_000_000} s of the healing`];
+		if (answer === null) return [`${line} was not answered within ${jobsRecoveryUsMax / 1_000_000} s of the healing`];
 		const pattern = Object.entries(validAnswers).find(([prefix]) => line.startsWith(prefix))?.[1];
 		if (hasKillCommand && line.startsWith("run") && answer === "job 2: stopped by its user") return [];
 		return pattern?.test(answer) ? [] : [`${line} was answered ${answer}`];

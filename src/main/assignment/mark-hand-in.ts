@@ -10,7 +10,7 @@ import { applyFormat1Rules } from "../../shared/assignment/format-1-marks.ts";
 import type { HandIn } from "../../shared/assignment/hand-in.ts";
 import type { Flag, MarkedHandIn } from "../../shared/assignment/marked-hand-in.ts";
 import { defaultPoints, markAnswer, type QuestionMark } from "../../shared/assignment/points.ts";
-import { isMarked, type MarkedBlock, qualifiedQuestionId, questionsOf } from "../../shared/assignment/questions.ts";
+import { type GradableBlock, isGradable, qualifiedQuestionId, questionsOf } from "../../shared/assignment/questions.ts";
 import { type AssignedCase, assignCases } from "../../shared/assignment/student.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { expressionsInLesson } from "../../shared/lesson/expressions.ts";
@@ -136,7 +136,7 @@ function markLesson({ recordings, handIn }: HandInSource, { assigned, solved, lo
  */
 function expressionsToMark({ steps }: Lesson): readonly string[] {
 	return expressionsInLesson({
-		steps: steps.map((step) => ({ ...step, heading: "", blocks: step.blocks.filter((block) => isMarked(block) || block.kind === "wait") })),
+		steps: steps.map((step) => ({ ...step, heading: "", blocks: step.blocks.filter((block) => isGradable(block) || block.kind === "wait") })),
 	});
 }
 
@@ -161,7 +161,7 @@ function verifyRecordings(
  * Strips the run from an answer, so that marking leaves it to the teacher if it depends on the run. A selected node or link needs
  * only the lab.
  */
-function withoutRun(question: MarkedBlock, answer: StudentAnswer): StudentAnswer {
+function withoutRun(question: GradableBlock, answer: StudentAnswer): StudentAnswer {
 	const needsOnlyLab = question.kind === "select" && /^\s*(node|link)\s/.test(question.condition);
 	return { ...answer, before: null, point: needsOnlyLab ? answer.point : null, verdict: null };
 }

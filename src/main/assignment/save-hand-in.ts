@@ -5,7 +5,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { coveringRuns, deriveAnswers, type LoggedLesson, renderQuestionAndAnswer } from "../../shared/assignment/answers.ts";
+import { deriveAnswers, findCoveringRuns, type LoggedLesson, renderQuestionAndAnswer } from "../../shared/assignment/answers.ts";
 import { type HandIn, type HandInHeader, handInField } from "../../shared/assignment/hand-in.ts";
 import { canonicalJson } from "../../shared/canonical-json.ts";
 import { QuorateError } from "../../shared/errors.ts";
@@ -23,7 +23,7 @@ import { openSession } from "../session-store/reader.ts";
 import { SessionWriter } from "../session-store/writer.ts";
 import { CommandRecorder } from "../simulation/command-recorder.ts";
 
-export interface HandInParts {
+export interface HandInContents {
 	readonly header: HandInHeader;
 	readonly lessons: readonly LoggedLesson[];
 	/** Paths of session files with the student's notes. Their runs are appended after the rebuilt runs. */
@@ -82,13 +82,13 @@ function recordRuns(target: string, [first = emptyRun, ...others]: readonly RunP
 }
 
 /** @param target must not exist @throws QuorateError as SessionWriter.create does, and `usage` if the logs are too long */
-export function saveHandIn(target: string, { header, lessons, attachments, nowMs }: HandInParts, simulator: LessonSimulator): HandInCounts {
+export function saveHandIn(target: string, { header, lessons, attachments, nowMs }: HandInContents, simulator: LessonSimulator): HandInCounts {
 	const answeredLessons = lessons.map((logged) => {
 		const watch = expressionsInLesson(logged.lesson);
 		const answers = simulator.run(deriveAnswers(logged), watch).filter(({ input }) => input !== null);
 		return { ...logged, answers, readable: answers.map((answer) => simulator.run(renderQuestionAndAnswer(answer), watch)) };
 	});
-	const runs = coveringRuns(answeredLessons.flatMap(({ answers }) => answers));
+	const runs = findCoveringRuns(answeredLessons.flatMap(({ answers }) => answers));
 	const handIn: HandIn = {
 		...header,
 		version: 2,

@@ -3,7 +3,7 @@
  * same answers would produce in the window. A lesson consists of steps, and a step of blocks: texts, runs, questions and tasks.
  */
 import type { LoggedLesson } from "../../shared/assignment/answers.ts";
-import { isMarked, qualifiedQuestionId } from "../../shared/assignment/questions.ts";
+import { isGradable, qualifiedQuestionId } from "../../shared/assignment/questions.ts";
 import type { AssignedCase } from "../../shared/assignment/student.ts";
 import { parseCommand } from "../../shared/command-grammar.ts";
 import { QuorateError } from "../../shared/errors.ts";
@@ -17,8 +17,8 @@ import { foldLog } from "../../shared/lesson/lesson-work.ts";
 import { isRight } from "../../shared/lesson/marking.ts";
 import { type BlockProgress, type StepProgress, stepAt } from "../../shared/lesson/progress.ts";
 import { parseSelected } from "../../shared/lesson/selection.ts";
-import { filledText, type Simulated } from "../../shared/lesson/simulation.ts";
-import { scriptMoves } from "../../shared/lesson/tasks.ts";
+import { fillPlaceholdersAt, type Simulated } from "../../shared/lesson/simulation.ts";
+import { scriptToMoves } from "../../shared/lesson/tasks.ts";
 import { formatNumberWithUnit, readTypedNumber } from "../../shared/lesson/typed-number.ts";
 import { normaliseLine } from "../../shared/typed-text.ts";
 import type { LessonSimulator } from "../run/lesson-simulator.ts";
@@ -63,13 +63,13 @@ function* applySheetToLesson(
 	print(`# ${lesson.title}`);
 	for (const [index, { heading, blocks }] of lesson.steps.entries()) {
 		log.push({ kind: "next", to: index });
-		print(`\n## ${index + 1}. ${yield* filledText(heading, (yield* deriveStep(index)).before)}\n`);
+		print(`\n## ${index + 1}. ${yield* fillPlaceholdersAt(heading, (yield* deriveStep(index)).before)}\n`);
 		for (const [position, block] of blocks.entries()) {
 			const progress = (yield* deriveStep(index)).blocks[position] as BlockProgress;
-			for (const text of printedTexts(block)) print(yield* filledText(text, progress.before));
+			for (const text of printedTexts(block)) print(yield* fillPlaceholdersAt(text, progress.before));
 			// Predictions give no points. The lookup only keeps an answer to one from being rejected as an unknown question.
 			if (block.kind === "predict") sheet.get(lesson.id, block.id);
-			const questionId = block.kind === "wait" ? `step ${index + 1}` : isMarked(block) ? block.id : null;
+			const questionId = block.kind === "wait" ? `step ${index + 1}` : isGradable(block) ? block.id : null;
 			const name = qualifiedQuestionId(lesson.id, questionId ?? "");
 			const answerText = questionId === null ? undefined : sheet.get(lesson.id, questionId, block.kind === "write" ? "text" : "value");
 			if (answerText !== undefined) {
@@ -134,7 +134,7 @@ function parseAnswerActions({ key, block, before, clock }: BlockProgress, { writ
 			if (!(error instanceof QuorateError)) throw error;
 			throw new QuorateError(error.code, `${name}: ${error.message}`, { advice: error.advice, cause: error });
 		}
-		return scriptMoves(key, lines, clock);
+		return scriptToMoves(key, lines, clock);
 	}
 	const parsed = "unit" in block ? readTypedNumber(answerText, block.unit) : null;
 	if (parsed !== null && "problem" in parsed) reject(`cannot read "${answerText}". ${parsed.problem}`);

@@ -9,7 +9,7 @@ import { createPlanCache, type LessonText, parseWithLabs } from "../run/lesson-c
 import { LessonSimulator } from "../run/lesson-simulator.ts";
 import { type Finding, walkLesson } from "../run/lesson-walk.ts";
 import { type HandInFile, markHandIn } from "./mark-hand-in.ts";
-import { type HandInCounts, type HandInParts, saveHandIn } from "./save-hand-in.ts";
+import { type HandInContents, type HandInCounts, saveHandIn } from "./save-hand-in.ts";
 
 /** Returns a lab's compiled plan. Cached, so each thread compiles a lab once. */
 const planOf = createPlanCache();
@@ -30,7 +30,7 @@ export const workerTasks = {
 		return simulator.answer(request);
 	},
 
-	saveHandIn({ target, parts }: { readonly target: string; readonly parts: HandInParts }): HandInCounts {
+	saveHandIn({ target, parts }: { readonly target: string; readonly parts: HandInContents }): HandInCounts {
 		return saveHandIn(target, parts, simulator);
 	},
 } as const;

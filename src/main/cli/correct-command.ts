@@ -1,6 +1,6 @@
 /** `quorate assignment correct`: shows the answers of a key, or corrects one question. */
 import { QuorateError } from "../../shared/errors.ts";
-import { correctKey, type KeyCorrection, keyQuestions } from "../../shared/marking/key-correction.ts";
+import { correctKey, type KeyCorrection, listCorrectableQuestions } from "../../shared/marking/key-correction.ts";
 import { formatCount } from "../../shared/units.ts";
 import { correctKeyFile, readKeyFile } from "../marking/key-file.ts";
 import { type ExitCode, exitCodes } from "./exit-codes.ts";
@@ -15,7 +15,7 @@ export function correctCommand(path: string, question: string | undefined, flags
 	// Without a change, this only checks that the question exists.
 	if (question !== undefined && !hasChange) correctKey(readKeyFile(path), { question });
 	const backup = question === undefined || !hasChange ? null : correctKeyFile(path, { ...flags, question });
-	for (const { name, points, cases } of keyQuestions(readKeyFile(path)).filter((entry) => entry.name === (question ?? entry.name))) {
+	for (const { name, points, cases } of listCorrectableQuestions(readKeyFile(path)).filter((entry) => entry.name === (question ?? entry.name))) {
 		terminal.line(`${terminal.style(name, "bold")}: ${formatCount(points, "point")}`);
 		for (const [index, { text, options, answer, tolerance }] of cases.entries()) {
 			terminal.line(`  ${cases.length > 1 ? `case ${index + 1}: ` : ""}${text.replaceAll("\n", " ")}`);

@@ -7,7 +7,7 @@ import { readPlatformTable, readRoster } from "../../shared/marking/platform-tab
 import { platforms } from "../../shared/marking/records.ts";
 import { formatCount, parseDurationUs } from "../../shared/units.ts";
 import { type WorkLimits, WorkPool } from "../assignment/work-pool.ts";
-import { ClassMarking, type MarkOptions, type Part } from "../marking/class-marking.ts";
+import { ClassMarking, type MarkOptions, type Shard } from "../marking/class-marking.ts";
 import { exportGradebook } from "../marking/gradebook-export.ts";
 import { readKeyFile } from "../marking/key-file.ts";
 import { locateDatabase, writeOutputs } from "../marking/output-files.ts";
@@ -42,7 +42,7 @@ export type PoolFactory = (limits: WorkLimits) => MarkOptions["pool"] & Pick<Wor
 /** Names are untrusted, so control and bidirectional characters are removed before printing. */
 const printable = (text: string): string => text.replaceAll(/[\p{Cc}\u202a-\u202e\u2066-\u2069]+/gu, " ");
 
-function parsePart(text: string | undefined): Part | null {
+function parsePart(text: string | undefined): Shard | null {
 	if (text === undefined) return null;
 	const [, part, parts] = (/^(\d{1,5})\/(\d{1,5})$/.exec(text) ?? []).map(Number);
 	if (part === undefined || parts === undefined || part < 1 || part > parts)
@@ -111,7 +111,7 @@ export async function markCommand(
 
 interface MarkInputOptions {
 	readonly path: string;
-	readonly part: Part | null;
+	readonly part: Shard | null;
 	readonly flags: MarkFlags;
 	readonly createPool: PoolFactory;
 }

@@ -9,7 +9,7 @@ import { reconciliationTable } from "../../shared/marking/gradebooks.ts";
 import { readPlatformTable, readRoster } from "../../shared/marking/platform-tables.ts";
 import type { ReaderClient } from "../log-queries/reader-client.ts";
 import type { ClassMarking } from "../marking/class-marking.ts";
-import { feedbackFiles } from "../marking/feedback-page.ts";
+import { generateFeedbackFiles } from "../marking/feedback-page.ts";
 import { exportGradebook, spreadsheetText } from "../marking/gradebook-export.ts";
 import { parseTable } from "../marking/tables.ts";
 import type { Assignments } from "./assignments.ts";
@@ -43,7 +43,7 @@ function createDownload(files: FileTransfers, marking: ClassMarking, kind: CallR
 		case "reconciliation":
 			return offerDownload(files, Buffer.from(spreadsheetText(reconciliationTable(marking.results()))), `${title} - files`, "csv");
 		case "feedback": {
-			const pages = Array.from(feedbackFiles(marking.results(), title), ({ path, page }) => [path, Buffer.from(page)]);
+			const pages = Array.from(generateFeedbackFiles(marking.results(), title), ({ path, page }) => [path, Buffer.from(page)]);
 			return offerDownload(files, zipSync(Object.fromEntries(pages)), `${title} - feedback`, "zip");
 		}
 	}

@@ -1,13 +1,13 @@
 import { pathToFileURL } from "node:url";
 import { expect, test } from "vitest";
-import { sessionFilesInArgs } from "./session-files.ts";
+import { findSessionAndLabFiles } from "./session-files.ts";
 
 test("finds session files among the arguments, as paths or file URLs with special characters", () => {
 	const path = "/home/ada/My Größe #1 100%.quorate";
 	const args = [".", "--a-switch=x.quorate", "monday.quorate", pathToFileURL(path).href, "file://localhost/b.QUORATE", "file:///notes.txt", "notes.txt"];
-	expect(sessionFilesInArgs(args, "/work")).toEqual(["/work/monday.quorate", path, "/b.QUORATE"]);
+	expect(findSessionAndLabFiles(args, "/work")).toEqual(["/work/monday.quorate", path, "/b.QUORATE"]);
 });
 
 test("a malformed or remote URL does not throw", () => {
-	expect(sessionFilesInArgs(["file:///%zz.quorate", "https://example.org/notes"], "/work")).toHaveLength(1);
+	expect(findSessionAndLabFiles(["file:///%zz.quorate", "https://example.org/notes"], "/work")).toHaveLength(1);
 });

@@ -18,7 +18,7 @@ function toPath(arg: string): string {
 export const isLabFile = (path: string): boolean => /\.ya?ml$/i.test(path);
 
 /** Selects session and lab files by extension and makes their paths absolute. @param args may include unrelated flags */
-export function sessionFilesInArgs(args: readonly string[], cwd: string): readonly string[] {
+export function findSessionAndLabFiles(args: readonly string[], cwd: string): readonly string[] {
 	return args
 		.filter((arg) => !arg.startsWith("-"))
 		.map(toPath)

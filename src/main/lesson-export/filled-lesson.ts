@@ -8,7 +8,7 @@ import { isExpression } from "../../shared/lesson/expressions.ts";
 import type { PlanCompiler } from "../../shared/lesson/lab-validator.ts";
 import type { BlockOf, Lesson, LessonBlock, LessonStep } from "../../shared/lesson/lesson.ts";
 import { fillPlaceholders, findPlaceholders } from "../../shared/lesson/lesson-text.ts";
-import { expectedNumber, firstSelection } from "../../shared/lesson/marking.ts";
+import { expectedNumber, findCorrectSelection } from "../../shared/lesson/marking.ts";
 import type { ParsedLesson } from "../../shared/lesson/parse-lesson.ts";
 import type { BlockProgress } from "../../shared/lesson/progress.ts";
 import { asksForHiddenFault } from "../../shared/lesson/selection.ts";
@@ -49,7 +49,7 @@ function fillBlock({ block, before, after }: BlockProgress, lesson: Lesson, simu
 	}
 	if (resolved.kind !== "select" || !asksForHiddenFault(resolved)) return resolved;
 	// Prepend the faulty node as the first hint, which the teacher page prints as the answer.
-	return { ...resolved, hints: [`\`${simulate(firstSelection(resolved, before)).replace(/^node /, "")}\``, ...resolved.hints] };
+	return { ...resolved, hints: [`\`${simulate(findCorrectSelection(resolved, before)).replace(/^node /, "")}\``, ...resolved.hints] };
 }
 
 /** @throws QuorateError `lab-invalid` if the lesson's runs contradict its claims */

@@ -6,7 +6,7 @@
  */
 import type { Element } from "@xmldom/xmldom";
 import type { BlockOf } from "../../shared/lesson/lesson.ts";
-import { refersToOthers } from "../../shared/lesson/shuffle.ts";
+import { refersToOtherOptions } from "../../shared/lesson/shuffle.ts";
 import { exportableQuestions, type FilledLesson, plainNumber, type Question } from "./filled-lesson.ts";
 import { questionName } from "./question-name.ts";
 import { renderBlocks, renderInline } from "./rich-text.ts";
@@ -82,7 +82,7 @@ class MoodleWriter {
 		const fractions = { right: 100 / countOptions(true), wrong: severalRight ? -100 / countOptions(false) : 0 };
 		return [
 			this.#simpleElement("single", String(!severalRight)),
-			this.#simpleElement("shuffleanswers", String(!options.some(refersToOthers))),
+			this.#simpleElement("shuffleanswers", String(!options.some(refersToOtherOptions))),
 			this.#simpleElement("answernumbering", "none"),
 			...options.map(({ text, feedback, isRight }) =>
 				this.#element("answer", { fraction: Number((isRight ? fractions.right : fractions.wrong).toFixed(5)), format: "html" }, [

@@ -7,7 +7,7 @@
 import type { Element } from "@xmldom/xmldom";
 import { strToU8, zipSync } from "fflate";
 import type { BlockOf } from "../../shared/lesson/lesson.ts";
-import { refersToOthers } from "../../shared/lesson/shuffle.ts";
+import { refersToOtherOptions } from "../../shared/lesson/shuffle.ts";
 import { exportableQuestions, type FilledLesson, plainNumber, type Question } from "./filled-lesson.ts";
 import { questionName } from "./question-name.ts";
 import { renderBlocks, renderInline } from "./rich-text.ts";
@@ -143,7 +143,7 @@ class ItemWriter {
 				return [
 					this.#element(
 						"choiceInteraction",
-						{ responseIdentifier, shuffle: String(!question.options.some(refersToOthers)), maxChoices: question.severalRight ? 0 : 1 },
+						{ responseIdentifier, shuffle: String(!question.options.some(refersToOtherOptions)), maxChoices: question.severalRight ? 0 : 1 },
 						question.options.map(({ text }, index) => this.#simpleChoice(text, index)),
 					),
 				];

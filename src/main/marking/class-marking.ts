@@ -14,16 +14,16 @@ import { type ClassResults, deriveClassResults, studentLabel } from "../../share
 import { parseUploader } from "../../shared/marking/platform-names.ts";
 import { type MarkingRecords, type ReceivedFile, type Roster, receivedFile, type TotalChange } from "../../shared/marking/records.ts";
 import { inParallel, type WorkPool } from "../assignment/work-pool.ts";
-import { hashOf, readCached, replaceFile } from "./durable-file.ts";
-import { isOfOtherAssignment } from "./manifest.ts";
+import { hashContent, readCached, replaceFile } from "./durable-file.ts";
+import { belongsToOtherAssignment } from "./manifest.ts";
 import { ResultCache } from "./result-cache.ts";
 import { scanHandIns } from "./scan.ts";
 import { TeacherStore } from "./teacher-store.ts";
-import { emptySheet, readTexts, type TextsSheet, unreadSpreadsheetWarnings } from "./texts-file.ts";
-import { createTargetFinder, importTexts } from "./texts-import.ts";
+import { emptySheet, readTextsSheet, type TextsSheet, unreadSpreadsheetWarnings } from "./texts-file.ts";
+import { createTargetFinder, importTextsSheet } from "./texts-import.ts";
 
 /** One shard of a class's hand-ins: `--part 3/16` selects shard 3 of 16. */
-export interface Part {
+export interface Shard {
 	/** Shard number, 1-based. */
 	readonly part: number;
 	/** Number of shards. */
@@ -33,7 +33,7 @@ export interface Part {
 export interface MarkOptions {
 	readonly pool: Pick<WorkPool, "threads" | "run">;
 	/** Marks only this shard; by default, all hand-ins. */
-	readonly part?: Part | null;
+	readonly part?: Shard | null;
 	/** Paths to exclude from the scan for hand-ins, such as the answer key and the roster. */
 	readonly ownPaths?: readonly string[];
 	/** Stops after the hand-ins in progress. Finished results stay cached. */
@@ -166,15 +166,15 @@ export class ClassMarking {
 	 * Imports the teacher's edits from the texts.csv of every output folder that shares this database.
 	 * @returns this folder's parsed texts.csv as `sheet`, its rows with teacher input, and the warnings of all folders
 	 */
-	importSheets(): ReturnType<typeof importTexts> & { readonly sheet: TextsSheet } {
+	importSheets(): ReturnType<typeof importTextsSheet> & { readonly sheet: TextsSheet } {
 		let results: ClassResults | undefined;
 		const importFrom = (scope: string, folder: string): ReturnType<ClassMarking["importSheets"]> => {
 			const path = join(folder, "texts.csv");
-			const sheet = isOfOtherAssignment(folder, this.store.path) ? emptySheet : readTexts(path);
+			const sheet = belongsToOtherAssignment(folder, this.store.path) ? emptySheet : readTextsSheet(path);
 			if (sheet.rows.length === 0) return { sheet, rows: [], warnings: [] };
 			results ??= this.results();
 			const findTarget = createTargetFinder(results, new ResultCache(folder, this.key).format1Results());
-			return { sheet, ...this.store.write((tables) => importTexts(tables, sheet, { path, scope, findTarget })) };
+			return { sheet, ...this.store.write((tables) => importTextsSheet(tables, sheet, { path, scope, findTarget })) };
 		};
 		const otherScopes = [...(this.store.read((tables) => tables.entries("sheet"))?.keys() ?? [])].filter((scope) => scope !== this.scope);
 		const warnings = otherScopes.flatMap((scope) => {
@@ -196,7 +196,7 @@ export class ClassMarking {
 	 * again.
 	 */
 	trackTotals({ students }: ClassResults): readonly TotalChange[] {
-		const answerKeyDigest = hashOf(canonicalJson(this.key));
+		const answerKeyDigest = hashContent(canonicalJson(this.key));
 		return this.store.write((tables) => {
 			const storedTotals = tables.entries("total");
 			return students.flatMap((result) => {

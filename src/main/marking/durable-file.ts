@@ -5,9 +5,9 @@ import { dirname, join } from "node:path";
 import type { Infer, z } from "../../shared/contract/schema.ts";
 import { translateFileSystemError } from "../session-store/file-errors.ts";
 
-export const hashOf = (content: string | Uint8Array): string => createHash("sha256").update(content).digest("hex");
+export const hashContent = (content: string | Uint8Array): string => createHash("sha256").update(content).digest("hex");
 
-export async function hashOfFile(path: string): Promise<string> {
+export async function hashFile(path: string): Promise<string> {
 	const hash = createHash("sha256");
 	for await (const chunk of createReadStream(path)) hash.update(chunk as Buffer);
 	return hash.digest("hex");

@@ -101,7 +101,10 @@ function buildPagePathStem(result: StudentResult, hasGroupFolders: boolean): str
 }
 
 /** Yields one page at a time. Paths use `/` separators, and are unique even on case-insensitive file systems. */
-export function* feedbackFiles({ students, files, pointsMax }: ClassResults, title: string): Generator<{ readonly path: string; readonly page: string }> {
+export function* generateFeedbackFiles(
+	{ students, files, pointsMax }: ClassResults,
+	title: string,
+): Generator<{ readonly path: string; readonly page: string }> {
 	const usedStems = new Set<string>();
 	const hasGroupFolders = files.some(({ attempt }) => attempt.isGroupFolder);
 	for (const result of students.filter(({ status }) => status !== "no submission")) {

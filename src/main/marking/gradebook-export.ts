@@ -5,7 +5,7 @@ import { fillGradebook } from "../../shared/marking/gradebook-fill.ts";
 import { type Gradebook, type GradeTable, gradescopeResults, marksTable, moodleGradebook, newPlatformTable } from "../../shared/marking/gradebooks.ts";
 import { readPlatformTable, readRoster, type Table } from "../../shared/marking/platform-tables.ts";
 import type { ClassMarking } from "./class-marking.ts";
-import { byteOrderMark, type CsvTable, guardCell, guardImported, tableText } from "./tables.ts";
+import { byteOrderMark, type CsvTable, escapeFormulaCell, escapePlatformCell, formatCsvTable } from "./tables.ts";
 
 export interface ExportOptions {
 	/** The export format. */
@@ -30,7 +30,7 @@ export interface GradebookExport {
 	readonly warnings: readonly string[];
 }
 
-export const spreadsheetText = (table: Table): string => `${byteOrderMark}${tableText({ table, separator: "," })}`;
+export const spreadsheetText = (table: Table): string => `${byteOrderMark}${formatCsvTable({ table, separator: "," })}`;
 
 function formatGradescopeJson({ students }: ClassResults): string {
 	const submitters = students.filter(({ attempts }) => attempts.length > 0);
@@ -78,13 +78,13 @@ export function exportGradebook(marking: ClassMarking, { gradebook, fill, column
 		const filledTable = fillGradebook(results, platformTable, { title, column, mayReplace });
 		if (results.students.some(({ status }) => status === "marked")) marking.setRoster(roster);
 		const escapeCell = (cell: string, index: number): string =>
-			platformTable.nameColumns.includes(index) && !cell.startsWith("'") ? guardCell(cell) : guardImported(cell);
-		return { text: tableText({ ...fill, table: filledTable.table }, escapeCell), results, ...recordExport(marking, results, filledTable) };
+			platformTable.nameColumns.includes(index) && !cell.startsWith("'") ? escapeFormulaCell(cell) : escapePlatformCell(cell);
+		return { text: formatCsvTable({ ...fill, table: filledTable.table }, escapeCell), results, ...recordExport(marking, results, filledTable) };
 	}
 	const records = marking.records();
 	const results = deriveClassResults(records);
 	if (gradebook === "table") return { text: spreadsheetText(marksTable(results)), results, filled: results.students.length, warnings: [] };
 	if (gradebook === "gradescope") return { text: formatGradescopeJson(results), results, filled: 1, warnings: [] };
 	const newTable = gradebook === "moodle-gradebook" ? moodleGradebook(results, title, records.roster) : newPlatformTable(results, gradebook, title);
-	return { text: tableText({ table: newTable.table, separator: "," }), results, ...recordExport(marking, results, newTable) };
+	return { text: formatCsvTable({ table: newTable.table, separator: "," }), results, ...recordExport(marking, results, newTable) };
 }

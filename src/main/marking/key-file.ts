@@ -4,13 +4,13 @@
  */
 import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { type AssignmentKey, readKey } from "../../shared/assignment/assignment.ts";
-import { isMarked, qualifiedQuestionId } from "../../shared/assignment/questions.ts";
+import { isGradable, qualifiedQuestionId } from "../../shared/assignment/questions.ts";
 import { canonicalJson } from "../../shared/canonical-json.ts";
 import { parseValue } from "../../shared/check/check-grammar.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { isExpression } from "../../shared/lesson/expressions.ts";
 import type { Lesson } from "../../shared/lesson/lesson.ts";
-import { parseSelection } from "../../shared/lesson/selection.ts";
+import { parseSelectionCondition } from "../../shared/lesson/selection.ts";
 import { correctKey, type KeyCorrection } from "../../shared/marking/key-correction.ts";
 import { GrammarError } from "../../shared/scanner.ts";
 import { createPlanCache } from "../run/lesson-catalog.ts";
@@ -27,7 +27,7 @@ const isSameKey = (a: AssignmentKey, b: AssignmentKey): boolean => canonicalJson
 const backupPath = (path: string, number: number): string => `${path.replace(/\.json$/i, "")}.before-${number}.json`;
 
 /** Paths of the key file's backups, oldest first. */
-export function keyBackups(path: string): readonly string[] {
+export function listKeyBackups(path: string): readonly string[] {
 	const backups: string[] = [];
 	while (existsSync(backupPath(path, backups.length + 1))) backups.push(backupPath(path, backups.length + 1));
 	return backups;
@@ -35,7 +35,7 @@ export function keyBackups(path: string): readonly string[] {
 
 /** @returns the path of the backup; null if the file did not exist or already contained this key */
 export function saveKey(path: string, key: AssignmentKey): string | null {
-	const backup = existsSync(path) && !hasKey(path, key) ? backupPath(path, keyBackups(path).length + 1) : null;
+	const backup = existsSync(path) && !hasKey(path, key) ? backupPath(path, listKeyBackups(path).length + 1) : null;
 	if (backup !== null) writeFileSync(backup, readFileSync(path), { flag: "wx", flush: true });
 	replaceFile(path, `${JSON.stringify(key)}\n`);
 	return backup;
@@ -52,7 +52,7 @@ export function hasKey(path: string, key: AssignmentKey): boolean {
 }
 
 export function restorePreviousKey(path: string): void {
-	const backup = keyBackups(path).at(-1);
+	const backup = listKeyBackups(path).at(-1);
 	if (backup !== undefined) renameSync(backup, path);
 }
 
@@ -62,7 +62,7 @@ export function restorePreviousKey(path: string): void {
  */
 function checkAnswerSyntax(lesson: Lesson, questionId: string): void {
 	const blocks = lesson.steps.flatMap((step) => step.blocks);
-	const index = blocks.findIndex((block) => isMarked(block) && qualifiedQuestionId(lesson.id, block.id) === questionId);
+	const index = blocks.findIndex((block) => isGradable(block) && qualifiedQuestionId(lesson.id, block.id) === questionId);
 	const question = blocks[index];
 	if (question?.kind !== "select" && !(question?.kind === "number" && isExpression(question.answer))) return;
 	const errorDetails = { kept: "The key was not changed.", advice: "Write the answer as in a lesson file; a number has no unit." };
@@ -71,7 +71,7 @@ function checkAnswerSyntax(lesson: Lesson, questionId: string): void {
 	const { lab, variant, parameters, commands } = labBlock;
 	const plan = createPlanCache()({ lab, variant, parameters, commands, labText: lesson.labs?.[lab] });
 	try {
-		if (question.kind === "select") parseSelection(question.condition, plan);
+		if (question.kind === "select") parseSelectionCondition(question.condition, plan);
 		else parseValue(question.answer, plan);
 	} catch (error) {
 		if (!(error instanceof GrammarError)) throw error;

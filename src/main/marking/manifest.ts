@@ -15,7 +15,7 @@ export const readManifest = (folder: string): Manifest | undefined => readCached
 export const writeManifest = (folder: string, manifest: Manifest): void => replaceFile(join(folder, "outputs.json"), JSON.stringify(manifest));
 
 /** Whether the folder was last written for another assignment. A database is named after its assignment. */
-export function isOfOtherAssignment(folder: string, database: string): boolean {
+export function belongsToOtherAssignment(folder: string, database: string): boolean {
 	const recordedDatabase = readManifest(folder)?.database;
 	return recordedDatabase !== undefined && basename(recordedDatabase) !== basename(database);
 }

@@ -8,11 +8,11 @@ import type { AssignmentKey } from "../../shared/assignment/assignment.ts";
 import type { CallReply } from "../../shared/contract/calls.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { deriveClassResults } from "../../shared/marking/class-results.ts";
-import { type KeyCorrection, keyQuestions } from "../../shared/marking/key-correction.ts";
+import { type KeyCorrection, listCorrectableQuestions } from "../../shared/marking/key-correction.ts";
 import type { MarkingRecords } from "../../shared/marking/records.ts";
 import { ClassMarking, type MarkOptions } from "./class-marking.ts";
-import { hashOfFile } from "./durable-file.ts";
-import { correctKeyFile, hasKey, keyBackups, readKeyFile, restorePreviousKey, saveKey } from "./key-file.ts";
+import { hashFile } from "./durable-file.ts";
+import { correctKeyFile, hasKey, listKeyBackups, readKeyFile, restorePreviousKey, saveKey } from "./key-file.ts";
 import { extractScannedFile } from "./scan.ts";
 import { TeacherStore } from "./teacher-store.ts";
 
@@ -50,7 +50,7 @@ export class MarkingFolder {
 	open(key: AssignmentKey): readonly string[] {
 		mkdirSync(this.#handInsFolder, { recursive: true });
 		const isDifferentKey = existsSync(this.#keyPath) && !hasKey(this.#keyPath, key);
-		if (isDifferentKey && keyBackups(this.#keyPath).some((backup) => hasKey(backup, key)))
+		if (isDifferentKey && listKeyBackups(this.#keyPath).some((backup) => hasKey(backup, key)))
 			return ["You corrected this key before. Quorate continues with the corrected key."];
 		if (isDifferentKey) this.#trackTotals();
 		this.#store.write(() => saveKey(this.#keyPath, key));
@@ -93,7 +93,7 @@ export class MarkingFolder {
 				return true;
 			});
 			if (isMoved) return;
-			if (statSync(target).isFile() && (await hashOfFile(target)) === (await hashOfFile(uploadPath))) return rmSync(uploadPath);
+			if (statSync(target).isFile() && (await hashFile(target)) === (await hashFile(uploadPath))) return rmSync(uploadPath);
 		}
 	}
 
@@ -118,8 +118,8 @@ export class MarkingFolder {
 			assignment,
 			title,
 			records,
-			questions: keyQuestions(marking.key),
-			isCorrected: keyBackups(this.#keyPath).length > 0,
+			questions: listCorrectableQuestions(marking.key),
+			isCorrected: listKeyBackups(this.#keyPath).length > 0,
 			changes,
 			warnings: isScanned ? warnings : [],
 			isComplete,

@@ -9,11 +9,11 @@ import type { ClassResults } from "../../shared/marking/class-results.ts";
 import { reconciliationTable } from "../../shared/marking/gradebooks.ts";
 import type { MarkTarget } from "../../shared/marking/records.ts";
 import type { ClassMarking } from "./class-marking.ts";
-import { hashOf, replaceFile } from "./durable-file.ts";
-import { feedbackFiles } from "./feedback-page.ts";
+import { hashContent, replaceFile } from "./durable-file.ts";
+import { generateFeedbackFiles } from "./feedback-page.ts";
 import { type GradebookExport, spreadsheetText } from "./gradebook-export.ts";
-import { isOfOtherAssignment, readManifest, writeManifest } from "./manifest.ts";
-import { type TextRow, textsCsv } from "./texts-file.ts";
+import { belongsToOtherAssignment, readManifest, writeManifest } from "./manifest.ts";
+import { formatTextsCsv, type TextRow } from "./texts-file.ts";
 import type { ImportedRow } from "./texts-import.ts";
 
 function isWritable(folder: string): boolean {
@@ -72,13 +72,13 @@ interface Outputs extends Pick<GradebookExport, "text" | "results"> {
 export function writeOutputs({ folder, key, store, scope }: ClassMarking, { out, text, results, imported }: Outputs): readonly string[] {
 	store.write((tables) => tables.put("sheet", scope, true));
 	const manifest = readManifest(folder);
-	const isFolderReused = isOfOtherAssignment(folder, store.path);
+	const isFolderReused = belongsToOtherAssignment(folder, store.path);
 	const hashes = new Map<string, string>();
 	const warnings = isFolderReused ? [`${folder} had the files of another assignment. Its marks are kept beside its key; mark it with another --out.`] : [];
 	const textsPath = join(folder, "texts.csv");
 	const toRelativePath = (path: string): string => relative(folder, path).replaceAll("\\", "/").normalize("NFC");
 	const backUp = (path: string, oldContent: Buffer): void => {
-		const [hash, recordedHash] = [hashOf(oldContent), manifest?.hashes[toRelativePath(path)]];
+		const [hash, recordedHash] = [hashContent(oldContent), manifest?.hashes[toRelativePath(path)]];
 		if (hash === recordedHash) return;
 		const { name, ext } = parse(path);
 		const backup = join(folder, "backups", `${name}-${hash.slice(0, 8)}${ext}`);
@@ -87,19 +87,19 @@ export function writeOutputs({ folder, key, store, scope }: ClassMarking, { out,
 			warnings.push(`${path} was replaced, and changes in it do not count. The old file is now ${backup}.`);
 	};
 	const write = (path: string, content: string, flush: boolean): void => {
-		hashes.set(toRelativePath(path), hashOf(content));
+		hashes.set(toRelativePath(path), hashContent(content));
 		const oldContent = existsSync(path) ? readFileSync(path) : null;
 		if (oldContent?.toString() === content) return;
 		if (oldContent !== null) backUp(path, oldContent);
 		replaceFile(path, content, { flush });
 	};
-	write(textsPath, textsCsv(results, { ...imported.sheet, rows: findUnmatchedRows(imported.rows, results) }), true);
+	write(textsPath, formatTextsCsv(results, { ...imported.sheet, rows: findUnmatchedRows(imported.rows, results) }), true);
 	// A pipe or device cannot be read back or replaced.
 	if (statSync(out, { throwIfNoEntry: false })?.isFile() === false) writeFileSync(out, text);
 	else write(out, text, true);
 	write(join(folder, "reconciliation.csv"), spreadsheetText(reconciliationTable(results)), false);
 	const feedbackFolder = join(folder, "feedback");
-	for (const { path, page } of feedbackFiles(results, key.assignment.title)) write(join(feedbackFolder, path), page, false);
+	for (const { path, page } of generateFeedbackFiles(results, key.assignment.title)) write(join(feedbackFolder, path), page, false);
 	// Delete stale feedback pages, which would give a student a second result.
 	const currentHashes = new Set(hashes.values());
 	const currentNames = new Set([...hashes.keys()].map((name) => name.toLowerCase()));
@@ -107,7 +107,7 @@ export function writeOutputs({ folder, key, store, scope }: ClassMarking, { out,
 		const path = join(entry.parentPath, entry.name);
 		if (!entry.isFile() || !entry.name.endsWith(".html") || hashes.has(toRelativePath(path)) || !existsSync(path)) continue;
 		const oldContent = readFileSync(path);
-		const isSameFile = currentNames.has(toRelativePath(path).toLowerCase()) && currentHashes.has(hashOf(oldContent));
+		const isSameFile = currentNames.has(toRelativePath(path).toLowerCase()) && currentHashes.has(hashContent(oldContent));
 		if (isSameFile || !oldContent.includes('<p class="verdict open">')) continue;
 		backUp(path, oldContent);
 		rmSync(path, { force: true });

@@ -11,7 +11,7 @@ import { registry } from "../../os/registry.ts";
 import type { AssignmentKey } from "../../shared/assignment/assignment.ts";
 import { type MarkedHandIn, markedHandIn } from "../../shared/assignment/marked-hand-in.ts";
 import { canonicalJson } from "../../shared/canonical-json.ts";
-import { hashOf, parseCached } from "./durable-file.ts";
+import { hashContent, parseCached } from "./durable-file.ts";
 
 /** The legacy format 1 has one result for each path. Its files are read, never written. */
 const format1NamePattern = /^results(?:-\d+-of-\d+)?\.jsonl$/;
@@ -25,7 +25,7 @@ export class ResultCache {
 	constructor(folder: string, key: AssignmentKey) {
 		const versions = [...registry.values()].map(({ name, version }) => `${name} ${version}`).sort();
 		this.#folder = folder;
-		this.#fingerprint = hashOf(canonicalJson({ key, engineVersion, versions }));
+		this.#fingerprint = hashContent(canonicalJson({ key, engineVersion, versions }));
 		this.#fileNamePrefix = `results-${this.#fingerprint.slice(0, 12)}-`;
 		this.#appendPath = join(folder, `${this.#fileNamePrefix}${randomBytes(6).toString("hex")}.jsonl`);
 	}

@@ -10,7 +10,7 @@ import { markingLimits, type ReceivedFile } from "../../shared/marking/records.t
 import { sanitiseText } from "../session-store/database.ts";
 import { applicationId } from "../session-store/schema.ts";
 import { type ArchiveEntry, withArchive } from "./archives.ts";
-import { hashOfFile } from "./durable-file.ts";
+import { hashFile } from "./durable-file.ts";
 
 const gibibyte = 2 ** 30;
 const depthMax = 4;
@@ -95,7 +95,7 @@ class Scanner implements Scan {
 		if (kind === "other") this.#add(location, notAHandIn);
 		if (kind === "archive") await this.scanArchive(path, location, budget);
 		if (kind !== "handIn") return false;
-		const hash = await hashOfFile(path);
+		const hash = await hashFile(path);
 		this.#add(location, { kind, hash });
 		if (this.paths.has(hash)) return false;
 		this.paths.set(hash, path);

@@ -45,7 +45,7 @@ export const readTable = (path: string): CsvTable => parseTable(readTextFile(pat
 const isNumberOrDash = (cell: string): boolean => /^(-|-?\d+([.,]\d+)?)$/.test(cell);
 
 /** Escapes formulas with an apostrophe, but leaves numbers such as `-1` as they are. */
-export const guardCell = (cell: string): string => (isNumberOrDash(cell) ? cell : escapeFormulas(cell, (text) => !formulaStart.test(text)));
+export const escapeFormulaCell = (cell: string): string => (isNumberOrDash(cell) ? cell : escapeFormulas(cell, (text) => !formulaStart.test(text)));
 
 const booleanWord = /^\s*(true|false|wahr|falsch|vrai|faux|verdadero|verdadeiro|vero|falso|waar|onwaar|sant|falskt|prawda|fałsz)\s*$/i;
 
@@ -53,21 +53,22 @@ const booleanWord = /^\s*(true|false|wahr|falsch|vrai|faux|verdadero|verdadeiro|
 const looksLikeValue = (text: string): boolean => booleanWord.test(text) || (/\d/.test(text) && (text.match(/\p{L}+/gu)?.length ?? 0) <= 1);
 
 /** Escapes formulas, and also text that a spreadsheet would convert to a value and save in another spelling. */
-export const guardText = (cell: string): string => escapeFormulas(cell, (text) => !formulaStart.test(text) && !looksLikeValue(text));
+export const escapeTextCell = (cell: string): string => escapeFormulas(cell, (text) => !formulaStart.test(text) && !looksLikeValue(text));
 
 /** For columns that the teacher added: plain numbers stay numbers, so that they can be sorted and summed. */
-export const guardOwnCell = (cell: string): string => (/^(-|-?(0|[1-9]\d{0,14})([.,]\d?[1-9])?)$/.test(cell) ? cell : guardText(cell));
+export const escapeCustomCell = (cell: string): string => (/^(-|-?(0|[1-9]\d{0,14})([.,]\d?[1-9])?)$/.test(cell) ? cell : escapeTextCell(cell));
 
 /** Removes the apostrophes that the escape functions above added. Any other apostrophe was typed by the teacher and stays. */
-export function unguard(cell: string): string {
+export function unescapeCell(cell: string): string {
 	const unescaped = cell.replaceAll(/([;\t\r\n]"*)'(?='*[=+\-@＝＋－＠])/gu, "$1");
-	return unescaped.startsWith("'") && guardText(unescaped.slice(1)).startsWith("'") ? unescaped.slice(1) : unescaped;
+	return unescaped.startsWith("'") && escapeTextCell(unescaped.slice(1)).startsWith("'") ? unescaped.slice(1) : unescaped;
 }
 
 /** For cells that a platform imports and displays: escapes with a space, which is invisible there, unlike an apostrophe. */
-export const guardImported = (cell: string): string => (isNumberOrDash(cell) ? cell : cell.replaceAll(/^(?=[=+\-@＝＋－＠\t\r])|(?<=[;\t\r\n])(?="*=)/gu, " "));
+export const escapePlatformCell = (cell: string): string =>
+	isNumberOrDash(cell) ? cell : cell.replaceAll(/^(?=[=+\-@＝＋－＠\t\r])|(?<=[;\t\r\n])(?="*=)/gu, " ");
 
 /** Formats a table as RFC 4180 CSV. */
-export function tableText({ table, separator }: CsvTable, escapeCell: (cell: string, column: number) => string = guardCell): string {
+export function formatCsvTable({ table, separator }: CsvTable, escapeCell: (cell: string, column: number) => string = escapeFormulaCell): string {
 	return table.map((row) => `${row.map((cell, column) => quoteIfNeeded(escapeCell(cell, column))).join(separator)}\r\n`).join("");
 }

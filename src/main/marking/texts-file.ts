@@ -9,9 +9,9 @@ import { type Attempt, type Mark, toMarkTarget } from "../../shared/marking/atte
 import type { ClassResults } from "../../shared/marking/class-results.ts";
 import { extraCell } from "../../shared/marking/mark-merge.ts";
 import { compareText } from "../../shared/marking/names.ts";
-import { headingKey, isBlank, type Row } from "../../shared/marking/platform-tables.ts";
+import { isBlank, normaliseHeading, type Row } from "../../shared/marking/platform-tables.ts";
 import { emptyMark, type MarkTarget, type MarkValue, parsePoints } from "../../shared/marking/records.ts";
-import { byteOrderMark, guardCell, guardOwnCell, guardText, readTable, tableText, unguard } from "./tables.ts";
+import { byteOrderMark, escapeCustomCell, escapeFormulaCell, escapeTextCell, formatCsvTable, readTable, unescapeCell } from "./tables.ts";
 
 /** `a good answer` has the marking criteria, `of` the maximum points, `id` the question id, and `text` a digest of the answer. */
 const columns = ["name", "question", "answer", "model answer", "a good answer", "of", "points", "comment", "lesson", "id", "file", "text", "mark"] as const;
@@ -49,24 +49,24 @@ function findExtraColumns(header: Row, rows: readonly Row[], knownIndexes: reado
 	const extra = new Map<string, number>();
 	const nonEmptyColumns = new Set([header, ...rows].flatMap((row) => row.flatMap((cell, index) => (cell.trim() === "" ? [] : index))));
 	for (const index of [...nonEmptyColumns].filter((column) => !knownIndexes.includes(column)).sort((a, b) => a - b)) {
-		const heading = unguard(header[index] ?? "");
-		const isTaken = heading.trim() === "" || extra.has(heading) || columns.some((column) => column === headingKey(heading));
+		const heading = unescapeCell(header[index] ?? "");
+		const isTaken = heading.trim() === "" || extra.has(heading) || columns.some((column) => column === normaliseHeading(heading));
 		extra.set(isTaken ? `${heading.trim() || "column"} ${index + 1}` : heading, index);
 	}
 	return extra;
 }
 
 /** @throws QuorateError if a column is missing or a points cell is not a number */
-export function readTexts(path: string): TextsSheet {
+export function readTextsSheet(path: string): TextsSheet {
 	if (!existsSync(path)) return emptySheet;
 	const { table, separator } = readTable(path);
 	if (table.length === 0) return emptySheet;
 	const usageError = (problem: string, advice: string): QuorateError =>
 		new QuorateError("usage", `${path}${problem}`, { kept: "The file was not changed.", advice });
-	const headerIndex = table.findIndex((row) => ["points", "comment", "id", "file"].every((column) => row.map(headingKey).includes(column)));
+	const headerIndex = table.findIndex((row) => ["points", "comment", "id", "file"].every((column) => row.map(normaliseHeading).includes(column)));
 	if (headerIndex < 0)
 		throw usageError(" needs the columns points, comment, id and file", "Restore them. Or move the file away, and mark again to get a new one.");
-	const headings = (table[headerIndex] ?? []).map(headingKey);
+	const headings = (table[headerIndex] ?? []).map(normaliseHeading);
 	const duplicateHeading = ["points", "comment"].find((column) => headings.indexOf(column) !== headings.lastIndexOf(column));
 	if (duplicateHeading !== undefined) throw usageError(` has two columns "${duplicateHeading}"`, "Give your own column another heading.");
 	// The teacher may have a column called "mark" too.
@@ -76,8 +76,8 @@ export function readTexts(path: string): TextsSheet {
 	const indexes = columns.map((column) => (column === "mark" ? markColumn : headings.indexOf(column)));
 	const extraColumns = findExtraColumns(table[headerIndex] ?? [], table, indexes);
 	const rows = table.flatMap((row, index): readonly TextRow[] => {
-		if (isBlank(row) || headings.every((heading, column) => heading === headingKey(row[column] ?? ""))) return [];
-		const cellAt = (column = -1): string => unguard((row[column] ?? "").replaceAll(/\r\n?/g, "\n"));
+		if (isBlank(row) || headings.every((heading, column) => heading === normaliseHeading(row[column] ?? ""))) return [];
+		const cellAt = (column = -1): string => unescapeCell((row[column] ?? "").replaceAll(/\r\n?/g, "\n"));
 		const cells = Object.fromEntries(columns.map((column, position) => [column, cellAt(indexes[position])])) as TextRow["cells"];
 		const reference = parseReference(cells);
 		const points = cells.points.trim() === "" || (reference === null && cells.id.trim() === "") ? null : parsePoints(cells.points);
@@ -136,7 +136,7 @@ function buildRow(attempt: Attempt, mark: Mark, decimalSign: string): Pick<TextR
  * Renders texts.csv, sorted by question so that the teacher marks all answers to a question together.
  * @param sheet the teacher's file: its format and columns stay, and its `rows` are appended unchanged
  */
-export function textsCsv({ students, contenders }: ClassResults, { rows: retainedRows, extraColumns, separator, decimalSign }: TextsSheet): string {
+export function formatTextsCsv({ students, contenders }: ClassResults, { rows: retainedRows, extraColumns, separator, decimalSign }: TextsSheet): string {
 	const contenderSet = new Set(contenders);
 	const answers = [...new Set(students.flatMap(({ attempts }) => attempts))]
 		.flatMap((attempt) => attempt.marks.map((mark) => ({ attempt, mark })))
@@ -148,9 +148,9 @@ export function textsCsv({ students, contenders }: ClassResults, { rows: retaine
 	const extra = [...new Set([...extraColumns, ...rows.flatMap(({ value }) => value.extra.map(({ column }) => column))])];
 	const table = rows.map(({ cells, value }) => [...columns.map((column) => cells[column]), ...extra.map((column) => extraCell(value, column))]);
 	const escapeCell = (cell: string, index: number): string => {
-		if (index >= columns.length) return guardOwnCell(cell);
-		return columns[index] === "answer" || columns[index] === "comment" ? guardText(cell) : guardCell(cell);
+		if (index >= columns.length) return escapeCustomCell(cell);
+		return columns[index] === "answer" || columns[index] === "comment" ? escapeTextCell(cell) : escapeFormulaCell(cell);
 	};
 	// Headings get the default escaping, because `escapeTextCell` would mistake "column 14" for a value.
-	return `${byteOrderMark}${tableText({ table: [[...columns, ...extra]], separator })}${tableText({ table, separator }, escapeCell)}`;
+	return `${byteOrderMark}${formatCsvTable({ table: [[...columns, ...extra]], separator })}${formatCsvTable({ table, separator }, escapeCell)}`;
 }

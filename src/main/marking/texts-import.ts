@@ -77,7 +77,7 @@ interface ImportOptions {
  * @returns the rows that contain teacher input, and warnings
  * @throws QuorateError `usage` if two rows contradict each other
  */
-export function importTexts(
+export function importTextsSheet(
 	tables: TeacherTables,
 	sheet: TextsSheet,
 	{ path, scope, findTarget }: ImportOptions,

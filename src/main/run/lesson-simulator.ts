@@ -9,7 +9,7 @@ import { QuorateError } from "../../shared/errors.ts";
 import { decodeRecord, kindId } from "../../shared/event-record.ts";
 import { conditionParts } from "../../shared/lesson/expressions.ts";
 import type { PlanCompiler } from "../../shared/lesson/lab-validator.ts";
-import { formatSelected, matchesEvent, parseSelected, parseSelection } from "../../shared/lesson/selection.ts";
+import { formatSelected, matchesEvent, parseSelected, parseSelectionCondition } from "../../shared/lesson/selection.ts";
 import {
 	canContinueTo,
 	type RunPoint,
@@ -158,7 +158,7 @@ export class LessonSimulator {
 	/** All nodes, links or events that match the condition of a `select` block, as selection texts. */
 	#matchingSelections({ point, condition }: QueryOf<"selection">, watch: readonly string[]): readonly string[] {
 		const plan = this.planOf(point.setup);
-		const criteria = parseSelection(condition, plan);
+		const criteria = parseSelectionCondition(condition, plan);
 		if (criteria.kind === "link") return [formatSelected(criteria, plan)];
 		if (criteria.kind !== "event") {
 			const faultValues =

@@ -4,7 +4,7 @@ import { deriveProgress } from "../../shared/lesson/engine.ts";
 import { blockTexts, conditionParts, expressionsInLesson, expressionsInTexts } from "../../shared/lesson/expressions.ts";
 import type { PlanCompiler } from "../../shared/lesson/lab-validator.ts";
 import { foldLog } from "../../shared/lesson/lesson-work.ts";
-import { expectedNumber, firstSelection } from "../../shared/lesson/marking.ts";
+import { expectedNumber, findCorrectSelection } from "../../shared/lesson/marking.ts";
 import type { ParsedLesson } from "../../shared/lesson/parse-lesson.ts";
 import { type BlockProgress, isRunBlock, type StepProgress, stepAt } from "../../shared/lesson/progress.ts";
 import { type RunPoint, type RunValue, type Simulated, valuesAt } from "../../shared/lesson/simulation.ts";
@@ -108,7 +108,7 @@ function* checkBlock({ block, before, after, compared, status, clock, trials }: 
 		case "number":
 			return (yield* expectedNumber(block, before)) === null ? [`"${block.answer}" is not a number${formatTimeSuffix(before)}`] : [];
 		case "select":
-			return (yield* firstSelection(block, before)) === "" ? [`there is no ${block.condition} to select${formatTimeSuffix(before)}`] : [];
+			return (yield* findCorrectSelection(block, before)) === "" ? [`there is no ${block.condition} to select${formatTimeSuffix(before)}`] : [];
 		case "wait":
 		case "task":
 		case "try":

@@ -5,7 +5,7 @@
 import { constants, copyFileSync, existsSync, rmSync } from "node:fs";
 import { basename } from "node:path";
 import { QuorateError } from "../../shared/errors.ts";
-import { Database, isUnreadable, needsCopy, translateError } from "./database.ts";
+import { Database, isCorruptionError, needsCopy, translateError } from "./database.ts";
 import { sidecarSuffixes } from "./identity.ts";
 
 /**
@@ -19,7 +19,7 @@ export async function copySession(path: string, target: string): Promise<void> {
 	try {
 		const readError = await copyPages(path, target);
 		if (readError !== null) copyBytes(path, target);
-		if (!isUnreadable(readError)) mergeJournal(target);
+		if (!isCorruptionError(readError)) mergeJournal(target);
 	} catch (error) {
 		for (const suffix of ["", ...sidecarSuffixes]) rmSync(target + suffix, { force: true });
 		throw toCopyError(error, path);
@@ -39,7 +39,7 @@ async function copyPages(path: string, target: string): Promise<unknown> {
 			database.close();
 		}
 	} catch (error) {
-		if (!isUnreadable(error) && !needsCopy(error)) throw error;
+		if (!isCorruptionError(error) && !needsCopy(error)) throw error;
 		for (const suffix of ["", ...sidecarSuffixes]) rmSync(target + suffix, { force: true });
 		return error;
 	}

@@ -76,7 +76,7 @@ export function isBusy(error: unknown): boolean {
 }
 
 /** Whether SQLite reports that the file is corrupt or not a database. */
-export function isUnreadable(error: unknown): boolean {
+export function isCorruptionError(error: unknown): boolean {
 	return error instanceof Sqlite.SqliteError && /^SQLITE_(CORRUPT|NOTADB)/.test(error.code);
 }
 

@@ -9,7 +9,7 @@ import { closeSync, copyFileSync, existsSync, mkdtempSync, openSync, readFileSyn
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { QuorateError } from "../../shared/errors.ts";
-import { Database, isUnreadable, needsCopy } from "./database.ts";
+import { Database, isCorruptionError, needsCopy } from "./database.ts";
 import { fileSizeOf, readFileIdentity } from "./identity.ts";
 import { pageBytes } from "./schema.ts";
 
@@ -145,7 +145,7 @@ function openPadded(path: string): ReadableFile | undefined {
 	try {
 		return { ...openCopy(path, (copy) => truncateSync(copy, expectedBytes)), missingData };
 	} catch (error) {
-		throw isUnreadable(error) ? incompleteError(path, missingData) : error;
+		throw isCorruptionError(error) ? incompleteError(path, missingData) : error;
 	}
 }
 
@@ -168,7 +168,7 @@ export function openReadable(path: string): ReadableFile {
 			const missingData = journalBytes === 0 && readFileHeader(path)?.usesWal === true ? missingWal(path) : null;
 			return { ...openCopy(path, () => {}), missingData };
 		}
-		const padded = isUnreadable(error) ? openPadded(path) : undefined;
+		const padded = isCorruptionError(error) ? openPadded(path) : undefined;
 		if (padded === undefined) throw error;
 		return padded;
 	}

@@ -6,7 +6,7 @@ import { mkdirSync, statSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { z } from "../../shared/contract/schema.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { Database, isBusy, isUnreadable, needsCopy } from "./database.ts";
+import { Database, isBusy, isCorruptionError, needsCopy } from "./database.ts";
 import { isDiskFull } from "./file-errors.ts";
 import { openReadable } from "./readable-file.ts";
 
@@ -112,7 +112,7 @@ export class TransactionalDatabase {
 
 	#translate(error: unknown, verb: "read" | "saved"): unknown {
 		if (error instanceof QuorateError) return error;
-		if (isUnreadable(error) || error instanceof SyntaxError || error instanceof z.core.$ZodError) return this.#damagedError(error);
+		if (isCorruptionError(error) || error instanceof SyntaxError || error instanceof z.core.$ZodError) return this.#damagedError(error);
 		const { code = "" } = error as NodeJS.ErrnoException;
 		const failureMessage = `${this.#format.subject} cannot be ${verb}`;
 		const details = (advice: string) => ({ kept: savedWorkIsSafe, advice, cause: error });

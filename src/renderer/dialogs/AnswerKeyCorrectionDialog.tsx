@@ -1,6 +1,6 @@
 /** Dialog that corrects one question of the answer key, marks the submissions again, and lists the students whose points changed. */
 import { type ReactElement, useState } from "react";
-import type { KeyCorrection, KeyQuestion } from "../../shared/marking/key-correction.ts";
+import type { CorrectableQuestion, KeyCorrection } from "../../shared/marking/key-correction.ts";
 import { useApp } from "../parts/context.ts";
 import { Dialog } from "../parts/Dialog.tsx";
 import { PlainText } from "../parts/PlainText.tsx";
@@ -78,7 +78,7 @@ export function AnswerKeyCorrectionDialog(): ReactElement | null {
 }
 
 interface CorrectionFormProps {
-	readonly question: KeyQuestion;
+	readonly question: CorrectableQuestion;
 	/** Index into `question.cases`. */
 	readonly index: number;
 	submit(correction: KeyCorrection): void;

@@ -9,7 +9,7 @@ import { NoticeRows } from "../parts/Notices.tsx";
 import { TopBar } from "../parts/TopBar.tsx";
 import { hasPendingActions } from "../state/lesson/action-journal.ts";
 import type { LessonController } from "../state/lesson/lesson-controller.ts";
-import { shownPoint } from "../state/lesson/step-view.ts";
+import { displayedRunPoint } from "../state/lesson/step-view.ts";
 import { positionOnPath } from "../state/lesson-path.ts";
 import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
@@ -59,7 +59,7 @@ function Page(): ReactElement {
 	const isAssigned = useLessonState((state) => state.isAssigned);
 	const classPage = useLessonState((state) => state.classPage);
 	const canExplore = useLessonState((state) => state.work.isDone && state.run !== null && state.activity !== "running" && !wouldRevealAnswer(state));
-	const isTextOnly = useLessonState((state) => shownPoint(state, state.step) === null);
+	const isTextOnly = useLessonState((state) => displayedRunPoint(state, state.step) === null);
 	const layoutClass = classPage !== null ? `is-class shows-${classPage}` : isTextOnly ? "is-alone" : "";
 	const hasStage = classPage !== "text" && !isTextOnly;
 	const lessonNumber = useStore(app.store, ({ lessons }) => positionOnPath(lessons, lesson.id));

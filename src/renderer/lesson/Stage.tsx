@@ -7,7 +7,7 @@ import { RunContext } from "../parts/context.ts";
 import { Scroll } from "../parts/Scroll.tsx";
 import { timeText } from "../parts/time-text.ts";
 import { canIssueCommands } from "../state/lesson/lesson-state.ts";
-import { openBlockIndex, pointBefore, shownPoint } from "../state/lesson/step-view.ts";
+import { displayedRunPoint, openBlockIndex, runPointBefore } from "../state/lesson/step-view.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { isPlaying, type RunState, shownUs } from "../state/run-state.ts";
 import { useStore } from "../state/store.ts";
@@ -123,9 +123,9 @@ interface FigureProps {
 }
 
 function Figure({ run, shown: { block, index, isStale }, isFirst, isRunning, isSelectable }: FigureProps): ReactElement {
-	const headingUs = useLessonState(({ step }) => pointBefore(step, index)?.atUs ?? null);
+	const headingUs = useLessonState(({ step }) => runPointBefore(step, index)?.atUs ?? null);
 	const atUs = useStore(run.store, roundedShownUs);
-	const isRunChanged = useLessonState((state) => pointBefore(state.step, index) !== shownPoint(state, state.step));
+	const isRunChanged = useLessonState((state) => runPointBefore(state.step, index) !== displayedRunPoint(state, state.step));
 	const isAwayFromHeading = isRunChanged || headingUs === null || Math.abs(atUs - headingUs) > 100_000;
 	const isAtStart = useStore(run.store, (state) => state.run.virtualUs === 0);
 	return (

@@ -4,7 +4,7 @@ import type { ReactElement } from "react";
 import type { LessonBlock } from "../../shared/lesson/lesson.ts";
 import { findOpenBlock, isTaskBlock } from "../../shared/lesson/progress.ts";
 import { useApp } from "../parts/context.ts";
-import { isAtEnd, type LessonState, mainAction } from "../state/lesson/lesson-state.ts";
+import { chooseMainAction, isAtEnd, type LessonState } from "../state/lesson/lesson-state.ts";
 import { openBlockIndex } from "../state/lesson/step-view.ts";
 import { strings } from "../strings.ts";
 import { useLesson, useLessonState } from "./context.ts";
@@ -20,7 +20,7 @@ const submitLabels: LabelsByKind = { choice: go.check, number: go.check, order: 
 function describeMainButton(state: LessonState): { readonly text: string; readonly icon: LucideIcon; readonly isDisabled?: boolean } {
 	const { activity, isAssigned, lesson, step } = state;
 	if (activity === "starting" || activity === "running") return { text: go[activity], icon: LoaderCircle, isDisabled: true };
-	const action = mainAction(state);
+	const action = chooseMainAction(state);
 	if (action.kind === "next") {
 		if (step.index < lesson.steps.length - 1) return { text: go.next, icon: ArrowRight };
 		return isAssigned && isAtEnd(state) ? { text: strings.assignment.toAssignment, icon: ArrowRight } : { text: go.finish, icon: Check };
@@ -43,7 +43,7 @@ export function StepFooter(): ReactElement {
 	const state = useLessonState((lessonState) => lessonState);
 	const { step, activity, isAssigned } = state;
 	const { text, icon: Icon, isDisabled = false } = describeMainButton(state);
-	const action = mainAction(state);
+	const action = chooseMainAction(state);
 	const openBlock = findOpenBlock(step);
 	const hasTask = step.blocks.slice(0, openBlockIndex(step) + 1).some(({ block }) => isTaskBlock(block));
 	const isQuestion = openBlock !== undefined && openBlock.block.kind in submitLabels;

@@ -5,7 +5,7 @@ import { defaultLessonSeed } from "../../shared/lesson/simulation.ts";
 import type { AppHost } from "./app-host.ts";
 import { AssignmentCache } from "./assignment-cache.ts";
 import { LessonController } from "./lesson/lesson-controller.ts";
-import { shownPoint } from "./lesson/step-view.ts";
+import { displayedRunPoint } from "./lesson/step-view.ts";
 import { userLanguage } from "./user-language.ts";
 
 export class Lessons {
@@ -71,7 +71,7 @@ export class Lessons {
 	async explore(): Promise<void> {
 		const { lesson, isOpening } = this.#app.state;
 		if (lesson === null || isOpening) return;
-		const presentUs = shownPoint(lesson.state, lesson.state.step)?.atUs ?? 0;
+		const presentUs = displayedRunPoint(lesson.state, lesson.state.step)?.atUs ?? 0;
 		const cursorUs = lesson.state.run?.controller.state.cursorUs ?? null;
 		this.#app.store.set({ isOpening: true });
 		const run = await this.#app.attempt(lesson.explore());

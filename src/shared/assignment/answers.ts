@@ -7,8 +7,8 @@ import { deriveProgress } from "../lesson/engine.ts";
 import { lessonLimits } from "../lesson/lesson.ts";
 import { type BlockWork, emptyBlockWork, foldLog } from "../lesson/lesson-work.ts";
 import type { BlockProgress, LessonCase } from "../lesson/progress.ts";
-import { canContinueTo, filledText, type RunPoint, type Simulated } from "../lesson/simulation.ts";
-import { type MarkedBlock, questionsOf } from "./questions.ts";
+import { canContinueTo, fillPlaceholdersAt, type RunPoint, type Simulated } from "../lesson/simulation.ts";
+import { type GradableBlock, questionsOf } from "./questions.ts";
 
 export interface LoggedLesson extends Pick<LessonCase, "lesson" | "seed"> {
 	readonly log: ActionLog;
@@ -16,7 +16,7 @@ export interface LoggedLesson extends Pick<LessonCase, "lesson" | "seed"> {
 
 export interface StudentAnswer extends Pick<BlockProgress, "verdict" | "warning"> {
 	/** The question as the student saw it, without its solution. */
-	readonly question: MarkedBlock;
+	readonly question: GradableBlock;
 	/** Null if there is no answer. A draft counts: it is handed in even if the student forgot to submit it. */
 	readonly input: AnswerInput | null;
 	/** The run point at which the question is asked; values in its text come from there. */
@@ -49,7 +49,7 @@ export function* deriveAnswers({ lesson, seed, log }: LoggedLesson): Simulated<r
 }
 
 /** The fewest runs, each given by its end point, that pass through the run points of all answered questions. */
-export function coveringRuns(answers: readonly StudentAnswer[]): readonly RunPoint[] {
+export function findCoveringRuns(answers: readonly StudentAnswer[]): readonly RunPoint[] {
 	let runs: readonly RunPoint[] = [];
 	for (const { point, input } of answers)
 		if (point !== null && input !== null && !runs.some((run) => canContinueTo(point, run))) runs = [...runs.filter((run) => !canContinueTo(run, point)), point];
@@ -69,7 +69,7 @@ export function* renderQuestionAndAnswer(answer: StudentAnswer): Simulated<{ rea
 	const { question, before } = answer;
 	const text = answerText(answer);
 	return {
-		question: yield* filledText(question.text, before),
-		answer: question.kind === "choice" || question.kind === "order" ? yield* filledText(text, before) : text,
+		question: yield* fillPlaceholdersAt(question.text, before),
+		answer: question.kind === "choice" || question.kind === "order" ? yield* fillPlaceholdersAt(text, before) : text,
 	};
 }

@@ -5,7 +5,7 @@
 import { isExpression } from "../lesson/expressions.ts";
 import { type RunPoint, type Simulated, valuesAt } from "../lesson/simulation.ts";
 import type { QuestionMark } from "./points.ts";
-import type { MarkedBlock } from "./questions.ts";
+import type { GradableBlock } from "./questions.ts";
 
 /** Parses a number as format 1 did: takes the first number in the text and ignores units. */
 export function readFormat1Number(text: string): number | null {
@@ -17,7 +17,7 @@ export function readFormat1Number(text: string): number | null {
 }
 
 export interface Format1Answer {
-	readonly question: MarkedBlock;
+	readonly question: GradableBlock;
 	/** The answer as the student typed it; undefined if the question is unanswered. */
 	readonly typed: string | undefined;
 	/** The simulation run and time that the answer refers to. */

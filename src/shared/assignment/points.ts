@@ -4,10 +4,10 @@
  */
 import type { AnswerInput } from "../lesson/action-log.ts";
 import { checkAnswer, expectedNumber, type Verdict } from "../lesson/marking.ts";
-import { filledText, type RunPoint, type Simulated } from "../lesson/simulation.ts";
+import { fillPlaceholdersAt, type RunPoint, type Simulated } from "../lesson/simulation.ts";
 import { formatNumberWithUnit } from "../lesson/typed-number.ts";
 import { answerText, renderQuestionAndAnswer, type StudentAnswer } from "./answers.ts";
-import type { MarkedBlock } from "./questions.ts";
+import type { GradableBlock } from "./questions.ts";
 
 /** `none`: unanswered. `toMark`: the teacher has to mark the answer. */
 export const markStates = ["right", "partly", "wrong", "none", "toMark"] as const;
@@ -16,7 +16,7 @@ export type MarkState = (typeof markStates)[number];
 export interface QuestionMark {
 	readonly lesson: string;
 	readonly question: string;
-	readonly kind: MarkedBlock["kind"];
+	readonly kind: GradableBlock["kind"];
 	/** The question text. Markdown, like `answer` and `expected`. */
 	readonly asked: string;
 	readonly answer: string;
@@ -39,7 +39,7 @@ const verdictToCredit = (verdict: Verdict | null): number | undefined => (verdic
 
 /** Credit for an answer, from 0 to 1; undefined if the teacher has to decide. */
 function* computeCredit(
-	question: MarkedBlock,
+	question: GradableBlock,
 	{ question: displayedQuestion, point, verdict }: StudentAnswer,
 	answer: AnswerInput,
 ): Simulated<number | undefined> {
@@ -74,7 +74,7 @@ function creditToPoints(credit: number, pointsMax: number): number {
 	return credit === 1 ? pointsMax : Math.min(Math.floor(credit * pointsMax * 2) / 2, Math.max(0, pointsMax - 0.5));
 }
 
-function* formatExpectedAnswer(question: MarkedBlock, point: RunPoint | null): Simulated<string> {
+function* formatExpectedAnswer(question: GradableBlock, point: RunPoint | null): Simulated<string> {
 	switch (question.kind) {
 		case "choice":
 			return question.options.flatMap(({ text, isRight }) => (isRight ? [text] : [])).join("\n\n");
@@ -97,7 +97,7 @@ function* formatExpectedAnswer(question: MarkedBlock, point: RunPoint | null): S
 
 /** @param question the version from the answer key, with its solution */
 export function* markAnswer(
-	question: MarkedBlock,
+	question: GradableBlock,
 	studentAnswer: StudentAnswer,
 	pointsMax: number,
 ): Simulated<Omit<QuestionMark, "lesson" | "run" | "branch">> {
@@ -106,13 +106,13 @@ export function* markAnswer(
 	const state: MarkState = input === null ? "none" : credit === undefined ? "toMark" : credit === 1 ? "right" : credit === 0 ? "wrong" : "partly";
 	const rendered = yield* renderQuestionAndAnswer(studentAnswer);
 	const criteria: string[] = [];
-	for (const criterion of question.kind === "write" ? question.criteria : []) criteria.push(yield* filledText(criterion, before));
+	for (const criterion of question.kind === "write" ? question.criteria : []) criteria.push(yield* fillPlaceholdersAt(criterion, before));
 	return {
 		question: question.id,
 		kind: question.kind,
 		asked: rendered.question,
 		answer: rendered.answer,
-		expected: yield* filledText(yield* formatExpectedAnswer(question, point), before),
+		expected: yield* fillPlaceholdersAt(yield* formatExpectedAnswer(question, point), before),
 		criteria,
 		state,
 		points: credit === undefined ? null : creditToPoints(credit, pointsMax),

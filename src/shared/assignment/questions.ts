@@ -11,14 +11,14 @@ import { shuffledItems } from "../lesson/shuffle.ts";
  * with.
  */
 const markedKinds = ["choice", "number", "order", "write", "select", "task", "try"] as const;
-export type MarkedBlock = BlockOf<(typeof markedKinds)[number]>;
+export type GradableBlock = BlockOf<(typeof markedKinds)[number]>;
 
 /** Whether the block gives points. */
-export const isMarked = (block: LessonBlock): block is MarkedBlock => (markedKinds as readonly string[]).includes(block.kind);
+export const isGradable = (block: LessonBlock): block is GradableBlock => (markedKinds as readonly string[]).includes(block.kind);
 
 /** In the order of the lesson. */
-export function questionsOf({ steps }: Pick<Lesson, "steps">): readonly MarkedBlock[] {
-	return steps.flatMap(({ blocks }) => blocks.filter(isMarked));
+export function questionsOf({ steps }: Pick<Lesson, "steps">): readonly GradableBlock[] {
+	return steps.flatMap(({ blocks }) => blocks.filter(isGradable));
 }
 
 /** `load-balancer/spare` */
@@ -29,9 +29,9 @@ export const qualifiedQuestionId = (lesson: string, question: string): string =>
  * later values depend on them.
  */
 export function withQuestions(lesson: Lesson, ids: ReadonlySet<string>): Lesson {
-	const isRetained = (block: LessonBlock): boolean => !isMarked(block) || block.kind === "task" || block.kind === "try" || ids.has(block.id);
+	const isRetained = (block: LessonBlock): boolean => !isGradable(block) || block.kind === "task" || block.kind === "try" || ids.has(block.id);
 	const steps = lesson.steps.map((step): LessonStep => ({ ...step, blocks: step.blocks.filter(isRetained) }));
-	const lastStepIndex = steps.findLastIndex(({ blocks }) => blocks.some((block) => isMarked(block) && ids.has(block.id)));
+	const lastStepIndex = steps.findLastIndex(({ blocks }) => blocks.some((block) => isGradable(block) && ids.has(block.id)));
 	const retainedSteps = steps.slice(0, lastStepIndex + 1).filter(({ blocks }) => blocks.length > 0);
 	return { ...lesson, steps: retainedSteps.map((step) => ({ ...step, isOptional: false })) };
 }

@@ -4,7 +4,7 @@ import { handInHeader } from "../assignment/hand-in.ts";
 import { actionLog } from "../lesson/action-log.ts";
 import { lesson } from "../lesson/lesson.ts";
 import { gradebookNames } from "../marking/gradebooks.ts";
-import { keyCorrection, keyQuestion } from "../marking/key-correction.ts";
+import { correctableQuestion, keyCorrection } from "../marking/key-correction.ts";
 import { decision, markEdit, markingRecords, totalChange } from "../marking/records.ts";
 import { count, emptyObject, list, sessionId, text, ticket, uploadId, z } from "./schema.ts";
 
@@ -16,7 +16,7 @@ const openedMarking = z.strictObject({
 	assignment: assignmentId,
 	title: text(200),
 	records: markingRecords,
-	questions: z.array(keyQuestion),
+	questions: z.array(correctableQuestion),
 	isCorrected: z.boolean(),
 	changes: z.array(totalChange),
 	warnings: messages,

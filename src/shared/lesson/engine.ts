@@ -17,7 +17,7 @@ import { checkAnswer, isRight, type Verdict } from "./marking.ts";
 import { type BlockProgress, initialRunPoint, type LessonCase, type LessonProgress, type StepProgress, type Trial } from "./progress.ts";
 import { format1Order } from "./shuffle.ts";
 import { type RunPoint, type Simulated, withCommand } from "./simulation.ts";
-import { replayTask, runUntil, scriptMoves, tryInput, tryValue } from "./tasks.ts";
+import { replayTask, runUntil, scriptToMoves, tryInput, tryValue } from "./tasks.ts";
 
 type IndexedStep = LessonStep & { readonly index: number };
 type BlockOutcome = Partial<BlockProgress>;
@@ -178,7 +178,7 @@ class ProgressDeriver {
 		const status = isRestored && blockWork.closedBy === null ? "done" : unsolvedStatus(blockWork);
 		// Later texts describe the solved task, so the run continues from the solution. Assigned lessons contain no solutions.
 		if (block.solution.length > 0 && (status !== "open" || this.#isPastStep))
-			this.#runPoint = (yield* replayTask(block, start, scriptMoves(blockKey, block.solution, clock))).point;
+			this.#runPoint = (yield* replayTask(block, start, scriptToMoves(blockKey, block.solution, clock))).point;
 		return { status, clock, after: status === "open" ? point : this.#runPoint, verdict: blockWork.moves.length > 0 ? { isRight: false } : null };
 	}
 

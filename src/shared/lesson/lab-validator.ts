@@ -9,7 +9,7 @@ import { QuorateError } from "../errors.ts";
 import type { Plan } from "../plan.ts";
 import { GrammarError } from "../scanner.ts";
 import { formatDurationUs } from "../units.ts";
-import { parseSelection } from "./selection.ts";
+import { parseSelectionCondition } from "./selection.ts";
 
 export interface RunSetup {
 	readonly lab: string;
@@ -143,12 +143,12 @@ export class LabValidator {
 	}
 
 	validateSelection(text: string, report: ErrorReporter): void {
-		this.#tryParse((plan) => parseSelection(text, plan), report);
+		this.#tryParse((plan) => parseSelectionCondition(text, plan), report);
 	}
 
 	/** Validates a node pattern (`web-*`) or a link (`server-1 server-2`). */
 	validateNodesOrLink(text: string, report: ErrorReporter): void {
-		this.#tryParse((plan) => (/\s/.test(text) ? parseSelection(`link ${text}`, plan) : parseNodes(text, plan)), report);
+		this.#tryParse((plan) => (/\s/.test(text) ? parseSelectionCondition(`link ${text}`, plan) : parseNodes(text, plan)), report);
 	}
 
 	#tryParse(parse: (plan: Plan) => unknown, report: ErrorReporter): void {

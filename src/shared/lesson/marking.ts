@@ -25,7 +25,7 @@ export function* expectedNumber({ answer, unit }: BlockOf<"number">, point: RunP
  * Finds the first node, link or event that correctly answers a `select` question, as text such as `node web-3`. Empty if there is
  * none.
  */
-export function* firstSelection({ condition }: BlockOf<"select">, point: RunPoint | null): Simulated<string> {
+export function* findCorrectSelection({ condition }: BlockOf<"select">, point: RunPoint | null): Simulated<string> {
 	return point === null ? "" : (yield { kind: "selection", point, condition, selected: null }).text;
 }
 

@@ -25,7 +25,7 @@ import type { LessonBlock } from "./lesson.ts";
 type EventSubject = Extract<Subject, { kind: "count" | "facts" }>;
 
 /** A parsed condition. Nodes and links are indices into the plan (the compiled lab). */
-export type Selection =
+export type SelectionCondition =
 	| { readonly kind: "node"; readonly nodes: readonly number[] }
 	/** `nodes` are the candidates. To find the affected node, evaluate `hiddenFault of NODE` for each of them. */
 	| { readonly kind: "hiddenFault"; readonly nodes: readonly number[] }
@@ -42,7 +42,7 @@ const keywords = ["node", "hiddenFault", "link", "event", "fact"] as const;
 const usage = "node web-3, link server-1 server-2, event nodeCrashed, or fact pair.record with was";
 
 /** @throws GrammarError `check-invalid` */
-export function parseSelection(text: string, plan: Plan): Selection {
+export function parseSelectionCondition(text: string, plan: Plan): SelectionCondition {
 	const [, indent = "", keyword = "", rest = ""] = /^(\s*)(\S*)(.*)$/s.exec(text) ?? [];
 	const restOffset = indent.length + keyword.length;
 	try {
@@ -117,7 +117,7 @@ export function parseSelected(text: string, plan: Plan): Selected | null {
 	return link === undefined ? null : { kind: "link", link };
 }
 
-export function matchesEvent({ subject }: Extract<Selection, { kind: "event" }>, event: DecodedEvent): boolean {
+export function matchesEvent({ subject }: Extract<SelectionCondition, { kind: "event" }>, event: DecodedEvent): boolean {
 	if (subject.nodes !== null && !subject.nodes.includes(event.node)) return false;
 	if (subject.kind === "count") return event.kind === subject.event;
 	return event.kind === "factStated" && event.fields.name === subject.name && matchesFields(decodeOrNull(event.body), subject.fields);

@@ -19,11 +19,11 @@ function shuffledIndices(texts: readonly string[], salt: string): readonly numbe
 }
 
 /** Whether an option refers to the other options, as "None of these" does. Such an option must stay last. */
-export const refersToOthers = ({ text }: { readonly text: string }): boolean => /^(all|none|both|neither) of (these|them|the above)\b/i.test(text);
+export const refersToOtherOptions = ({ text }: { readonly text: string }): boolean => /^(all|none|both|neither) of (these|them|the above)\b/i.test(text);
 
 export function shuffledOptions(options: readonly { readonly text: string }[], salt: string): readonly number[] {
 	const texts = options.map(({ text }) => text);
-	const isLast = options.map(refersToOthers);
+	const isLast = options.map(refersToOtherOptions);
 	return shuffledIndices(texts, salt).toSorted((a, b) => Number(isLast[a]) - Number(isLast[b]));
 }
 

@@ -76,7 +76,7 @@ export function* valuesAt(point: RunPoint | null, valueExpressions: readonly str
 }
 
 /** Replaces the placeholders in Markdown with their values at a run point. */
-export function* filledText(markdown: string, point: RunPoint | null): Simulated<string> {
+export function* fillPlaceholdersAt(markdown: string, point: RunPoint | null): Simulated<string> {
 	const values = yield* valuesAt(point, expressionsInTexts([markdown]));
 	return fillPlaceholders(markdown, (valueExpression) => values.get(valueExpression)?.text ?? "…");
 }

@@ -11,14 +11,14 @@ import { type BlockProgress, isTaskBlock, type LessonCase, type StepProgress } f
  * Actions that issue the commands at the task's current simulation time, then advance that time by `clock.turnUs`. With no commands,
  * they only advance it, by `clock.waitUs`. Empty if the block has no task clock, or its limit of time or commands is used up.
  */
-export function turnActions({ key: blockKey, clock }: BlockProgress, commandLines: readonly string[]): ActionLog {
+export function buildCommandActions({ key: blockKey, clock }: BlockProgress, commandLines: readonly string[]): ActionLog {
 	if (clock === null || clock.isExhausted) return [];
 	const commandActions = commandLines.map((commandLine) => ({ kind: "command" as const, block: blockKey, line: commandLine, offsetUs: clock.elapsedUs }));
 	return [...commandActions, { kind: "advance", block: blockKey, durationUs: commandLines.length === 0 ? clock.waitUs : clock.turnUs }];
 }
 
 /** An action that resets the tasks of a step, but not the answers to its questions. */
-export function restartActions({ blocks }: StepProgress): ActionLog {
+export function buildRestartActions({ blocks }: StepProgress): ActionLog {
 	return [{ kind: "restart", blocks: blocks.flatMap(({ key, block }) => (isTaskBlock(block) ? [key] : [])) }];
 }
 
@@ -28,7 +28,7 @@ export function restartActions({ blocks }: StepProgress): ActionLog {
  * After the last required step, when optional steps follow, the result is `finish` as well. A practice lesson stops there; an
  * assigned (graded) lesson also advances to the first optional step.
  */
-export function nextActions({ lesson, isAssigned }: LessonCase, { index, isOptional }: StepProgress): ActionLog {
+export function buildNextStepActions({ lesson, isAssigned }: LessonCase, { index, isOptional }: StepProgress): ActionLog {
 	const nextStep = lesson.steps[index + 1];
 	const goToNextStep = { kind: "next", to: index + 1 } as const;
 	if (nextStep === undefined) return [{ kind: "finish" }];

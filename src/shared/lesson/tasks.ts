@@ -30,7 +30,7 @@ export function* runUntil(point: RunPoint, { untilUs, waitFor }: Pick<BlockOf<"r
  * Converts a script (commands with optional delays, such as `3s resume server-1`) to moves that issue the commands and then let the
  * run reach the goal. Solutions and answer sheets are scripts.
  */
-export function scriptMoves(blockKey: string, commandLines: readonly string[], { scriptUs }: TaskClock): readonly Move[] {
+export function scriptToMoves(blockKey: string, commandLines: readonly string[], { scriptUs }: TaskClock): readonly Move[] {
 	const commands = commandLines
 		.map(parseDelayedCommand)
 		.map(({ delayUs, command }) => ({ kind: "command" as const, block: blockKey, line: command, offsetUs: delayUs }));

@@ -6,7 +6,7 @@ import { QuorateError } from "../errors.ts";
 import { formatCount } from "../units.ts";
 import { type ClassResults, type StudentResult, studentLabel } from "./class-results.ts";
 import { formatFeedbackSummary, type GradeTable, pointsPossibleLabel, summaryPattern } from "./gradebooks.ts";
-import { headingKey, type PlatformTable, type Row } from "./platform-tables.ts";
+import { normaliseHeading, type PlatformTable, type Row } from "./platform-tables.ts";
 import { parsePoints } from "./records.ts";
 
 export interface FillOptions {
@@ -21,9 +21,9 @@ export interface FillOptions {
 /** The grade columns whose heading matches. Ignores the assignment id that Canvas appends to the title. */
 export function matchingColumns({ platform, header, gradeColumns }: PlatformTable, { title, column }: Omit<FillOptions, "mayReplace">): readonly number[] {
 	if (platform === "moodle" && column === null) return gradeColumns;
-	const targetHeading = headingKey(column ?? title);
+	const targetHeading = normaliseHeading(column ?? title);
 	return gradeColumns.filter((index) => {
-		const heading = headingKey(header[index] ?? "");
+		const heading = normaliseHeading(header[index] ?? "");
 		return heading === targetHeading || heading.replace(/ ?\(\d+\)$/, "") === targetHeading;
 	});
 }
@@ -45,7 +45,7 @@ const isPointsPossibleRow = (row: Row): boolean => row[0]?.includes(pointsPossib
 
 function readMaximumCell({ platform, header, rows }: PlatformTable, column: number): string {
 	if (platform === "canvas") return rows.find(({ cells }) => isPointsPossibleRow(cells))?.cells[column] ?? "";
-	const headings = header.map(headingKey);
+	const headings = header.map(normaliseHeading);
 	if (headings.includes("scale"))
 		throw new QuorateError("usage", "This worksheet uses a scale, not points", { advice: "In Moodle, set the grade type to “Point”." });
 	return rows.find(({ entry }) => entry !== null)?.cells[headings.includes("maximum grade") ? headings.indexOf("maximum grade") : column + 1] ?? "";

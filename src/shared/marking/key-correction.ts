@@ -5,7 +5,7 @@
  */
 import { type AssignmentKey, assignmentLimits } from "../assignment/assignment.ts";
 import { defaultPoints } from "../assignment/points.ts";
-import { isMarked, type MarkedBlock, qualifiedQuestionId, questionsOf } from "../assignment/questions.ts";
+import { type GradableBlock, isGradable, qualifiedQuestionId, questionsOf } from "../assignment/questions.ts";
 import { type Infer, text, z } from "../contract/schema.ts";
 import { QuorateError } from "../errors.ts";
 import type { Lesson, LessonBlock } from "../lesson/lesson.ts";
@@ -29,10 +29,10 @@ export type KeyCorrection = Infer<typeof keyCorrection>;
 /** One case's version of a question. A null field cannot be corrected for this kind of question. */
 const questionVersion = z.strictObject({ text: z.string(), options: z.array(z.string()), answer: z.string().nullable(), tolerance: z.string().nullable() });
 /** A question as listed for correction. `cases` has one version per case, or a single one if all are equal. */
-export const keyQuestion = z.strictObject({ name: text(200), points: z.number(), cases: z.array(questionVersion) });
-export type KeyQuestion = Infer<typeof keyQuestion>;
+export const correctableQuestion = z.strictObject({ name: text(200), points: z.number(), cases: z.array(questionVersion) });
+export type CorrectableQuestion = Infer<typeof correctableQuestion>;
 
-function toQuestionVersion(block: MarkedBlock): Infer<typeof questionVersion> {
+function toQuestionVersion(block: GradableBlock): Infer<typeof questionVersion> {
 	const base = { text: block.text, options: [], answer: null, tolerance: null };
 	switch (block.kind) {
 		case "choice":
@@ -55,7 +55,7 @@ function toQuestionVersion(block: MarkedBlock): Infer<typeof questionVersion> {
 	}
 }
 
-export function keyQuestions({ parts, points }: AssignmentKey): readonly KeyQuestion[] {
+export function listCorrectableQuestions({ parts, points }: AssignmentKey): readonly CorrectableQuestion[] {
 	const namedQuestions = parts.flatMap(({ cases }) =>
 		cases.flatMap((lesson) => questionsOf(lesson).map((block) => ({ name: qualifiedQuestionId(lesson.id, block.id), block }))),
 	);
@@ -87,7 +87,7 @@ function normaliseDecimalComma(typed: string): string {
 }
 
 /** A `write` (free-text) question stores its model answer in `model`; a `select` question stores its answer in `condition`. */
-function withAnswer(block: MarkedBlock, answer: string): MarkedBlock {
+function withAnswer(block: GradableBlock, answer: string): GradableBlock {
 	if (answer === "") reject("The answer is empty");
 	switch (block.kind) {
 		case "choice": {
@@ -115,7 +115,7 @@ function parseTolerance(typed: string): number {
 	return parsePoints(normaliseDecimalComma(typed.trim())) ?? reject(`Expected a tolerance such as 0.5; found "${typed}"`);
 }
 
-function applyCorrection(block: MarkedBlock, { answer, tolerance }: KeyCorrection): MarkedBlock {
+function applyCorrection(block: GradableBlock, { answer, tolerance }: KeyCorrection): GradableBlock {
 	const updated = answer === undefined ? block : withAnswer(block, answer.trim());
 	if (tolerance === undefined) return updated;
 	if (updated.kind !== "number") reject("Only a number question has a tolerance");
@@ -125,7 +125,7 @@ function applyCorrection(block: MarkedBlock, { answer, tolerance }: KeyCorrectio
 /** @throws QuorateError `usage` */
 export function correctKey(answerKey: AssignmentKey, correction: KeyCorrection): AssignmentKey {
 	const { question: name, drop = false } = correction;
-	const questions = keyQuestions(answerKey);
+	const questions = listCorrectableQuestions(answerKey);
 	const { cases } =
 		questions.find((question) => question.name === name) ??
 		reject(
@@ -141,7 +141,7 @@ export function correctKey(answerKey: AssignmentKey, correction: KeyCorrection):
 	const correctLessonCase = (lesson: Lesson, caseIndex: number): Lesson => {
 		const isTargetCase = cases.length === 1 || (correction.case ?? caseIndex + 1) === caseIndex + 1;
 		const correctOrDrop = (block: LessonBlock): readonly LessonBlock[] => {
-			if (!isMarked(block) || qualifiedQuestionId(lesson.id, block.id) !== name) return [block];
+			if (!isGradable(block) || qualifiedQuestionId(lesson.id, block.id) !== name) return [block];
 			return drop ? [] : [isTargetCase ? applyCorrection(block, correction) : block];
 		};
 		return { ...lesson, steps: lesson.steps.map((step) => ({ ...step, blocks: step.blocks.flatMap(correctOrDrop) })) };

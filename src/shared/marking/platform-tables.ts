@@ -23,12 +23,12 @@ export interface PlatformTable {
 	readonly commentColumn: number | null;
 }
 
-export const headingKey = (heading: string): string =>
+export const normaliseHeading = (heading: string): string =>
 	heading
 		.trim()
 		.toLowerCase()
 		.replaceAll(/[\s_]+/g, " ");
-const findColumn = (header: Row, pattern: RegExp): number => header.findIndex((heading) => pattern.test(headingKey(heading)));
+const findColumn = (header: Row, pattern: RegExp): number => header.findIndex((heading) => pattern.test(normaliseHeading(heading)));
 const cellAt = (row: Row, column: number): string => (row[column] ?? "").trim().slice(0, markingLimits.nameChars);
 export const isBlank = (row: Row): boolean => row.every((cell) => cell.trim() === "");
 
@@ -80,7 +80,7 @@ function readMoodle(table: Table): PlatformTable | null {
 		const alias = cellAt(cells, idColumn);
 		const participant = parseParticipantId(alias);
 		if (participant === undefined) return null;
-		const labels = cells.filter((_, column) => column !== nameColumn && (column < gradeColumn || headingKey(header[column] ?? "") === "group"));
+		const labels = cells.filter((_, column) => column !== nameColumn && (column < gradeColumn || normaliseHeading(header[column] ?? "") === "group"));
 		return toRosterEntry(
 			{ platform: "moodle", id: participant },
 			{ name: isAnonymous ? alias : cellAt(cells, nameColumn), number: cellAt(cells, numberColumn), alias, labels },
@@ -140,7 +140,7 @@ const plainListHeadings = {
 };
 
 /** Moodle's first column is its identifier. Without this test, `s123,Ada,1,2025` would be mistaken for a translated worksheet. */
-const isPlainList = ([[first = ""] = []]: Table): boolean => Object.values(plainListHeadings).some((pattern) => pattern.test(headingKey(first)));
+const isPlainList = ([[first = ""] = []]: Table): boolean => Object.values(plainListHeadings).some((pattern) => pattern.test(normaliseHeading(first)));
 
 function readPlainList(table: Table): Roster {
 	const headerIndex = table.findIndex((row) => findColumn(row, plainListHeadings.name) >= 0);

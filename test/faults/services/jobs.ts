@@ -3,14 +3,14 @@
  * checkpoints on two drives each, or in the database. A user starts jobs from a shell. At the end every job must have finished with
  * the right result, no step may have taken effect twice, and no checkpoint may remain.
  */
-import { checkFinalState, jobsBoundUs, jobsPlan, jobsRegistry, machines, wrongAnswers } from "../../support/jobs-faults.ts";
+import { checkFinalState, jobsPlan, jobsRecoveryUsMax, jobsRegistry, workerNodes, wrongAnswers } from "../../support/jobs-faults.ts";
 import { type ClusterUnderTest, faultKinds, type ServiceUnderTest } from "../cluster.ts";
 
 const healUs = 1_900_000;
-const untilUs = healUs + jobsBoundUs + 1_000_000;
+const untilUs = healUs + jobsRecoveryUsMax + 1_000_000;
 
 function shellCommands(seed: number, hasFiles: boolean) {
-	const moveTarget = machines[seed % machines.length] as string;
+	const moveTarget = workerNodes[seed % workerNodes.length] as string;
 	return [
 		[300_000, "run primes 400000"],
 		[450_000, "run collatz 8000"],
@@ -38,11 +38,11 @@ function cluster(seed: number): ClusterUnderTest {
 	return {
 		plan,
 		registry: jobsRegistry,
-		nodes: [...machines, ...metadataNodes],
+		nodes: [...workerNodes, ...metadataNodes],
 		linkOnlyTargets: ["user"],
 		kinds: faultKinds,
-		wipeable: machines,
-		wipesMax: machines.length,
+		wipeable: workerNodes,
+		wipesMax: workerNodes.length,
 		adminCommands: ["rot 2", "scrap 0", "scrap 1"].map(
 			(line) => (node: string) => (hasFiles && !metadataNodes.includes(node) ? [[0, `ask ${node} "${line}"`]] : []),
 		),

@@ -4,7 +4,7 @@
  */
 import type { ActionLog } from "../../../shared/lesson/action-log.ts";
 import type { Store } from "../store.ts";
-import { mostChosen, type VoteCount, withVoteCount } from "./class-votes.ts";
+import { mostVotedOption, type VoteCount, withVoteCount } from "./class-votes.ts";
 import type { LessonState } from "./lesson-state.ts";
 
 export class ClassView {
@@ -34,7 +34,7 @@ export class ClassView {
 	/** Logs one option's vote count, and preselects that round's most popular option as the draft answer. */
 	recordVotes(blockKey: string, voteCount: VoteCount): void {
 		const votes = withVoteCount(this.#store.get().work.votes.get(blockKey), voteCount);
-		const topOption = mostChosen(votes[voteCount.vote]);
+		const topOption = mostVotedOption(votes[voteCount.vote]);
 		this.#appendToLog([
 			{ kind: "vote", block: blockKey, votes },
 			{ kind: "draft", block: blockKey, chosen: topOption === null ? [] : [topOption], text: "" },

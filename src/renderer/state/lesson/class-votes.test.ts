@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { lessonAction } from "../../../shared/lesson/action-log.ts";
-import { mostChosen, withVoteCount } from "./class-votes.ts";
+import { mostVotedOption, withVoteCount } from "./class-votes.ts";
 
 test("a count for the second voting round leaves the first round unchanged", () => {
 	const firstRound = withVoteCount(undefined, { vote: 0, option: 1, options: 3, hands: 12 });
@@ -18,5 +18,5 @@ test("out-of-range vote counts are clamped to what the action log accepts", () =
 });
 
 test("returns the option with the most votes, or null if nobody voted", () => {
-	expect([mostChosen([3, 14, 9]), mostChosen([0, 0]), mostChosen()]).toEqual([1, null, null]);
+	expect([mostVotedOption([3, 14, 9]), mostVotedOption([0, 0]), mostVotedOption()]).toEqual([1, null, null]);
 });

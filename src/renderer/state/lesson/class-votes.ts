@@ -25,7 +25,7 @@ export function withVoteCount(votes: Votes | undefined, { vote, option, options,
 }
 
 /** Index of the option with the most votes; null if nobody voted. */
-export function mostChosen(countsByOption: readonly number[] = []): number | null {
+export function mostVotedOption(countsByOption: readonly number[] = []): number | null {
 	const maxCount = Math.max(0, ...countsByOption);
 	return maxCount === 0 ? null : countsByOption.indexOf(maxCount);
 }

@@ -10,10 +10,10 @@
 import type { ActionLog, AnswerInput, LessonAction, LessonLogStore } from "../../../shared/lesson/action-log.ts";
 import { deriveProgress } from "../../../shared/lesson/engine.ts";
 import { foldLog } from "../../../shared/lesson/lesson-work.ts";
-import { firstSelection } from "../../../shared/lesson/marking.ts";
+import { findCorrectSelection } from "../../../shared/lesson/marking.ts";
 import { type BlockProgress, findOpenBlock, isTaskBlock, type LessonCase, type LessonProgress, stepAt } from "../../../shared/lesson/progress.ts";
 import { formatSelected, parseSelected } from "../../../shared/lesson/selection.ts";
-import { nextActions, restartActions, turnActions } from "../../../shared/lesson/student-actions.ts";
+import { buildCommandActions, buildNextStepActions, buildRestartActions } from "../../../shared/lesson/student-actions.ts";
 import { strings } from "../../strings.ts";
 import type { RunView } from "../contract-types.ts";
 import { ignoreRejection } from "../ignore-rejection.ts";
@@ -22,10 +22,10 @@ import { Store } from "../store.ts";
 import { ActionJournal, flushJournals } from "./action-journal.ts";
 import { ClassView } from "./class-view.ts";
 import { HintTimer } from "./hint-timer.ts";
-import { currentInput, type LessonState, mainAction } from "./lesson-state.ts";
+import { chooseMainAction, currentInput, type LessonState } from "./lesson-state.ts";
 import { type Animation, RunPlayer } from "./run-player.ts";
 import { SimulationClient } from "./simulation-client.ts";
-import { shownPoint, stepValues } from "./step-view.ts";
+import { displayedRunPoint, queryStepValues } from "./step-view.ts";
 
 /** How long an operation may take before the busy indicator appears. */
 const busyIndicatorDelayMs = 200;
@@ -95,7 +95,7 @@ export class LessonController {
 			progress,
 			step,
 			isOnSummary: work.isOnSummary && !lessonCase.isAssigned,
-			values: await simulation.run(stepValues(lessonCase.lesson, step)),
+			values: await simulation.run(queryStepValues(lessonCase.lesson, step)),
 			saveError: null,
 			run: null,
 			compared: null,
@@ -140,14 +140,14 @@ export class LessonController {
 	async performMainAction(): Promise<void> {
 		const { state } = this;
 		if (state.activity !== "idle") return;
-		const action = mainAction(state);
+		const action = chooseMainAction(state);
 		const toAnswerAction = (target: BlockProgress): LessonAction => ({ kind: "answer", block: target.key, ...currentInput(state, target) });
-		if (action.kind === "next") await this.#enqueueActions(nextActions(state, state.step));
+		if (action.kind === "next") await this.#enqueueActions(buildNextStepActions(state, state.step));
 		if (action.kind === "submit") await this.#enqueueActions([toAnswerAction(action.target)], action.target);
 		if (action.kind !== "run") return;
 		const { target, prediction } = action;
 		// The next step explains the run, so advance to it automatically.
-		const navigationActions = state.step.index < state.lesson.steps.length - 1 ? nextActions(state, state.step) : [];
+		const navigationActions = state.step.index < state.lesson.steps.length - 1 ? buildNextStepActions(state, state.step) : [];
 		await this.#enqueueActions(
 			[...(prediction === null ? [] : [toAnswerAction(prediction)]), { kind: "run", block: target.key }, ...navigationActions],
 			target,
@@ -182,7 +182,7 @@ export class LessonController {
 
 	/** Discards the attempts at the current step's tasks. */
 	restartStep(): Promise<void> {
-		return this.#enqueueActions(restartActions(this.state.step));
+		return this.#enqueueActions(buildRestartActions(this.state.step));
 	}
 
 	/** Closes the open block without solving it. */
@@ -196,7 +196,7 @@ export class LessonController {
 			await this.#apply([{ kind: "reveal", block: target.key }], target);
 			const controller = this.state.run?.controller;
 			if (target.block.kind === "select" && controller !== undefined)
-				await controller.select(parseSelected(await this.#simulation.run(firstSelection(target.block, target.before)), controller.plan));
+				await controller.select(parseSelected(await this.#simulation.run(findCorrectSelection(target.block, target.before)), controller.plan));
 		});
 	}
 
@@ -214,7 +214,7 @@ export class LessonController {
 				});
 				if (!ok) return this.#host.showRejection(strings.run.rejected(commandLine, text));
 			}
-			await this.#apply(turnActions(target, commandLines), target);
+			await this.#apply(buildCommandActions(target, commandLines), target);
 		});
 	}
 
@@ -225,7 +225,7 @@ export class LessonController {
 	async explore(): Promise<RunView | null> {
 		await this.settled;
 		const { run, step, isAssigned } = this.state;
-		const point = shownPoint(this.state, step);
+		const point = displayedRunPoint(this.state, step);
 		if (run === null || point === null) return null;
 		const { client } = this.#host;
 		const key = JSON.stringify(point);
@@ -295,7 +295,7 @@ export class LessonController {
 		const animation = animatedBlock === undefined ? null : chooseAnimation(animatedBlock, progress);
 		if (animation !== null) this.classView.showPage("drawing");
 		const [values] = await Promise.all([
-			this.#simulation.run(stepValues(previousState.lesson, step)),
+			this.#simulation.run(queryStepValues(previousState.lesson, step)),
 			// A failed animation must not block the student's progress.
 			animation === null ? undefined : this.player.play(animation, () => this.#queuedInputCount > 1).catch((error: unknown) => this.#reportError(error)),
 		]);
@@ -313,7 +313,7 @@ export class LessonController {
 		const candidateSteps = [progress[progress.indexOf(step) - 1], step.index === lesson.steps.length - 1 ? step : undefined];
 		const compared = candidateSteps.map((candidate) => candidate?.blocks.at(-1)?.compared).findLast((point) => point != null) ?? null;
 		await this.player.show("compared", isTaskBlock(openBlock?.block) ? null : compared);
-		await this.player.show("run", shownPoint(this.state, step), { maySeek: openBlock === undefined && step !== progress.at(-1) });
+		await this.player.show("run", displayedRunPoint(this.state, step), { maySeek: openBlock === undefined && step !== progress.at(-1) });
 		if (openBlock?.block.kind === "select") this.#watchSelection(openBlock);
 	}
 

@@ -84,7 +84,7 @@ export type MainAction =
 	| { readonly kind: "next" };
 
 /** Determines the step's primary action from its open block: run, submit, or go to the next step if no block is open. */
-export function mainAction(state: LessonState): MainAction {
+export function chooseMainAction(state: LessonState): MainAction {
 	const [target, nextBlock] = state.step.blocks.slice(openBlockIndex(state.step));
 	if (target === undefined) return { kind: "next" };
 	const { block } = target;

@@ -27,7 +27,7 @@ export function openBlockIndex({ blocks }: StepProgress): number {
 }
 
 /** The run point just before a block, which its text refers to. For the index past the last block, the point after that block. */
-export function pointBefore({ before, blocks }: StepProgress, blockIndex: number): RunPoint | null {
+export function runPointBefore({ before, blocks }: StepProgress, blockIndex: number): RunPoint | null {
 	return blocks[blockIndex]?.before ?? blocks[blockIndex - 1]?.after ?? before;
 }
 
@@ -35,11 +35,11 @@ export function pointBefore({ before, blocks }: StepProgress, blockIndex: number
  * The run point to draw. A completed step that ends by advancing the run is drawn as it was before that, which is the state that its
  * texts describe. The lesson's last step is drawn after it.
  */
-export function shownPoint(lessonCase: LessonCase, step: StepProgress): RunPoint | null {
+export function displayedRunPoint(lessonCase: LessonCase, step: StepProgress): RunPoint | null {
 	const lastBlock = step.blocks.at(-1);
 	const endsWithRun = isRunBlock(lastBlock?.block) && step.index < lessonCase.lesson.steps.length - 1;
 	const openBlock = findOpenBlock(step);
-	const point = openBlock !== undefined ? openBlock.after : pointBefore(step, step.blocks.length - Number(endsWithRun));
+	const point = openBlock !== undefined ? openBlock.after : runPointBefore(step, step.blocks.length - Number(endsWithRun));
 	if (point !== null) return point;
 	// No run has started yet, so draw the step's upcoming run at time 0.
 	const upcomingRunBlock = step.blocks.map(({ block }) => block).find((block) => block.kind === "run" || block.kind === "try");
@@ -47,11 +47,11 @@ export function shownPoint(lessonCase: LessonCase, step: StepProgress): RunPoint
 }
 
 /** Queries the simulator for every value that the step's visible blocks display. */
-export function* stepValues(lesson: Lesson, step: StepProgress): Simulated<StepValues> {
+export function* queryStepValues(lesson: Lesson, step: StepProgress): Simulated<StepValues> {
 	const expressions = expressionsInLesson(lesson);
 	const visibleBlocks = step.blocks.slice(0, openBlockIndex(step) + 1).filter(({ block }) => !isRunBlock(block));
 	const byBlockIndex: RunValues[] = [];
-	for (let blockIndex = 0; blockIndex <= visibleBlocks.length; blockIndex++) byBlockIndex.push(yield* valuesAt(pointBefore(step, blockIndex), expressions));
+	for (let blockIndex = 0; blockIndex <= visibleBlocks.length; blockIndex++) byBlockIndex.push(yield* valuesAt(runPointBefore(step, blockIndex), expressions));
 	const trialTexts = new Map<string, readonly string[]>();
 	const expected = new Map<string, Pick<TypedNumber, "value" | "unit"> | null>();
 	for (const { key, block, before, trials } of visibleBlocks) {
