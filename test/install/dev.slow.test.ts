@@ -17,7 +17,7 @@ let server: ChildProcess;
 let browser: Browser;
 
 beforeAll(async () => {
-	for (const path of globSync(["src", "scripts", "resources", "docs/glossary.md", "*.{json,ts}"], { cwd: rootDirectory }))
+	for (const path of globSync(["src", "scripts", "resources", "docs/glossary.md", "LICENSE", "*.{json,ts}"], { cwd: rootDirectory }))
 		cpSync(join(rootDirectory, path), checkout.file(path), { recursive: true });
 	symlinkSync(join(rootDirectory, "node_modules"), checkout.file("node_modules"), "junction");
 	const env = { ...process.env, NODE_ENV: undefined, QUORATE_LIBRARY: checkout.file("library") };
