@@ -1,5 +1,5 @@
 /**
- * `npm run screenshots` captures the README's screenshots in a browser and writes them to docs/screenshots. Each is reproducible
+ * `npm run screenshots` captures the documentation's screenshots in a browser and writes them to docs/screenshots. Each is reproducible
  * from a lab, a seed and a time. Run it before a release.
  */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";

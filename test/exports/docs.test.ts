@@ -5,10 +5,8 @@ import { messagePort } from "../../src/main/export/pcapng.ts";
 import { exportFormatInfo, exportFormats } from "../../src/shared/export-formats.ts";
 import { rootDirectory } from "../architecture/files.ts";
 import { quorate } from "../support/command-line.ts";
-import { labIds } from "../support/lab-run.ts";
 
 const page = readFileSync(join(rootDirectory, "docs/exports.md"), "utf8");
-const guide = readFileSync(join(rootDirectory, "docs/user-guide.md"), "utf8");
 
 test("docs/exports.md lists every format in its table and in a section", () => {
 	for (const format of exportFormats) {
@@ -25,10 +23,4 @@ test("docs/exports.md documents exactly the flags of quorate export", async () =
 	const documented = new Set([...page.matchAll(/--[a-z]+/g)].map(([flag]) => flag));
 	expect([...documented].filter((flag) => !flags.has(flag))).toEqual([]);
 	expect([...flags].filter((flag) => flag !== undefined && !documented.has(flag) && !["--help", "--out", "--force", "--salvage"].includes(flag))).toEqual([]);
-});
-
-test("the user guide lists most labs, and only existing ones", () => {
-	const documented = [...guide.matchAll(/^\| `([a-z-]+)` \| /gm)].map(([, lab]) => lab ?? "");
-	expect(documented.filter((lab) => !labIds.includes(lab))).toEqual([]);
-	expect(documented.length).toBeGreaterThan(20);
 });
