@@ -12,6 +12,11 @@ const checkedLayouts = new Set<string>();
 /** Their optional parts are slow and draw nothing new. test/lessons covers their tasks. */
 const expensiveLessons: readonly string[] = ["fifty-servers", "files-on-cheap-drives"];
 
+/** Runs in the page. */
+function hasOverflow(elements: readonly unknown[]): boolean {
+	return (elements as readonly { scrollWidth: number; clientWidth: number }[]).some(({ scrollWidth, clientWidth }) => scrollWidth > clientWidth);
+}
+
 beforeAll(() => driver.page.clock.install());
 // Also after a failure, so that the next lesson starts from the list.
 afterEach(async () => {
@@ -23,6 +28,7 @@ test.each(lessonIds())("%s", async (id) => {
 	const problems: string[] = [];
 	const onState = async (state: string): Promise<void> => {
 		for (const line of await findClipped(driver.page)) problems.push(`${state}: ${line}`);
+		if (await driver.page.locator(".lesson-step").evaluateAll(hasOverflow)) problems.push(`${state}: the step is wider than its column`);
 		const layout = await driver.page
 			.locator(".stage-view, .lesson-words > *")
 			.evaluateAll((elements) => elements.map((element) => String((element as unknown as { readonly className: string }).className)).join());
@@ -30,8 +36,11 @@ test.each(lessonIds())("%s", async (id) => {
 		checkedLayouts.add(layout);
 		for (const { rule, html } of await driver.axe()) problems.push(`${state}: ${rule} ${html.join(" ")}`);
 	};
+	await driver.page.setViewportSize({ width: 1280, height: 720 });
 	await student.learn(lesson, { onState });
 	if (!expensiveLessons.includes(id)) {
+		// The header of an optional step is the widest.
+		await driver.page.setViewportSize({ width: 1024, height: 768 });
 		await driver.button("Try the extra part").click();
 		await student.continueToSummary(lesson, { onState });
 	}
