@@ -1,4 +1,4 @@
-/** Updating Quorate in the middle of a school term changes no student's marks. */
+/** Tests that updating Quorate in the middle of a school term does not change any student's marks. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "csv-parse/sync";
@@ -19,27 +19,27 @@ import { countEchoStarts, withChangedEchoService } from "../support/other-versio
 
 const samplePath = (name: string): string => join(import.meta.dirname, "format-1", name);
 const releasedKey = readKey(readFileSync(samplePath("kinds.key.json"), "utf8"), "key");
-const planOf = createPlanCache();
+const getPlan = createPlanCache();
 const folder = new TempFolder();
 afterAll(() => folder.remove());
 
-const mark = (path: string, key = releasedKey, simulator = new LessonSimulator(planOf)): MarkedHandIn =>
+const mark = (path: string, key = releasedKey, simulator = new LessonSimulator(getPlan)): MarkedHandIn =>
 	markHandIn({ path, file: "", hash: "", platformId: null, name: "" }, key, simulator);
 const unmarkedQuestions = ({ questions }: MarkedHandIn): readonly string[] => questions.filter(({ points }) => points === null).map(({ question }) => question);
 const flagKinds = ({ flags }: MarkedHandIn): readonly string[] => flags.map(({ kind }) => kind);
 /** Ids of the questions whose right answer depends on the simulated run. */
 const runDependentQuestions = ["sent", "delivery", "errors", "crash", "far", "late"];
 
-/** The simulator of a version in which the built-in lab was edited. */
+/** Simulates lessons as a later Quorate version would if `edit` had been applied to its built-in ping lab. */
 function createEditedLabSimulator(edit: (text: string) => string): LessonSimulator {
 	const edited = edit(readLab("ping").text);
-	return new LessonSimulator((setup) => planOf({ ...setup, labText: setup.labText ?? edited }));
+	return new LessonSimulator((setup) => getPlan({ ...setup, labText: setup.labText ?? edited }));
 }
 const increaseLatency = (text: string): string => text.replace("default: 10ms", "default: 300ms");
 
 function writeHandIn({ assignment }: Pick<AssignmentKey, "assignment">, fileName: string): string {
 	const student = { name: "right", number: "" };
-	const simulator = new LessonSimulator(planOf);
+	const simulator = new LessonSimulator(getPlan);
 	const { lessons } = applyAnswerSheet({
 		cases: assignCases(assignment, student),
 		sheet: AnswerSheet.read(samplePath("right.yaml")),
@@ -54,7 +54,7 @@ function writeHandIn({ assignment }: Pick<AssignmentKey, "assignment">, fileName
 describe("assignment files from release 892db54", () => {
 	const rows = parse<Record<string, string>>(readFileSync(samplePath("marks.csv")), { columns: true, bom: true });
 
-	test.each(rows)("get the same marks as in that release: $name", (row) => {
+	test.each(rows)("the hand-in of $name gets the same marks as it did in that release", (row) => {
 		const { flags, questions } = mark(samplePath(row.file ?? ""));
 		expect(flags).toEqual([]);
 		expect(questions.map(({ question, points, state }) => [`kinds/${question}`, state === "none" ? "" : String(points ?? "to mark")])).toEqual(
@@ -62,7 +62,7 @@ describe("assignment files from release 892db54", () => {
 		);
 	});
 
-	test("keep their marks when the lab is reworded and rearranged", () => {
+	test("a hand-in keeps its marks when the built-in lab's texts, ids and layout change", () => {
 		const reword = (text: string): string =>
 			text
 				.replace("title: Ping", "title: Echo\nversion: 2")
@@ -73,14 +73,14 @@ describe("assignment files from release 892db54", () => {
 		expect(mark(samplePath("right.quorate"), releasedKey, createEditedLabSimulator(reword))).toEqual(mark(samplePath("right.quorate")));
 	});
 
-	test("leave only the affected questions unmarked when the lab's latency changes", () => {
+	test("when the built-in lab's latency changes, the questions that depend on the latency are left unmarked", () => {
 		const marked = mark(samplePath("right.quorate"), releasedKey, createEditedLabSimulator(increaseLatency));
-		// The second run sets its own latency.
+		// The lesson's second run sets its own latency, so the questions about that run are still marked.
 		expect(unmarkedQuestions(marked)).toEqual(["sent", "delivery", "errors", "crash", "why"]);
 		expect(flagKinds(marked)).toEqual(["version"]);
 	});
 
-	test("can still be worked on and marked", () => {
+	test("a student can still answer the old assignment, and the new hand-in is marked with the old key", () => {
 		const assignment = readAssignment(readFileSync(samplePath("kinds.assignment.json"), "utf8"), "assignment");
 		const marked = mark(writeHandIn({ assignment }, "late.quorate"));
 		expect([flagKinds(marked), unmarkedQuestions(marked)]).toEqual([[], ["why"]]);
@@ -102,11 +102,11 @@ describe.each([1, 2])("a hand-in of format %d", (format) => {
 			expect(mark(path, key, createEditedLabSimulator(increaseLatency))).toEqual({ ...mark(path, key), flags: [] });
 		});
 
-	test("is verified if a new service version gives the same events", () => {
+	test("gets the same marks and no flag if a new version of a service produces the same events", () => {
 		expect(withChangedEchoService("same", () => mark(path, key))).toEqual({ ...mark(path, key), flags: [] });
 	});
 
-	test("keeps the marks of run-independent questions if a new service version gives different events", () => {
+	test("keeps the marks of questions that do not depend on the run if a new version of a service produces different events", () => {
 		const marked = withChangedEchoService("different", () => mark(path, key));
 		expect([marked.isMarked, flagKinds(marked), unmarkedQuestions(marked)]).toEqual([true, ["version"], [...runDependentQuestions, "why"]]);
 		const runIndependentPoints = ({ questions }: MarkedHandIn) =>
@@ -114,10 +114,10 @@ describe.each([1, 2])("a hand-in of format %d", (format) => {
 		expect(runIndependentPoints(marked)).toEqual(runIndependentPoints(mark(path, key)));
 	});
 
-	test("needs no extra simulation for verification, and none at all for a second student with the same runs", () => {
-		const simulator = new LessonSimulator(planOf);
-		// Five simulations: two recorded runs, the two values next to the answer of the try question, and the search for the selected
-		// event.
+	test("is marked with at most five simulations, and with none when the same runs are marked a second time", () => {
+		const simulator = new LessonSimulator(getPlan);
+		// The five simulations are the two recorded runs, the two values adjacent to the answer of the `try` block, and the search for
+		// the event that the student selected. Verifying the recorded runs needs no further simulation.
 		expect(countEchoStarts(() => mark(path, key, simulator))).toBeLessThanOrEqual(5);
 		expect(countEchoStarts(() => mark(path, key, simulator))).toBe(0);
 	});

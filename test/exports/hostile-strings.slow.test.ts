@@ -1,4 +1,7 @@
-/** Every format stays valid and preserves the text when names, titles, notes and messages contain hostile strings. */
+/**
+ * Tests that every export format stays valid and preserves the text when names, titles, notes and messages contain hostile strings,
+ * such as markup, formulas, control characters and lone surrogates.
+ */
 import { spawnSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { parseChunked } from "@discoveryjs/json-ext";
@@ -44,7 +47,10 @@ const hostileSamples = [
 	"x".repeat(10_000),
 	"<&\"'\n=".repeat(1_700),
 ];
-const hostile = fc.oneof({ weight: 3, arbitrary: fc.constantFrom(...hostileSamples) }, { weight: 1, arbitrary: fc.string({ unit: "binary", maxLength: 40 }) });
+const hostileString = fc.oneof(
+	{ weight: 3, arbitrary: fc.constantFrom(...hostileSamples) },
+	{ weight: 1, arbitrary: fc.string({ unit: "binary", maxLength: 40 }) },
+);
 
 interface HostileRun {
 	readonly names: readonly string[];
@@ -53,11 +59,11 @@ interface HostileRun {
 	/** Used for IDs, roles and all other short names. */
 	readonly word: string;
 }
-const runs: fc.Arbitrary<HostileRun> = fc.record({
-	names: fc.array(hostile, { minLength: 3, maxLength: 3 }),
-	texts: fc.array(hostile, { minLength: 2, maxLength: 5 }),
-	title: hostile,
-	word: hostile,
+const hostileRuns: fc.Arbitrary<HostileRun> = fc.record({
+	names: fc.array(hostileString, { minLength: 3, maxLength: 3 }),
+	texts: fc.array(hostileString, { minLength: 2, maxLength: 5 }),
+	title: hostileString,
+	word: hostileString,
 });
 
 /** Builds a run with hostile names everywhere, and a message, log line, span, command and crash for each text. */
@@ -104,12 +110,12 @@ const exportJsonl = async (source: MemorySource): Promise<readonly JsonlEvent[]>
 };
 const forAllRuns = (check: (run: HostileRun, source: MemorySource) => Promise<void>, numRuns: number): Promise<void> =>
 	fc.assert(
-		fc.asyncProperty(runs, (run) => check(run, buildSource(run))),
+		fc.asyncProperty(hostileRuns, (run) => check(run, buildSource(run))),
 		{ seed: 41, numRuns },
 	);
 
 describe("with hostile strings in a run", () => {
-	test("jsonl parses and preserves them", () =>
+	test("the JSONL export parses and preserves log lines and node names", () =>
 		forAllRuns(async ({ names, texts }, source) => {
 			const rows = await exportJsonl(source);
 			expect(rows.length).toBe(source.stored.length);
@@ -120,7 +126,7 @@ describe("with hostile strings in a run", () => {
 			expect((await exportText(source, "jsonl")).replaceAll("\\\\", "")).not.toMatch(/\\ud[89a-f]/);
 		}, 40));
 
-	test("csv parses, preserves them behind the documented apostrophes, and has no formula cells", () =>
+	test("the CSV export parses, has no formula cells, and preserves the strings apart from the apostrophes that escape formulas", () =>
 		forAllRuns(async ({ names, texts }, source) => {
 			const rows: readonly { readonly [column: string]: string }[] = parse(await exportBytes(source, "csv"), { columns: true, record_delimiter: "\r\n" });
 			expect(rows.length).toBe(source.stored.length);
@@ -132,14 +138,14 @@ describe("with hostile strings in a run", () => {
 			for (const cell of rows.flatMap((row) => Object.values(row))) if (!/^-?\d+(\.\d+)?$/.test(cell)) expect(cell).not.toMatch(/^[=+\-@\t\r\n＝＋－＠]/);
 		}, 40));
 
-	test("shiviz parses as one execution with all events", () =>
+	test("the ShiViz export parses as one execution that contains all events", () =>
 		forAllRuns(async ({ word }, source) => {
 			const text = await exportText(source, "shiviz");
 			expect(checkShivizLog(text).length).toBe(source.stored.length);
 			if (/^\w+$/.test(word) && word.length < 200) expect(shivizLabel(text)).toContain(word);
 		}, 40));
 
-	test("trace is valid and names each node", () =>
+	test("the trace export is valid and names each process after its node", () =>
 		forAllRuns(async ({ names }, source) => {
 			const text = await exportText(source, "trace");
 			const processes = checkTrace(text).filter(({ name }) => name === "process_name");
@@ -147,7 +153,7 @@ describe("with hostile strings in a run", () => {
 			expect(text.replaceAll("\\\\", "")).not.toMatch(/\\ud[89a-f]/);
 		}, 40));
 
-	test("otlp parses and has them as attributes", () =>
+	test("the OTLP export parses and preserves the strings in its attributes", () =>
 		forAllRuns(async ({ names, texts }, source) => {
 			const { resourceSpans } = JSON.parse(await exportText(source, "otlp")) as Otlp;
 			const stringAttribute = ({ attributes }: Attributes, key: string): string | undefined =>
@@ -159,16 +165,16 @@ describe("with hostile strings in a run", () => {
 			expect(spans.flatMap((span) => stringAttribute(span, "text") ?? []).sort()).toEqual(texts.map(roundTrip).sort());
 		}, 40));
 
-	test("pcapng parses and has them in interface names and payloads", () =>
+	test("the pcapng export parses and preserves the strings in interface names and payloads", () =>
 		forAllRuns(async ({ names, texts }, source) => {
 			const { interfaces, packets } = parsePcapng(await exportBytes(source, "pcapng"));
-			const truncated = (name: string): string => Buffer.from(name.replaceAll("\0", " ")).subarray(0, 4_000).toString();
-			expect(interfaces.slice(0, 3)).toEqual(names.map(truncated));
+			const toInterfaceName = (name: string): string => Buffer.from(name.replaceAll("\0", " ")).subarray(0, 4_000).toString();
+			expect(interfaces.slice(0, 3)).toEqual(names.map(toInterfaceName));
 			const bodies = packets.map(({ bytes }) => (JSON.parse(bytes.subarray(28).toString("utf8")) as { readonly body: { readonly text: string } }).body.text);
 			expect(bodies).toEqual(texts.flatMap((text) => [roundTrip(text), roundTrip(text)]));
 		}, 40));
 
-	test("svg is well-formed, and its description has every name", () =>
+	test("each SVG export is well-formed, and its description contains every node name", () =>
 		forAllRuns(async ({ names }, source) => {
 			for (const format of ["svg-topology", "svg-timeline"] as const) {
 				const errors: string[] = [];
@@ -177,21 +183,21 @@ describe("with hostile strings in a run", () => {
 				const root = new DOMParser({ onError }).parseFromString(await exportText(source, format), "image/svg+xml").documentElement;
 				expect(errors).toEqual([]);
 				const description = normaliseNewlines(root?.getElementsByTagName("desc")[0]?.textContent ?? "");
-				for (const name of names) expect(description).toContain(normaliseNewlines(asDrawn(name)));
+				for (const name of names) expect(description).toContain(normaliseNewlines(toDisplayedText(name)));
 			}
 		}, 25));
 
-	test("html is valid, has no scripts, and shows notes and names", () =>
+	test("the HTML export is valid, contains no scripts, and shows every note and node name", () =>
 		forAllRuns(async ({ names, texts }, source) => {
 			const html = await exportText(source, "html");
 			expect(await validationErrors(html)).toEqual([]);
 			expect(html).not.toMatch(/<script/i);
 			const pageText = unescapeHtml(html);
-			for (const text of [...names, ...texts]) expect(pageText).toContain(asDrawn(text));
+			for (const text of [...names, ...texts]) expect(pageText).toContain(toDisplayedText(text));
 		}, 6));
 });
 
-test("an unterminated bidi override is closed at the end of its line", () => {
+test("bidirectional controls that are still open at the end of a text get terminators, but those before a line break do not", () => {
 	expect(closeBidiControls("plain")).toBe("plain");
 	expect(closeBidiControls("\u202eabc")).toBe("\u202eabc\u202c");
 	expect(closeBidiControls("\u202eabc\u202c")).toBe("\u202eabc\u202c");
@@ -207,8 +213,8 @@ interface Otlp {
 	readonly resourceSpans: readonly { readonly resource: Attributes; readonly scopeSpans: readonly { readonly spans: readonly Attributes[] }[] }[];
 }
 
-/** Characters that XML cannot represent are drawn as a box. */
-const asDrawn = (text: string): string => wellFormed(text).replace(/[^\t\n\r\P{Cc}]|[\ufffe\uffff]/gu, "□");
+/** Returns the text as the SVG and HTML exports show it: characters that XML cannot represent become a box. */
+const toDisplayedText = (text: string): string => wellFormed(text).replace(/[^\t\n\r\P{Cc}]|[\ufffe\uffff]/gu, "□");
 const normaliseNewlines = (text: string): string => text.replace(/[\r\n\u0085\u2028\u2029]+/g, "\n");
 
 function unescapeHtml(html: string): string {

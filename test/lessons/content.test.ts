@@ -1,4 +1,7 @@
-/** Rules for the texts of the built-in lessons: saved answers stay valid, guessing gives no advantage, and textbook terms are taught. */
+/**
+ * Checks the content of the built-in lessons: edits do not invalidate saved answers, no guessing strategy beats chance, and the
+ * textbook terms are taught.
+ */
 import { describe, expect, test } from "vitest";
 import { listLessons, readLesson } from "../../src/main/run/lesson-catalog.ts";
 import { shuffleSalt } from "../../src/renderer/state/lesson/lesson-state.ts";
@@ -8,9 +11,10 @@ import { shuffledOptions } from "../../src/shared/lesson/shuffle.ts";
 import { defaultLessonSeed } from "../../src/shared/lesson/simulation.ts";
 
 /**
- * Saved work refers to step indices, question ids and option indices, so lessons may only grow at the end.
- * Legend: `|` separates steps; `id=N` is a multiple-choice question whose right option has index N; `wait` is a wait block; any
- * other word is a block id; `-` is a step with none of these; `#` marks the first optional step.
+ * The structure of each lesson as it was released. Saved work refers to step indices, question ids and option indices, so a lesson
+ * may only grow at the end.
+ * Notation: `|` separates steps; `id=N` is a multiple-choice question whose correct option has index N; `wait` is a `wait` block;
+ * any other word is a block id; `-` is a step with none of these; `#` marks the first optional step.
  */
 const releasedOutlines: { readonly [lesson: string]: string } = {
 	"who-has-my-file": "- | crash=1 | wait | wait | name | # - | repair",
@@ -48,7 +52,7 @@ type Question = BlockOf<"predict" | "choice">;
 const lessons = listLessons("en").lessons.map(({ id }) => readLesson(id).lesson);
 const isQuestion = (block: LessonBlock): block is Question => block.kind === "predict" || block.kind === "choice";
 const questions = lessons.flatMap(({ steps }) => steps.flatMap(({ blocks }) => blocks.filter(isQuestion)));
-const rightText = ({ options }: Question): string => options.find(({ isRight }) => isRight)?.text ?? "";
+const correctOptionText = ({ options }: Question): string => options.find(({ isRight }) => isRight)?.text ?? "";
 
 function buildOutline({ steps }: Lesson): readonly string[] {
 	const outlineEntries = (block: LessonBlock): readonly string[] => {
@@ -56,24 +60,24 @@ function buildOutline({ steps }: Lesson): readonly string[] {
 		if (block.kind === "wait") return ["wait"];
 		return "id" in block ? [block.id] : [];
 	};
-	const firstOptional = steps.findIndex(({ isOptional }) => isOptional);
-	return steps.map(({ blocks }, index) => `${index === firstOptional ? "# " : ""}${blocks.flatMap(outlineEntries).join(" ") || "-"}`);
+	const firstOptionalIndex = steps.findIndex(({ isOptional }) => isOptional);
+	return steps.map(({ blocks }, index) => `${index === firstOptionalIndex ? "# " : ""}${blocks.flatMap(outlineEntries).join(" ") || "-"}`);
 }
 
-/** Whether the lesson defines the term and shows it in bold in its required part. */
+/** Whether the lesson defines the term and shows it in bold in a step that is not optional. */
 function teaches({ steps, terms }: Lesson, term: string): boolean {
 	const texts = steps.flatMap(({ isOptional, blocks }) => (isOptional ? [] : blocks.flatMap((block) => Object.values(blockTexts(block)).flat())));
 	return term in terms && new RegExp(`\\*\\*${term}s?\\*\\*`, "i").test(texts.join("\n"));
 }
 
-test.each(Object.entries(releasedOutlines))("%s keeps its released steps, question ids and right options", (id, outline) => {
+test.each(Object.entries(releasedOutlines))("the lesson %s still has the steps, question ids and correct options that it was released with", (id, outline) => {
 	const released = outline.split(" | ");
 	const current = lessons.filter((lesson) => lesson.id === id).flatMap(buildOutline);
 	expect(current.slice(0, released.length)).toEqual(released);
 });
 
-describe("guessing", () => {
-	test("the right option is shown in each position about equally often", () => {
+describe("guessing strategies", () => {
+	test("the correct option is shown in each position about equally often", () => {
 		const positions = lessons.flatMap((lesson) =>
 			lesson.steps
 				.flatMap(({ blocks }) => blocks.filter(isQuestion))
@@ -89,21 +93,21 @@ describe("guessing", () => {
 		["film-goes-on", /goes on|plays on|keeps playing/i],
 		["causal-order", /answer|reply|overtak/i],
 		["deadlock", /deadlock|forever|cycle/i],
-	])("the title and summary of %s do not reveal its prediction", (id, spoiler) => {
+	])("the title and summary of the lesson %s do not reveal the answer to its prediction question", (id, spoiler) => {
 		const { title, summary } = readLesson(id).lesson;
 		expect(`${title} ${summary}`).not.toMatch(spoiler);
 	});
 
-	test("yes and no are right about equally often", () => {
-		const count = (start: RegExp): number => questions.filter((question) => start.test(rightText(question))).length;
-		expect(Math.abs(count(/^Yes\b/) - count(/^No\b/))).toBeLessThanOrEqual(1);
+	test("the correct answer is Yes about as often as it is No", () => {
+		const countCorrectAnswersMatching = (start: RegExp): number => questions.filter((question) => start.test(correctOptionText(question))).length;
+		expect(Math.abs(countCorrectAnswersMatching(/^Yes\b/) - countCorrectAnswersMatching(/^No\b/))).toBeLessThanOrEqual(1);
 	});
 
 	describe.each(["predict", "choice"])("in %s blocks", (kind) => {
 		test.each([
 			["longest", Math.max],
 			["shortest", Math.min],
-		])("the %s option is right about as often as a random one", (_, extreme) => {
+		])("the %s option is correct about as often as a randomly chosen option", (_, extreme) => {
 			const advantages = questions
 				.filter((question) => question.kind === kind)
 				.map(({ options }) => {
@@ -117,20 +121,20 @@ describe("guessing", () => {
 	});
 });
 
-describe("options", () => {
+describe("multiple-choice options", () => {
 	const options = questions.flatMap((question) => question.options);
 
-	test("make sense in any order", () => {
+	test("do not refer to other options, because their order is shuffled", () => {
 		expect(options.filter(({ text }) => /\b(above|below|of these)\b|^(both|neither)$/i.test(text))).toEqual([]);
 	});
 
-	test("have feedback if they are wrong", () => {
+	test("have feedback if they are incorrect", () => {
 		expect(options.filter(({ isRight, feedback }) => !isRight && feedback === "")).toEqual([]);
 	});
 });
 
 describe("textbook terms", () => {
-	const beforeReview = lessons.slice(
+	const lessonsBeforeReview = lessons.slice(
 		0,
 		lessons.findIndex(({ id }) => id === "review"),
 	);
@@ -149,8 +153,8 @@ describe("textbook terms", () => {
 		"split-brain",
 		"quorum",
 		"CDN",
-	])("%s is taught before the review", (term) => {
-		expect(beforeReview.some((lesson) => teaches(lesson, term))).toBe(true);
+	])("the term %s is taught before the review lesson", (term) => {
+		expect(lessonsBeforeReview.some((lesson) => teaches(lesson, term))).toBe(true);
 	});
 
 	test.each([
@@ -158,21 +162,21 @@ describe("textbook terms", () => {
 		["elections", "bully algorithm"],
 		["raft", "term"],
 		["commit", "two-phase commit"],
-	])("%s teaches the term %s", (id, term) => {
+	])("the lesson %s teaches the term %s", (id, term) => {
 		expect(lessons.some((lesson) => lesson.id === id && teaches(lesson, term))).toBe(true);
 	});
 });
 
 describe.each(lessons)("$id", (lesson) => {
-	test("has a recap that lists only terms from its required part", () => {
+	test("has a recap with two or three points, which lists only terms that the required steps teach", () => {
 		expect([2, 3]).toContain(lesson.recap?.learned.length);
 		expect(lesson.recap?.called).not.toEqual([]);
 		expect(lesson.recap?.called.filter((term) => !teaches(lesson, term))).toEqual([]);
 	});
 
-	test("introduces its optional part", () => {
-		const first = lesson.steps.find(({ isOptional }) => isOptional);
-		expect(first?.heading).not.toBe("Explore");
-		expect(first?.blocks.map(({ kind }) => kind)).toContain("text");
+	test("begins its optional part with a step that has a specific heading and introductory text", () => {
+		const firstOptionalStep = lesson.steps.find(({ isOptional }) => isOptional);
+		expect(firstOptionalStep?.heading).not.toBe("Explore");
+		expect(firstOptionalStep?.blocks.map(({ kind }) => kind)).toContain("text");
 	});
 });

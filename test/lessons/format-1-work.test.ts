@@ -1,4 +1,4 @@
-/** A student can continue lesson work that was saved as a format 1 snapshot. */
+/** Tests that a student can continue lesson work from format 1, which saved a snapshot of the answers instead of an action log. */
 import { expect, test } from "vitest";
 import { createPlanCache, readLesson } from "../../src/main/run/lesson-catalog.ts";
 import { LessonSimulator } from "../../src/main/run/lesson-simulator.ts";
@@ -12,7 +12,14 @@ const simulator = new LessonSimulator(createPlanCache());
 const { lesson } = readLesson("commit");
 const givenAnswer = { chosen: [], text: "", isGiven: true, wasShown: false, run: null };
 /** Builds the action that restores a snapshot. `hands` is the stored name for class vote counts. */
-const restore = (answers: ActionOf<"restore">["answers"]): ActionOf<"restore"> => ({ kind: "restore", step: 6, reached: 6, isDone: true, answers, hands: {} });
+const restoreAction = (answers: ActionOf<"restore">["answers"]): ActionOf<"restore"> => ({
+	kind: "restore",
+	step: 6,
+	reached: 6,
+	isDone: true,
+	answers,
+	hands: {},
+});
 
 function deriveBlock(key: string, log: ActionLog, { isAssigned }: { readonly isAssigned: boolean }): BlockProgress | undefined {
 	const lessonCase = { lesson: isAssigned ? withoutAnswers(lesson, "") : lesson, seed: 42, isAssigned };
@@ -22,12 +29,12 @@ function deriveBlock(key: string, log: ActionLog, { isAssigned }: { readonly isA
 		.find((block) => block.key === key);
 }
 
-test("a practice task stays done, and its run continues with the solution", () => {
-	const wait = deriveBlock("wait:1", [restore({})], { isAssigned: false });
-	expect([wait?.status, wait?.after?.commands.map(({ line }) => line)]).toEqual(["done", ["crash coordinator", "restart coordinator"]]);
+test("a restored practice task stays done, and the lesson's own solution is applied to its run", () => {
+	const waitBlock = deriveBlock("wait:1", [restoreAction({})], { isAssigned: false });
+	expect([waitBlock?.status, waitBlock?.after?.commands.map(({ line }) => line)]).toEqual(["done", ["crash coordinator", "restart coordinator"]]);
 });
 
-test("a recovered run replaces the lesson's commands instead of repeating them", () => {
+test("the commands of a restored run replace the lesson's own commands instead of being added to them", () => {
 	const run = {
 		seed: 42,
 		atUs: 12_000_000,
@@ -36,17 +43,17 @@ test("a recovered run replaces the lesson's commands instead of repeating them",
 			{ atUs: 9_500_000, line: "restart coordinator" },
 		],
 	};
-	expect(deriveBlock("alone", [restore({ alone: { ...givenAnswer, text: "Mine", run } })], { isAssigned: true })?.before).toMatchObject(run);
+	expect(deriveBlock("alone", [restoreAction({ alone: { ...givenAnswer, text: "Mine", run } })], { isAssigned: true })?.before).toMatchObject(run);
 });
 
-test("an assigned task whose session is missing shows a warning until the task is restarted", () => {
-	const log = [restore({ majority: givenAnswer })];
+test("an assigned task whose recorded session is missing shows a warning until the student restarts the task", () => {
+	const log = [restoreAction({ majority: givenAnswer })];
 	expect(deriveBlock("majority", log, { isAssigned: true })).toMatchObject({ status: "open", warning: "runMissing", verdict: null });
 	expect(deriveBlock("majority", [...log, { kind: "restart", blocks: ["majority"] }], { isAssigned: true })?.warning).toBeNull();
 });
 
-test("a snapshot replaces the draft of an earlier snapshot, but not one from the log", () => {
-	const snapshot = (text: string) => restore({ alone: { ...givenAnswer, isGiven: false, text } });
+test("restoring a snapshot replaces a draft from an earlier snapshot, but not a draft that the student typed", () => {
+	const snapshot = (text: string) => restoreAction({ alone: { ...givenAnswer, isGiven: false, text } });
 	const draftText = (log: ActionLog) => foldLog(log).blocks.get("alone")?.draft?.text;
 	expect(draftText([snapshot("old"), snapshot("new")])).toBe("new");
 	expect(draftText([{ kind: "draft", block: "alone", chosen: [], text: "typed" }, snapshot("old")])).toBe("typed");

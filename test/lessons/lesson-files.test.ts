@@ -1,4 +1,4 @@
-/** Lesson files as teachers write them: with typos, trailing spaces, and a lab of their own. */
+/** Tests reading lesson files as teachers write them: with typos, with trailing spaces, or with a custom lab file. */
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
 import { makeAssignment } from "../../src/main/assignment/new-assignment.ts";
@@ -17,11 +17,11 @@ function writeLesson(text: string): string {
 	return folder.file("lesson.md");
 }
 
-test("an unknown view is rejected with a suggestion", () => {
+test("a lesson that names an unknown view is rejected, and the error suggests the closest view", () => {
 	expect(() => readLessonFile(writeLesson(`${pingLesson}\n::show[Logs]{view=rafft}\n`))).toThrow(/unknown view "rafft".*raft/);
 });
 
-test.each([" \n", "  \t\r\n", "\u00a0\n"])("a lesson parses the same with the line ending %j", (lineEnd) => {
+test.each([" \n", "  \t\r\n", "\u00a0\n"])("a lesson parses to the same result when every line ends with %j", (lineEnd) => {
 	for (const id of lessonIds().filter((_, index) => index % 4 === 0)) {
 		const text = readFileSync(`${lessonsFolder()}/${id}/lesson.md`, "utf8");
 		const parse = (source: string) => parseLesson({ text: source, fileName: id, id, language: "en" });
@@ -29,12 +29,12 @@ test.each([" \n", "  \t\r\n", "\u00a0\n"])("a lesson parses the same with the li
 	}
 });
 
-test("two trailing spaces within a paragraph stay a line break", () => {
+test("two trailing spaces within a paragraph are preserved as a Markdown line break", () => {
 	const { lesson } = readLessonFile(writeLesson(`${pingLesson}\nOne\nTwo\n`.replaceAll("\n", "  \n")));
 	expect(lesson.steps.at(-1)?.blocks.at(-1)).toEqual({ kind: "text", text: "One  \nTwo" });
 });
 
-test("a lab file beside the lesson is embedded in the assignment and used for marking", async () => {
+test("a lab file in the lesson's folder is embedded in the assignment and used for marking", async () => {
 	writeFileSync(folder.file("ping.yaml"), readLab("ping").text.replaceAll("server-1", "host-1"));
 	const text = { ...readLessonText(writeLesson(pingLesson.replace("lab: ping", "lab: ./ping.yaml").replaceAll("server-1", "host-1"))), id: "one-link" };
 	rmSync(folder.file("ping.yaml"));

@@ -83,7 +83,7 @@ describe("a task", () => {
 		expect(crashedNodes()).toEqual(["texas-1", "ireland-1"]);
 	});
 
-	test("gives the same run whether commands are sent concurrently or one by one", async () => {
+	test("produces the same run whether commands are sent concurrently or one by one", async () => {
 		const lines = ["pause server-1", "resume server-1", "crash server-1"];
 		await tab.practise(parseTestLesson(taskLesson), 2);
 		await Promise.all(lines.map((line) => tab.lesson.command(line)));
@@ -94,7 +94,7 @@ describe("a task", () => {
 		expect([tab.block("stop").after, runState()?.run.events]).toEqual(concurrentResult);
 	});
 
-	test("is rebuilt with the student's commands after a reload in the next step", async () => {
+	test("has its run rebuilt from the student's commands when the page is reloaded in the next step", async () => {
 		await tab.practise("commit", 4);
 		for (const line of ["crash participant-2", "restart coordinator", "restart participant-2"]) await tab.lesson.command(line);
 		await tab.lesson.performMainAction();
@@ -111,7 +111,7 @@ describe("a task", () => {
 		expect(tab.openBlock?.clock?.elapsedUs).toBe(0);
 	});
 
-	test("accepts no more commands at its time limit, and continues with the solution when skipped", async () => {
+	test("accepts no more commands at its time limit, and applies the lesson's solution when the student skips it", async () => {
 		await tab.learners.logStore({ lesson: "one-link", assignment: null }).append([{ kind: "advance", block: "stop", durationUs: 1e15 }]);
 		await tab.practise(parseTestLesson(taskLesson), 2);
 		expect([canIssueCommands(tab.lesson.state), tab.openBlock?.clock?.elapsedUs]).toEqual([false, waitsMax * 1_000_000]);
@@ -119,7 +119,7 @@ describe("a task", () => {
 		expect([tab.block("stop").status, crashedNodes()]).toEqual(["skipped", ["server-1"]]);
 	});
 
-	test("that asks for a threshold accepts only that value, and reports the outcome of other values", async () => {
+	test("that asks for a threshold is solved only by the exact threshold, and reports the outcome of every other value tried", async () => {
 		await tab.practise("which-event-came-first", 4);
 		await tab.answer({ text: "99999999999" });
 		expect(tab.openBlock).toMatchObject({ trials: [], verdict: { problem: expect.stringMatching(/^Type a duration from \S+ to \S+\.$/) } });
@@ -130,15 +130,15 @@ describe("a task", () => {
 });
 
 describe("in practice mode", () => {
-	test("a prediction locks the run, and a stale tab cannot change it afterwards", async () => {
+	test("playback is locked while a prediction is open, and a stale tab cannot change a submitted prediction", async () => {
 		await tab.practise("commit", 3);
-		const stale = await tab.duplicate();
+		const staleTab = await tab.duplicate();
 		tab.lesson.player.seek(0);
 		expect([isPlaybackLocked(tab.lesson.state), runState()?.cursorUs]).toEqual([true, null]);
 		await tab.answer({ chosen: [0] });
-		await stale.answer({ chosen: [1] });
-		expect(stale.block("silent").answer?.chosen).toEqual([0]);
-		stale.close();
+		await staleTab.answer({ chosen: [1] });
+		expect(staleTab.block("silent").answer?.chosen).toEqual([0]);
+		staleTab.close();
 	});
 
 	test("unparsable input does not count as an attempt, and a wrong answer can be retried", async () => {
@@ -156,7 +156,7 @@ describe("in practice mode", () => {
 		expect(tab.openBlock?.key).toBe("order");
 	});
 
-	test("a wrong selection gets another try", async () => {
+	test("selecting the wrong element leaves the question open, and selecting the right one completes it", async () => {
 		await tab.practise(parseTestLesson(taskLesson.replace(/:::task.*/, ':::select{#stop condition="link server-1 client-1"}')), 2);
 		for (const [selection, status] of [
 			[{ kind: "node", node: 0 }, "open"],
@@ -168,26 +168,26 @@ describe("in practice mode", () => {
 		}
 	});
 
-	test("text that cannot be stored is reported, and stored later even after leaving the lesson", async () => {
+	test("a failure to save typed text is reported, and the save is retried even after the student leaves the lesson", async () => {
 		await tab.practise(parseTestLesson(taskLesson), 3);
-		const call = vi.spyOn(tab.host.client, "call").mockRejectedValueOnce(new Error("Disk full"));
+		const callSpy = vi.spyOn(tab.host.client, "call").mockRejectedValueOnce(new Error("Disk full"));
 		await tab.lesson.edit(tab.block("sent"), { text: "12" });
 		expect(tab.lesson.state.saveError?.message).toBe("Disk full");
-		call.mockRestore();
+		callSpy.mockRestore();
 		tab.close();
 		expect([hasPendingActions(), await flushJournals(), hasPendingActions()]).toEqual([true, true, false]);
 		await tab.reload();
 		expect(currentInput(tab.lesson.state, tab.block("sent")).text).toBe("12");
 	});
 
-	test("lessons leave nothing in the session list", async () => {
-		const before = await tab.host.client.call("sessions.list", {});
+	test("running a lesson adds no session to the session list", async () => {
+		const listBefore = await tab.host.client.call("sessions.list", {});
 		await tab.practise(parseTestLesson(taskLesson));
 		await tab.lesson.performMainAction();
-		expect((await tab.host.client.call("sessions.list", {})).sessions).toEqual(before.sessions);
+		expect((await tab.host.client.call("sessions.list", {})).sessions).toEqual(listBefore.sessions);
 	});
 
-	test("a session with a hidden fault opens once the lesson's questions about it are answered", async () => {
+	test("a student can open a session with a hidden fault only after finishing the lesson's questions about that fault", async () => {
 		const { host, learners } = tab;
 		await host.client.call(
 			"runs.start",
@@ -212,7 +212,7 @@ describe("in an assignment", () => {
 		await tab.openAssignment(key);
 		await tab.lesson.performMainAction();
 	});
-	const typeShownNumber = async (): Promise<void> => {
+	const answerWithDisplayedCount = async (): Promise<void> => {
 		await tab.lesson.performMainAction();
 		await tab.answer({ text: tab.renderText("{count messageSent of client-1}", 0) });
 	};
@@ -222,26 +222,26 @@ describe("in an assignment", () => {
 		return questions.map(({ state }) => state);
 	};
 
-	test("the number shown after a task gets its points, also when handed in from another computer", async () => {
-		for (let waits = 0; waits < 9; waits++) await tab.lesson.command();
+	test("the value that the page shows after a task is marked as correct, even when the work is handed in from another computer", async () => {
+		for (let waitCount = 0; waitCount < 9; waitCount++) await tab.lesson.command();
 		await tab.lesson.command("crash server-1");
-		await typeShownNumber();
+		await answerWithDisplayedCount();
 		const ticket = tab.learners.current === null ? "" : await tab.learners.exportFile(tab.learners.current, "progress.json");
 		const otherLab = testLab();
 		try {
-			const other = new LessonTab(otherLab);
-			await other.learners.importFile(new File([readFileSync(lab.service.files.get(ticket).path)], "progress.json"));
-			expect(await handInAndGetStates(other)).toEqual(["right", "right", "none"]);
-			expect((await other.handIn(key)).questions.map(({ run }) => run)).toEqual([0, 0, null]);
+			const otherTab = new LessonTab(otherLab);
+			await otherTab.learners.importFile(new File([readFileSync(lab.service.files.get(ticket).path)], "progress.json"));
+			expect(await handInAndGetStates(otherTab)).toEqual(["right", "right", "none"]);
+			expect((await otherTab.handIn(key)).questions.map(({ run }) => run)).toEqual([0, 0, null]);
 		} finally {
 			await otherLab.close();
 		}
 	});
 
-	test("a failed task can be skipped, and redoing it flags the answers that depend on it", async () => {
+	test("a student can skip a failed task, and redoing the task adds a warning to the answers that depend on its run", async () => {
 		await tab.lesson.command("pause server-1");
 		await tab.lesson.skip();
-		await typeShownNumber();
+		await answerWithDisplayedCount();
 		expect(await handInAndGetStates(tab)).toEqual(["wrong", "right", "none"]);
 		await tab.lesson.back();
 		await tab.lesson.restartStep();
@@ -249,9 +249,9 @@ describe("in an assignment", () => {
 		expect((await tab.handInContent(key)).lines.map(({ warning }) => warning)).toEqual([null, "runChanged", null]);
 	});
 
-	test("an unparsable draft is left for the teacher to mark, and withdrawn text is not handed in", async () => {
+	test("an unparsable draft is left for the teacher to mark, and an answer that the student replaced is not handed in", async () => {
 		await tab.lesson.skip();
-		await typeShownNumber();
+		await answerWithDisplayedCount();
 		await tab.answer({ text: "withdrawn" });
 		await tab.lesson.reopen(tab.block("why"));
 		await tab.answer({ text: "final" });
@@ -264,14 +264,14 @@ describe("in an assignment", () => {
 		session.close();
 	});
 
-	test("exploring changes only a copy, whose notes are handed in", async () => {
+	test("exploring a run changes only a copy of the run, and the notes on that copy are handed in", async () => {
 		const { client } = tab.host;
 		const { run = "", session = "" } = (await tab.lesson.explore()) ?? {};
 		await client.call("runs.command", { run, line: "crash server-1", atUs: null });
 		await client.call("notes.add", { session, branch: 0, eventIndex: 1, text: "Look here" });
 		expect([tab.openBlock?.key, crashedNodes()]).toEqual(["stop", []]);
-		const attached = openSession((await tab.handIn(key)).path, { run: 1 });
-		expect([...attached.notes()].map(({ text }) => text)).toEqual(["Look here"]);
-		attached.close();
+		const attachedSession = openSession((await tab.handIn(key)).path, { run: 1 });
+		expect([...attachedSession.notes()].map(({ text }) => text)).toEqual(["Look here"]);
+		attachedSession.close();
 	});
 });

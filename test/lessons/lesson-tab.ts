@@ -17,7 +17,7 @@ import { type BlockProgress, findOpenBlock, type LessonCase } from "../../src/sh
 import { defaultLessonSeed } from "../../src/shared/lesson/simulation.ts";
 import type { TestLab } from "../support/lab-window.ts";
 
-const planOf = createPlanCache();
+const getPlan = createPlanCache();
 const student = { name: "Student A", number: "" };
 
 export class LessonTab {
@@ -59,10 +59,10 @@ export class LessonTab {
 		return progress;
 	}
 
-	/** Fills the run's values into a text of the current step, as the page does. */
-	renderText(markdown: string, position: number): string {
+	/** Replaces the placeholders in a text of the current step with values from the run, as the page does. */
+	renderText(markdown: string, blockIndex: number): string {
 		const { values, lesson } = this.lesson.state;
-		return interpolateValues(markdown, values.byBlockIndex[position], lesson);
+		return interpolateValues(markdown, values.byBlockIndex[blockIndex], lesson);
 	}
 
 	/**
@@ -89,7 +89,7 @@ export class LessonTab {
 		return this.#open(this.lesson.state);
 	}
 
-	/** Another tab of the same learner, on the same lesson. */
+	/** Opens a second tab for the same learner and lesson. */
 	async duplicate(): Promise<LessonTab> {
 		const tab = new LessonTab(this.#lab);
 		await tab.learners.load();
@@ -111,11 +111,11 @@ export class LessonTab {
 		return loadHandIn({ client: this.host.client, learners: this.learners }, assignment, work);
 	}
 
-	/** Hands in, and marks the file with a simulator that has cached nothing. */
+	/** Creates the hand-in file and marks it with a new simulator, so that no cached run is reused. */
 	async handIn(key: AssignmentKey): Promise<MarkedHandIn & { readonly path: string }> {
 		const { file } = await this.host.client.call("assignments.handIn", (await this.handInContent(key)).request);
 		const { path } = this.#lab.service.files.get(file.ticket);
-		return { path, ...markHandIn({ path, file: file.name, hash: "", platformId: null, name: "" }, key, new LessonSimulator(planOf)) };
+		return { path, ...markHandIn({ path, file: file.name, hash: "", platformId: null, name: "" }, key, new LessonSimulator(getPlan)) };
 	}
 
 	close(): void {

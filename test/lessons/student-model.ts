@@ -1,6 +1,7 @@
 /**
- * A model-based test of the lesson page's controller, the progress database and the marker. Two tabs of one student pause, make
- * mistakes, skip, change answers, go back and reload. The model holds every answer that a tab has acknowledged.
+ * A model-based test of the lesson page's controller, the progress database and automatic marking. A simulated student with two tabs
+ * randomly idles, makes mistakes, skips, changes answers, goes back and reloads. The model records every answer that a tab has
+ * acknowledged.
  */
 import fc from "fast-check";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
@@ -21,16 +22,16 @@ import { type TestLab, testLab } from "../support/lab-window.ts";
 import { LessonTab } from "./lesson-tab.ts";
 
 interface Model {
-	/** The lesson with its answers. */
+	/** The lesson, including its correct answers. */
 	readonly solved: Lesson;
-	/** By block key. `isRight` is null where the model does not know the right answer. */
+	/** The acknowledged answers by block key. `isRight` is null if the model does not know the correct answer. */
 	readonly acknowledged: Map<string, { readonly input: AnswerInput; readonly isRight: boolean | null }>;
 }
 
 /** One student action. `choice` is a random number that varies the input. */
 type Behaviour = (model: Model, tab: LessonTab, choice: number) => Promise<void>;
 
-const planOf = createPlanCache();
+const getPlan = createPlanCache();
 const hourMs = 3_600_000;
 const actionsMax = 100;
 const questionKinds: readonly string[] = ["choice", "number", "order", "write"];
@@ -38,20 +39,23 @@ const questionKinds: readonly string[] = ["choice", "number", "order", "write"];
 const isAssignedQuestion = (tab: LessonTab): boolean => tab.lesson.state.isAssigned && questionKinds.includes(tab.openBlock?.block.kind ?? "");
 
 function buildInput(
-	solved: LessonBlock,
+	solvedBlock: LessonBlock,
 	shownBlock: LessonBlock,
 	{ isMistake, choice }: { readonly isMistake: boolean; readonly choice: number },
 ): AnswerInput {
-	if ("options" in solved)
-		return { text: "", chosen: solved.options.flatMap((option, index) => (option.isRight !== isMistake ? [index] : [])).slice(0, isMistake ? 1 : undefined) };
-	if (solved.kind === "order" && shownBlock.kind === "order")
-		return { text: "", chosen: (isMistake ? solved.items.toReversed() : solved.items).map((item) => shownBlock.items.indexOf(item)) };
-	if (solved.kind === "number") return { chosen: [], text: isMistake ? "-77" : String(Number(solved.answer) || 6) };
-	if (solved.kind === "try") return { chosen: [], text: String(Number(solved.solution) + Number(isMistake)) };
-	return { chosen: [], text: solved.kind === "select" ? `event ${choice}` : `Answer ${choice} <b>{=}` };
+	if ("options" in solvedBlock)
+		return {
+			text: "",
+			chosen: solvedBlock.options.flatMap((option, index) => (option.isRight !== isMistake ? [index] : [])).slice(0, isMistake ? 1 : undefined),
+		};
+	if (solvedBlock.kind === "order" && shownBlock.kind === "order")
+		return { text: "", chosen: (isMistake ? solvedBlock.items.toReversed() : solvedBlock.items).map((item) => shownBlock.items.indexOf(item)) };
+	if (solvedBlock.kind === "number") return { chosen: [], text: isMistake ? "-77" : String(Number(solvedBlock.answer) || 6) };
+	if (solvedBlock.kind === "try") return { chosen: [], text: String(Number(solvedBlock.solution) + Number(isMistake)) };
+	return { chosen: [], text: solvedBlock.kind === "select" ? `event ${choice}` : `Answer ${choice} <b>{=}` };
 }
 
-async function attempt(
+async function attemptOpenBlock(
 	{ solved: lesson, acknowledged }: Model,
 	tab: LessonTab,
 	options: { readonly isMistake: boolean; readonly choice: number },
@@ -60,27 +64,28 @@ async function attempt(
 	const openBlock = tab.openBlock;
 	if (isOnSummary) return step.isOptional ? tab.lesson.back() : tab.lesson.openOptional();
 	if (openBlock === undefined || isRunBlock(openBlock.block)) return tab.lesson.performMainAction();
-	const solved = lesson.steps[step.index]?.blocks[step.blocks.indexOf(openBlock)] ?? openBlock.block;
-	if (solved.kind === "wait" || solved.kind === "task") {
-		const nodes = openBlock.before === null ? [] : planOf(openBlock.before.setup).nodes;
+	const solvedBlock = lesson.steps[step.index]?.blocks[step.blocks.indexOf(openBlock)] ?? openBlock.block;
+	if (solvedBlock.kind === "wait" || solvedBlock.kind === "task") {
+		const nodes = openBlock.before === null ? [] : getPlan(openBlock.before.setup).nodes;
 		if (options.isMistake) return tab.lesson.command(`${options.choice % 2 === 0 ? "crash" : "pause"} ${nodes[options.choice % nodes.length]?.name}`);
-		for (const line of solved.solution) if (tab.openBlock?.key === openBlock.key) await tab.lesson.command(parseDelayedCommand(line).command);
+		for (const line of solvedBlock.solution) if (tab.openBlock?.key === openBlock.key) await tab.lesson.command(parseDelayedCommand(line).command);
 	} else {
-		const input = buildInput(solved, openBlock.block, options);
-		await (solved.kind === "select" ? tab.lesson.submit(openBlock, input) : tab.answer(input));
-		const isAnswerKnown = solved.kind === "choice" || solved.kind === "order" || (solved.kind === "number" && !Number.isNaN(Number(solved.answer)));
-		const isAccepted = tab.lesson.state.isAssigned || solved.kind === "write" || solved.kind === "predict" || (isAnswerKnown && !options.isMistake);
-		const isFinal = solved.kind === "predict" && acknowledged.has(openBlock.key);
-		if (isAccepted && !isFinal && solved.kind !== "try" && solved.kind !== "select")
+		const input = buildInput(solvedBlock, openBlock.block, options);
+		await (solvedBlock.kind === "select" ? tab.lesson.submit(openBlock, input) : tab.answer(input));
+		const isAnswerKnown =
+			solvedBlock.kind === "choice" || solvedBlock.kind === "order" || (solvedBlock.kind === "number" && !Number.isNaN(Number(solvedBlock.answer)));
+		const isAccepted = tab.lesson.state.isAssigned || solvedBlock.kind === "write" || solvedBlock.kind === "predict" || (isAnswerKnown && !options.isMistake);
+		const isFinal = solvedBlock.kind === "predict" && acknowledged.has(openBlock.key);
+		if (isAccepted && !isFinal && solvedBlock.kind !== "try" && solvedBlock.kind !== "select")
 			acknowledged.set(openBlock.key, { input, isRight: isAnswerKnown ? !options.isMistake : null });
-		if (isAccepted && solved.kind !== "try") expect(tab.block(openBlock.key).status).toBe("done");
+		if (isAccepted && solvedBlock.kind !== "try") expect(tab.block(openBlock.key).status).toBe("done");
 	}
 	if (!options.isMistake && tab.openBlock?.key === openBlock.key) await tab.lesson.skip();
 }
 
 const behaviours = {
-	progress: (model, tab, choice) => attempt(model, tab, { isMistake: false, choice }),
-	mistake: (model, tab, choice) => attempt(model, tab, { isMistake: true, choice }),
+	progress: (model, tab, choice) => attemptOpenBlock(model, tab, { isMistake: false, choice }),
+	mistake: (model, tab, choice) => attemptOpenBlock(model, tab, { isMistake: true, choice }),
 	back: (_, tab) => tab.lesson.back(),
 	restart: (_, tab) => tab.lesson.restartStep(),
 	wait: (_, tab) => (tab.openBlock?.clock == null ? Promise.resolve() : tab.lesson.command()),
@@ -117,14 +122,14 @@ const behaviourName = fc.oneof(
 );
 
 const command = fc.tuple(behaviourName, fc.constantFrom(0, 0, 0, 1), fc.nat(50)).map(
-	([name, tab, choice]): fc.AsyncCommand<Model, readonly [LessonTab, LessonTab]> => ({
+	([name, tabIndex, choice]): fc.AsyncCommand<Model, readonly [LessonTab, LessonTab]> => ({
 		check: () => true,
-		run: (model, tabs) => behaviours[name](model, tabs[tab], choice),
-		toString: () => `${name}(tab ${tab}, ${choice})`,
+		run: (model, tabs) => behaviours[name](model, tabs[tabIndex], choice),
+		toString: () => `${name}(tab ${tabIndex}, ${choice})`,
 	}),
 );
 
-async function expectMarkerToAgree({ acknowledged, solved }: Model, tab: LessonTab, key: AssignmentKey): Promise<void> {
+async function expectMarksToMatchPage({ acknowledged, solved }: Model, tab: LessonTab, key: AssignmentKey): Promise<void> {
 	const { questions, flags } = await tab.handIn(key);
 	const { lines } = await tab.handInContent(key);
 	expect(flags).toEqual([]);
@@ -138,37 +143,38 @@ async function expectMarkerToAgree({ acknowledged, solved }: Model, tab: LessonT
 	}
 }
 
-/** `QUORATE_SEEDS` raises the number of students. */
+/** Runs random action sequences on a lesson, in practice mode and as an assignment. `QUORATE_SEEDS` sets the number of sequences. */
 async function checkLesson(lab: TestLab, id: string, { seed }: { readonly seed: number }): Promise<void> {
 	const solved = readLesson(id).lesson;
 	const lessons = [{ text: readLessonText(`${lessonsFolder()}/${id}/lesson.md`), isOpen: true, questions: [] }];
-	const created = await makeAssignment({ title: id, lessons, seeds: 1, points: {} }, { testSeed: async () => [], threads: 1, onProgress: () => {} });
+	const originalKey = await makeAssignment({ title: id, lessons, seeds: 1, points: {} }, { testSeed: async () => [], threads: 1, onProgress: () => {} });
 	// Use the seed of practice mode, so that both modes share the cached runs.
-	const parts = created.assignment.parts.map(({ cases }) => ({ cases: cases.map((assignedCase) => ({ ...assignedCase, seeds: [defaultLessonSeed] })) }));
-	const key: AssignmentKey = { ...created, assignment: { ...created.assignment, parts } };
+	const parts = originalKey.assignment.parts.map(({ cases }) => ({ cases: cases.map((assignedCase) => ({ ...assignedCase, seeds: [defaultLessonSeed] })) }));
+	const key: AssignmentKey = { ...originalKey, assignment: { ...originalKey.assignment, parts } };
 	const property = fc.asyncProperty(fc.array(command, { minLength: 45, maxLength: 60 }), async (commands) => {
 		for (const isAssigned of [false, true]) {
-			const first = new LessonTab(lab);
-			await (isAssigned ? first.openAssignment(key) : first.practise(solved));
-			const second = await first.duplicate();
+			const firstTab = new LessonTab(lab);
+			await (isAssigned ? firstTab.openAssignment(key) : firstTab.practise(solved));
+			const secondTab = await firstTab.duplicate();
 			const model: Model = { solved, acknowledged: new Map() };
 			try {
-				await fc.asyncModelRun(() => ({ model, real: [first, second] as const }), commands);
-				for (let actionCount = 0; actionCount < actionsMax && !isAtEnd(first.lesson.state); actionCount++) await behaviours.progress(model, first, actionCount);
-				expect(isAtEnd(first.lesson.state)).toBe(true);
-				await behaviours.reload(model, second);
-				if (isAssigned) await expectMarkerToAgree(model, second, key);
-				expect([...first.errors, ...second.errors]).toEqual([]);
+				await fc.asyncModelRun(() => ({ model, real: [firstTab, secondTab] as const }), commands);
+				for (let actionCount = 0; actionCount < actionsMax && !isAtEnd(firstTab.lesson.state); actionCount++)
+					await behaviours.progress(model, firstTab, actionCount);
+				expect(isAtEnd(firstTab.lesson.state)).toBe(true);
+				await behaviours.reload(model, secondTab);
+				if (isAssigned) await expectMarksToMatchPage(model, secondTab, key);
+				expect([...firstTab.errors, ...secondTab.errors]).toEqual([]);
 			} finally {
-				first.close();
-				second.close();
+				firstTab.close();
+				secondTab.close();
 			}
 		}
 	});
 	await fc.assert(property, { seed, numRuns: Number(process.env.QUORATE_SEEDS ?? 1), endOnFailure: true });
 }
 
-/** Lessons with short runs that cover task, try, select and number blocks, for the fast tier. */
+/** The lessons of the fast test tier. Their runs are short, and together they cover `task`, `try`, `select` and `number` blocks. */
 export const quickLessons: readonly string[] = ["commit", "which-event-came-first", "split-brain", "gossip"];
 
 export function testLessons(ids: readonly string[]): void {
@@ -184,7 +190,7 @@ export function testLessons(ids: readonly string[]): void {
 		vi.restoreAllMocks();
 		await lab.close();
 	});
-	test.each(ids)("%s can always be finished, loses no answer, and its marks match what the page shows", (id) =>
+	test.each(ids)("a student can always finish the lesson %s, loses no answer, and gets marks that match what the page shows", (id) =>
 		checkLesson(lab, id, { seed: stableHash(id) % 2 ** 31 }),
 	);
 }

@@ -1,13 +1,18 @@
-/** Attempts at every task of the built-in lessons, click by click. See `TaskAttempt.inputs` for the notation. */
+/**
+ * Correct and incorrect attempts at every task of the built-in lessons, as sequences of student inputs. See `TaskAttempt.inputs` for
+ * the notation.
+ */
 type Inputs = readonly string[];
 
 export interface TaskCase {
-	/** The first one is the natural solution. */
+	/** Input sequences that solve the task. The first is the solution that the lesson intends. */
 	readonly solutions: readonly [Inputs, ...Inputs[]];
+	/** Input sequences that must leave the task unsolved. */
 	readonly mistakes: readonly [Inputs, ...Inputs[]];
 	/**
-	 * Why the natural solution is not also tested after the lab's end. `expires`: the task can only be solved early, so a hint must
-	 * offer a restart. `costly`: the simulation takes too long.
+	 * By default, the first solution is also tested after waiting past the end of the lab's duration. This field skips that test and
+	 * gives the reason. `expires`: the task can only be solved early in the run, so a hint must offer a restart. `costly`: the
+	 * simulation takes too long.
 	 */
 	readonly lateSolutionSkipReason?: "expires" | "costly";
 }
@@ -20,7 +25,7 @@ const openPhoto = laptopCommand("open photo.jpg");
 const destroyRegion = (region: string): string => `crash ${region}-*; wipe ${region}-*; restart ${region}-*`;
 const destroyRacks = (...racks: string[]): Inputs => [...racks.map((rack) => `crash ${rack}-*; wipe ${rack}-*`), "wait"];
 
-/** Lessons whose runs are too expensive for the fast tier. */
+/** Lessons whose runs take too long for the fast test tier. */
 export const slowLessons: readonly string[] = ["fifty-servers", "files-on-cheap-drives", "film-goes-on", "job-goes-on", "copies-in-three-regions"];
 
 export const taskCases: { readonly [lesson: string]: { readonly [task: string]: TaskCase } } = {

@@ -1,4 +1,4 @@
-/** The tasks of lessons with expensive runs. */
+/** Tests the tasks of the lessons whose runs take too long for the fast test tier. */
 import { slowLessons } from "./task-cases.ts";
 import { describeTasks } from "./task-suite.ts";
 

@@ -1,11 +1,11 @@
-/** Every task accepts its valid solutions, however late, and rejects plausible mistakes. */
+/** Tests that every task accepts its valid solutions, even after a long wait, and rejects plausible mistakes. */
 import { describe, expect, test } from "vitest";
 import { lessonIds } from "../../src/main/run/lesson-catalog.ts";
 import { laptopCommand, slowLessons, taskCases, waits } from "./task-cases.ts";
 import { attemptTask, listTasks } from "./task-driver.ts";
 import { describeTasks } from "./task-suite.ts";
 
-test("every wait, task, try and select block has test cases", () => {
+test("every task of every built-in lesson has test cases", () => {
 	const tasks = lessonIds().flatMap((lesson) => listTasks(lesson).map(({ key }) => `${lesson} ${key}`));
 	const covered = Object.entries(taskCases).flatMap(([lesson, cases]) => Object.keys(cases).map((key) => `${lesson} ${key}`));
 	expect(covered.toSorted()).toEqual(tasks.toSorted());
@@ -16,7 +16,7 @@ describe("regressions", () => {
 		{ lesson: "who-has-my-file", task: "wait:2", inputs: ["crash ireland-1", ...waits(4), laptopCommand("open budget.pdf"), laptopCommand("open budget.pdf")] },
 		{ lesson: "load-balancer", task: "wait:1", inputs: ["crash web-1", ...waits(4), "crash web-2"] },
 		{ lesson: "raft", task: "wait:1", inputs: ["crash server-2", ...waits(5), "crash server-3"] },
-	])("$lesson: a crash still counts after a pause past the lab's end", (attempt) => {
+	])("$lesson: an earlier crash still counts towards the task after the student waits past the end of the lab's duration", (attempt) => {
 		expect(attemptTask(attempt)).toMatchObject({ isSolved: true, findings: [] });
 	});
 
@@ -24,7 +24,7 @@ describe("regressions", () => {
 		expect(attemptTask({ lesson: "who-has-my-file", task: "wait:2", inputs: [laptopCommand("open budgte.pdf")] }).isSolved).toBe(false);
 	});
 
-	test("commit: the wait ends when a participant restarts after the coordinator", () => {
+	test("commit: the first task is solved even if a participant restarts later than the coordinator", () => {
 		const inputs = ["crash participant-2", "restart coordinator", "wait", "restart participant-2"];
 		expect(attemptTask({ lesson: "commit", task: "wait:1", inputs })).toMatchObject({ isSolved: true, findings: [] });
 	});

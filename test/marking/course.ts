@@ -1,4 +1,7 @@
-/** A teacher's folder with a key and hand-ins. Runs the real `mark` command, but on this thread instead of in workers. */
+/**
+ * Test fixture: a teacher's folder with an answer key and hand-ins. Runs the real `mark` command, but on this thread instead of in
+ * workers.
+ */
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { WriteStream } from "node:tty";
@@ -13,7 +16,7 @@ import { TempFolder } from "../support/command-line.ts";
 
 export const key = await makeTestAssignment({ seeds: 1 });
 
-type Cells = { [column: string]: string };
+type CsvRow = { [column: string]: string };
 
 function createCache<Value>(): (id: unknown, make: () => Value) => Value {
 	const values = new Map<string, Value>();
@@ -28,7 +31,7 @@ const handInCache = createCache<Uint8Array>();
 const resultCache = createCache<unknown>();
 
 /** Builds a hand-in file. By default it earns 4 of 10 points and has one free-text answer; `answers` overrides single answers. */
-export function buildHandIn(name: string, answers: Cells = {}, number = ""): Uint8Array {
+export function buildHandIn(name: string, answers: CsvRow = {}, number = ""): Uint8Array {
 	return handInCache([name, answers, number], () => {
 		const folder = new TempFolder();
 		const changes = { work: shortDigest(JSON.stringify([name, answers, number])) };
@@ -38,6 +41,7 @@ export function buildHandIn(name: string, answers: Cells = {}, number = ""): Uin
 	});
 }
 
+/** Replaces the worker pool: marks hand-ins on this thread and caches the results. */
 export const pool = {
 	threads: 1,
 	run: async (_: string, input: Parameters<typeof workerTasks.markHandIn>[0]) => resultCache([input.file.hash, input.key], () => workerTasks.markHandIn(input)),
@@ -67,21 +71,23 @@ export class Course extends TempFolder {
 		return readFileSync(this.file(name), "utf8");
 	}
 
-	rows(name = "marks.csv"): Cells[] {
+	rows(name = "marks.csv"): CsvRow[] {
 		return parse(this.read(name), { bom: true, columns: true });
 	}
 
-	/** The cells of these columns, joined for each row. */
+	/** Returns one string per CSV row: the cells of the named columns, joined by `|`. */
 	columns(names: readonly string[], file = "marks.csv"): readonly string[] {
 		return this.rows(file).map((row) => names.map((name) => row[name]).join("|"));
 	}
 
-	editTexts(change: (row: Cells) => Cells, name = "marks/texts.csv"): void {
+	/** Edits every row of the CSV file of free-text answers, as a teacher would in a spreadsheet. */
+	editTexts(change: (row: CsvRow) => CsvRow, name = "marks/texts.csv"): void {
 		const rows = this.rows(name).map((row) => ({ ...row, ...change(row) }));
 		const table = [Object.keys(rows[0] ?? {}), ...rows.map((row) => Object.values(row))];
 		this.write(name, table.map((row) => row.map((cell) => `"${cell.replaceAll('"', '""')}"`).join(",")).join("\n"));
 	}
 
+	/** Returns the HTML of all feedback pages, sorted by path. */
 	pages(folder = "marks/feedback"): readonly string[] {
 		const names = readdirSync(this.file(folder), { recursive: true, encoding: "utf8" }).filter((name) => name.endsWith(".html"));
 		return names.sort().map((name) => this.read(join(folder, name)));

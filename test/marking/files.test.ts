@@ -22,7 +22,7 @@ test("every file gets a status based on its content, including files in nested a
 	expect(course.pages()[0]).toContain("4 of 10 points");
 });
 
-test("UTF-8 entry names are read correctly even if the ZIP's UTF-8 flag is not set", async () => {
+test("UTF-8 entry names are read correctly even if the ZIP archive's UTF-8 flag is not set", async () => {
 	const archive = Buffer.from(zipSync({ "Élève.quorate": sampleHandIn }));
 	archive.writeUInt16LE(0, archive.lastIndexOf("PK\u0001\u0002") + 8);
 	const course = new Course({ "a.zip": archive });
@@ -39,7 +39,7 @@ test("an archive with too many entries is rejected without affecting other files
 	expect(await course.mark()).toContain("2 files (1 marked, 1 unreadable)");
 });
 
-test("a hand-in that hit a resource limit is retried, and a finished result is not computed again", async () => {
+test("a hand-in that hit a resource limit is retried in the next run, but a marked hand-in is not marked again", async () => {
 	const course = new Course({ "a.quorate": sampleHandIn });
 	let callCount = 0;
 	const overloadedPool = { ...pool, run: () => Promise.reject(new QuorateError("too-busy", `Too slow ${++callCount}`)) };
@@ -49,7 +49,7 @@ test("a hand-in that hit a resource limit is retried, and a finished result is n
 	expect([callCount, course.columns(["points"]), course.pages().length]).toEqual([1, ["4"], 1]);
 });
 
-test("merging reports a missing part, and a folder without hand-ins is rejected", async () => {
+test("merging reports when one part of a split marking job is missing, and marking a folder without hand-ins is rejected", async () => {
 	const course = new Course({ "a.quorate": sampleHandIn, "b.quorate": buildHandIn("Student 2"), "other/notes.txt": "x" });
 	await course.mark({ part: "1/2" });
 	expect(await course.mark({ merge: true })).toMatch(/b\.quorate.*a part is missing/);
@@ -63,21 +63,21 @@ test.each([
 	["student_7_text.html", "7"],
 	["anon_12345_99_a.quorate", undefined],
 	["week_3_2024_class/a.quorate", undefined],
-])("the uploader of %s is %s", (path, id) => expect(parseUploader(path)?.id).toBe(id));
+])("the uploader id parsed from the path %s is %s", (path, id) => expect(parseUploader(path)?.id).toBe(id));
 
-test("hand-ins in the output folder are marked, and Quorate's own files are not listed", async () => {
+test("when the input folder contains the output, the hand-ins are marked and Quorate's own files are ignored", async () => {
 	const course = new Course({ "a.quorate": sampleHandIn });
 	for (let run = 0; run < 2; run++) expect(await course.mark({ input: ".", out: "in.csv" })).toContain("1 file (1 marked)");
 });
 
-test.each(["key.json", "in/a.quorate"])("--out does not replace the input %s", async (out) => {
+test.each(["key.json", "in/a.quorate"])("an --out path that would overwrite the input file %s is rejected", async (out) => {
 	const course = new Course({ "a.quorate": sampleHandIn });
 	await expect(course.mark({ input: "in/a.quorate", out })).rejects.toThrow("would replace");
 });
 
-test("a student's archive is rejected by its declared size, before it is unpacked", async () => {
+test("a student's archive that declares too large an unpacked size is rejected before it is unpacked", async () => {
 	const archive = Buffer.from(zipSync({ a: sampleHandIn, b: sampleHandIn }));
-	for (const find of ["indexOf", "lastIndexOf"] as const) archive.writeUInt32LE(2 ** 30, archive[find]("PK\u0001\u0002") + 24);
+	for (const searchMethod of ["indexOf", "lastIndexOf"] as const) archive.writeUInt32LE(2 ** 30, archive[searchMethod]("PK\u0001\u0002") + 24);
 	const course = new Course({ [moodlePath("Student 1", 1)]: sampleHandIn, [moodlePath("Student 2", 2, "big.zip")]: archive });
 	expect(await course.mark()).toMatch(/Student 2.*unpacks to 2147483648 bytes, and the limit is 1073741824/);
 	expect(course.columns(["points"])).toEqual(["4", ""]);

@@ -6,7 +6,7 @@ import { zipSync } from "fflate/browser";
 import { expect, test } from "vitest";
 import { buildHandIn, Course, moodlePath, worksheetHeader } from "./course.ts";
 
-const teamShape = fc.record({
+const teamSpec = fc.record({
 	kind: fc.constantFrom("single", "namesake", "pair", "group"),
 	files: fc.array(fc.record({ content: fc.constantFrom("strong", "weak", "damaged", "essay"), depth: fc.nat(2) }), { maxLength: 3 }),
 	textPoints: fc.constantFrom(0, 0.5, 2),
@@ -15,15 +15,15 @@ const teamShape = fc.record({
 });
 
 test("for randomly generated classes, every output matches independently computed marks", async () => {
-	const property = fc.asyncProperty(fc.array(teamShape, { minLength: 2, maxLength: 5 }), fc.integer({ min: 1, max: 3 }), async (shapes, partCount) => {
-		const teams = shapes.map((shape, index) => {
-			const ids = shape.kind === "pair" || shape.kind === "group" ? [2 * index + 1, 2 * index + 2] : [2 * index + 1];
-			const members = ids.map((id) => ({ id, name: shape.kind === "namesake" ? "Same Name" : `Student ${id}` }));
-			const scores = shape.files.flatMap(({ content }) => (content === "strong" ? 4 : content === "weak" ? 2 : []));
-			return { ...shape, index, members, scores, why: `Text of team ${index}` };
+	const property = fc.asyncProperty(fc.array(teamSpec, { minLength: 2, maxLength: 5 }), fc.integer({ min: 1, max: 3 }), async (specs, partCount) => {
+		const teams = specs.map((spec, index) => {
+			const ids = spec.kind === "pair" || spec.kind === "group" ? [2 * index + 1, 2 * index + 2] : [2 * index + 1];
+			const members = ids.map((id) => ({ id, name: spec.kind === "namesake" ? "Same Name" : `Student ${id}` }));
+			const scores = spec.files.flatMap(({ content }) => (content === "strong" ? 4 : content === "weak" ? 2 : []));
+			return { ...spec, index, members, scores, why: `Text of team ${index}` };
 		});
 		fc.pre(teams.some(({ scores }) => scores.length > 0));
-		// A group's id deliberately collides with the id of a participant in the next team.
+		// Each Moodle group id deliberately equals a participant id in the next team, to catch code that confuses the two kinds of id.
 		const course = new Course();
 		for (const { kind, index, members, files, why } of teams)
 			for (const [position, { content, depth }] of files.entries()) {
@@ -90,7 +90,7 @@ test("for randomly generated classes, every output matches independently compute
 
 const hasLibreOffice = spawnSync("soffice", ["--version"]).status === 0;
 
-test.runIf(hasLibreOffice)("texts.csv survives LibreOffice with a German locale", async () => {
+test.runIf(hasLibreOffice)("texts.csv keeps its points, comments and extra columns when LibreOffice saves it with a German locale", async () => {
 	const comments = ["=1+1", '- schön;\n- "gut"', "007", "1/2", "12 Mai", "(5)", "falsch"];
 	const course = new Course(Object.fromEntries(comments.map((_, index) => [index, buildHandIn(`Student ${index}`)])));
 	await course.mark();

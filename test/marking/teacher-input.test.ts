@@ -14,17 +14,17 @@ const sampleHandIn = buildHandIn("Student 1");
 const handInPath = moodlePath("Student 1", 1);
 const textsPath = "marks/texts.csv";
 const options = { pool, onProgress: () => {}, onBug: (error: unknown) => expect.unreachable(String(error)) };
-const totals = (folder: MarkingFolder) => deriveClassResults(folder.view().records).students.map(({ points }) => points);
+const studentTotals = (folder: MarkingFolder) => deriveClassResults(folder.view().records).students.map(({ points }) => points);
 
-async function markedCourse(content = sampleHandIn): Promise<Course> {
+async function createMarkedCourse(content = sampleHandIn): Promise<Course> {
 	const course = new Course({ [handInPath]: content });
 	await course.mark();
 	return course;
 }
 
-describe("texts.csv", () => {
+describe("texts.csv, the spreadsheet in which the teacher marks free-text answers", () => {
 	test("keeps points, comments and extra columns when it is saved as Windows-1252, the hand-in moves or --out changes", async () => {
-		const course = await markedCourse();
+		const course = await createMarkedCourse();
 		course.editTexts(() => ({ points: "1,5", comment: " schön -> <b>", notes: "ask" }));
 		course.write(textsPath, Buffer.from(course.read(textsPath), "latin1"));
 		renameSync(course.file(`in/${handInPath}`), course.file("in/moved"));
@@ -35,11 +35,11 @@ describe("texts.csv", () => {
 		}
 	});
 
-	test("does not revert newer marks when an old copy is saved, but an emptied cell clears its mark", async () => {
-		const course = await markedCourse();
-		const stale = course.read(textsPath);
+	test("does not revert newer marks when a stale copy is saved, but clears a mark when the teacher empties its cell", async () => {
+		const course = await createMarkedCourse();
+		const staleCsv = course.read(textsPath);
 		await course.mark({ set: ["Student 1:one-link/why=2"] });
-		course.write(textsPath, stale);
+		course.write(textsPath, staleCsv);
 		await course.mark();
 		expect(course.columns(["points"])).toEqual(["6"]);
 		course.editTexts(() => ({ points: "" }));
@@ -47,8 +47,8 @@ describe("texts.csv", () => {
 		expect(course.columns(["points"])).toEqual(["4"]);
 	});
 
-	test("reports points above the maximum, and rejects a date", async () => {
-		const course = await markedCourse();
+	test("causes a warning if it has points above the maximum, and an error if it has a date in the points column", async () => {
+		const course = await createMarkedCourse();
 		course.editTexts(() => ({ points: "15" }));
 		expect(await course.mark()).toContain("You gave 15 points");
 		expect(course.columns(["points", "left to mark"])).toEqual(["4|1"]);
@@ -58,7 +58,7 @@ describe("texts.csv", () => {
 	});
 
 	test("applies its points to a resubmitted answer only if the text is unchanged", async () => {
-		const course = await markedCourse(buildHandIn("Student 1", { who: "1" }));
+		const course = await createMarkedCourse(buildHandIn("Student 1", { who: "1" }));
 		course.editTexts(() => ({ points: "2", comment: "Good" }));
 		course.write(`in/${handInPath}`, sampleHandIn);
 		await course.mark();
@@ -68,8 +68,8 @@ describe("texts.csv", () => {
 		expect(course.columns(["points", "comment"], textsPath)).toEqual(["|Good", "2|Good"]);
 	});
 
-	test("restores the marks when the database is lost, and an edited marks.csv is backed up", async () => {
-		const course = await markedCourse();
+	test("is used to restore the marks when the database is lost, and a marks.csv that the teacher edited is backed up", async () => {
+		const course = await createMarkedCourse();
 		await course.mark({ set: ["Student 1:one-link/who=1"] });
 		rmSync(course.file(`marking-${key.assignment.id}.db`));
 		course.write("marks.csv", "my notes");
@@ -79,45 +79,45 @@ describe("texts.csv", () => {
 	});
 
 	test("is backed up instead of imported if it belongs to another assignment", async () => {
-		const course = await markedCourse();
+		const course = await createMarkedCourse();
 		course.editTexts(() => ({ points: "2", comment: "Last week" }));
-		const other = course.write("other.json", JSON.stringify({ ...key, assignment: { ...key.assignment, id: "0".repeat(16) } }));
-		expect(await course.mark({ key: other })).toMatch(/files of another assignment.*texts\.csv was replaced/s);
+		const otherKeyPath = course.write("other.json", JSON.stringify({ ...key, assignment: { ...key.assignment, id: "0".repeat(16) } }));
+		expect(await course.mark({ key: otherKeyPath })).toMatch(/files of another assignment.*texts\.csv was replaced/s);
 		expect(course.rows(textsPath)).toEqual([]);
 		expect(readdirSync(course.file("marks/backups")).map((name) => course.read(`marks/backups/${name}`))).toEqual([expect.stringContaining("Last week")]);
 	});
 
-	test("is not read from a spreadsheet's own format, and the teacher is warned", async () => {
-		const course = await markedCourse();
+	test("causes a warning if it is older than a texts.xlsx in the same folder, because Quorate does not read .xlsx files", async () => {
+		const course = await createMarkedCourse();
 		utimesSync(course.file(textsPath), 1, 1);
 		course.write("marks/texts.xlsx", "PK");
 		expect(await course.mark()).toContain("texts.xlsx is not read");
 	});
 
 	test("escapes cells that a spreadsheet would convert to dates, numbers or booleans", () => {
-		const converted = ["12 Mai", "(5)", "50 €", "falsch", "007", "3.10"];
-		for (const guard of [escapeTextCell, escapeCustomCell]) expect(converted.map(guard)).toEqual(converted.map((cell) => `'${cell}`));
+		const convertibleCells = ["12 Mai", "(5)", "50 €", "falsch", "007", "3.10"];
+		for (const escapeCell of [escapeTextCell, escapeCustomCell]) expect(convertibleCells.map(escapeCell)).toEqual(convertibleCells.map((cell) => `'${cell}`));
 		expect([escapeTextCell("2 of 3 causes"), escapeCustomCell("1,5")]).toEqual(["2 of 3 causes", "1,5"]);
 	});
 
-	test("escapes formulas reversibly", () => {
+	test("escapes formulas so that unescaping returns the original cell", () => {
 		const cells = fc.string({ unit: fc.constantFrom(..."'\"=-+;\n 1a") });
 		fc.assert(
-			fc.property(cells, (cell) => [escapeFormulaCell, escapeCustomCell, escapeTextCell].every((guard) => unescapeCell(guard(cell)) === cell)),
+			fc.property(cells, (cell) => [escapeFormulaCell, escapeCustomCell, escapeTextCell].every((escapeCell) => unescapeCell(escapeCell(cell)) === cell)),
 			{ numRuns: 2_000 },
 		);
 	});
 });
 
-describe("correcting the key", () => {
+describe("correcting the answer key", () => {
 	test.each([
 		["who", { answer: "1" }, "2|10"],
 		["who", { answer: "1,2", points: "3" }, "5|11"],
 		["answers", { answer: "0,5" }, "6|10"],
 		["answers", { tolerance: "1000" }, "6|10"],
 		["cut", { drop: true }, "2|8"],
-	])("of question %s with %j changes the marks and backs up the old key", async (question, correction, total) => {
-		const course = await markedCourse(buildHandIn("Student 1", { answers: "0.5" }));
+	])("a correction of question %s with %j changes the marks and backs up the old key", async (question, correction, total) => {
+		const course = await createMarkedCourse(buildHandIn("Student 1", { answers: "0.5" }));
 		const backup = correctKeyFile(course.file("key.json"), { question: `one-link/${question}`, ...correction });
 		expect(await course.mark()).toContain(`CHANGED Student 1: 4 -> ${total[0]} points`);
 		expect(course.columns(["points", "of", "remarks"])).toEqual([`${total}|`]);
@@ -131,13 +131,13 @@ describe("correcting the key", () => {
 		["order", "1,2"],
 		["cut", "x"],
 		["whi", "1"],
-	])("is rejected for question %s with the answer %s", (question, answer) => {
+	])("a correction of question %s to the answer %s is rejected and leaves the key unchanged", (question, answer) => {
 		const file = new Course().file("key.json");
 		expect(() => correctKeyFile(file, { question: `one-link/${question}`, answer })).toThrow(expect.objectContaining({ code: "usage" }));
 		expect(readKeyFile(file)).toEqual(key);
 	});
 
-	test("shows the new answer on feedback pages, with HTML escaped exactly once", async () => {
+	test("feedback pages show the corrected answer, with HTML escaped exactly once", async () => {
 		const course = new Course({ a: sampleHandIn });
 		correctKeyFile(course.file("key.json"), { question: "one-link/why", answer: "`cut a -> b` <script>x</script>" });
 		await course.mark();
@@ -145,7 +145,7 @@ describe("correcting the key", () => {
 	});
 });
 
-test("two windows on one marking folder share uploads with the same name, marks and key corrections", async () => {
+test("two windows on one marking folder see each other's marks, key corrections and uploads, even uploads with the same file name", async () => {
 	const course = new Course();
 	const [firstWindow, secondWindow] = [new MarkingFolder(course.file("window")), new MarkingFolder(course.file("window"))];
 	firstWindow.open(key);
@@ -174,7 +174,7 @@ test("two windows on one marking folder share uploads with the same name, marks 
 	await secondWindow.mark(options);
 	expect(secondWindow.view().changes[0]).toEqual({ student: "Student 1", before: 5, after: 3 });
 	firstWindow.correct(null);
-	expect(totals(secondWindow)).toEqual([5, 4]);
+	expect(studentTotals(secondWindow)).toEqual([5, 4]);
 });
 
 describe("marking folders made by release 892db54", () => {
@@ -189,13 +189,13 @@ describe("marking folders made by release 892db54", () => {
 		}
 	});
 
-	test.each([false, true])("open in the window (results removed: %s)", async (isRemoved) => {
+	test.each([false, true])("can be opened in the marking window (results file removed: %s)", async (isRemoved) => {
 		const course = loadReleasedCourse();
 		if (isRemoved) rmSync(course.file("in/window/marks/results.jsonl"));
 		const folder = new MarkingFolder(course.file("in/window"));
 		expect(folder.view().isComplete).toBe(false);
 		await folder.mark(options);
-		expect(totals(folder)).toEqual([5.5, 2]);
+		expect(studentTotals(folder)).toEqual([5.5, 2]);
 		expect(folder.view()).toMatchObject({
 			isComplete: true,
 			warnings: [],
@@ -204,15 +204,15 @@ describe("marking folders made by release 892db54", () => {
 	});
 });
 
-test("marks and decisions survive a power cut that leaves every output file empty or torn", async () => {
-	const course = await markedCourse();
+test("the teacher's marks and overrides survive a power cut that leaves every output file empty or truncated", async () => {
+	const course = await createMarkedCourse();
 	course.editTexts(() => ({ points: "1.5", comment: "Good" }));
 	await course.mark({ set: ["Student 1:one-link/who=1"] });
 	const outputs = () => [course.read("marks.csv"), course.read(textsPath), ...course.pages()];
-	const before = outputs();
+	const outputsBefore = outputs();
 	const files = readdirSync(course.file("marks"), { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
 	for (const { parentPath, name } of files) truncateSync(join(parentPath, name), name.includes(".json") ? 100 : 0);
 	await course.mark();
-	expect(outputs()).toEqual(before);
+	expect(outputs()).toEqual(outputsBefore);
 	expect(course.columns(["points"])).toEqual(["4.5"]);
 });

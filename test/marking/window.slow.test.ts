@@ -8,11 +8,11 @@ import { findClipped } from "../support/clipping.ts";
 const fixture = setUpWindow();
 const { driver } = fixture;
 
-async function expectUsable(screen: string): Promise<void> {
+async function expectAccessibleAndUnclipped(screen: string): Promise<void> {
 	expect.soft([...(await findClipped(driver.page)), ...(await driver.axe())], screen).toEqual([]);
 }
 
-test("a teacher marks 20 questions, matches a file, corrects the key and fills Canvas", async () => {
+test("a teacher marks a 20-question assignment, assigns a file to a student, corrects the answer key and fills a Canvas gradebook", async () => {
 	const { page } = driver;
 	const extraQuestions = Array.from({ length: 15 }, (_, index) => `\n:::number{#n${index} answer=1}\nHow many links are there?\n:::\n`);
 	const key = await makeTestAssignment({ seeds: 1, lesson: pingLesson + extraQuestions.join("") });
@@ -43,10 +43,10 @@ test("a teacher marks 20 questions, matches a file, corrects the key and fills C
 	await page.getByLabel("Type 0 to 2").fill("1,5");
 	await page.getByRole("button", { name: "Same Name (42), question 10:" }).click();
 	await page.getByLabel("Override total").fill("9");
-	const frame = await page.locator(".marking-scroll").boundingBox();
+	const scrollArea = await page.locator(".marking-scroll").boundingBox();
 	for (const cell of ["tbody th", ".marking-sum"]) {
 		const { x = -1, width = 0 } = (await page.locator(cell).first().boundingBox()) ?? {};
-		expect(frame !== null && x >= frame.x && x + width <= frame.x + frame.width, cell).toBe(true);
+		expect(scrollArea !== null && x >= scrollArea.x && x + width <= scrollArea.x + scrollArea.width, cell).toBe(true);
 	}
 	expect(await page.getByLabel("Few right answers").count()).toBe(1);
 	await page.getByText("Few right answers for question 6.").waitFor();
@@ -61,7 +61,7 @@ test("a teacher marks 20 questions, matches a file, corrects the key and fills C
 	await page.getByRole("button", { name: "Select students…" }).first().click();
 	await page.getByRole("checkbox", { name: "Typo" }).uncheck();
 	await page.getByRole("checkbox", { name: "Élève 3" }).check();
-	await expectUsable("files");
+	await expectAccessibleAndUnclipped("files");
 	await driver.button("Assign the file").click();
 	await page.keyboard.press("Escape");
 
@@ -70,14 +70,14 @@ test("a teacher marks 20 questions, matches a file, corrects the key and fills C
 	await page.getByLabel("Expected answer").fill("2");
 	await driver.button("Correct and mark again").click();
 	await page.getByText("Same Name (41): from 5.5 to 7.5 points").waitFor();
-	await expectUsable("key");
+	await expectAccessibleAndUnclipped("key");
 	await page.keyboard.press("Escape");
 
 	await driver.button("Save the marks…").click();
 	await page.getByRole("menuitem", { name: "Canvas: gradebook…" }).click();
 	await chooseFile("Open the downloaded file…", "list.csv", gradebook);
 	await page.getByText("Which column gets the points?").waitFor();
-	await expectUsable("fill");
+	await expectAccessibleAndUnclipped("fill");
 	const filled = readFileSync(await fixture.lab.saveFile(() => driver.button("Quiz (7)").click()), "utf8");
 	expect(filled.match(/(?<=,A,)[\d.]*/g)).toEqual(["7.5", "9", "6", ""]);
 });

@@ -19,7 +19,7 @@ test("reading creates no file, and writing leaves one file in rollback-journal m
 	expect([...readFileSync(computer.databasePath).subarray(18, 20)]).toEqual([1, 1]);
 });
 
-test("a draft replaces the preceding draft only if that is the last entry and has the same writer and block", () => {
+test("a draft replaces the previous draft only if that draft is the last log entry and has the same writer and block", () => {
 	const computer = computerWithAda();
 	const writer = newWriter();
 	computer.append("ada", [draft("a")], { writer });
@@ -31,7 +31,7 @@ test("a draft replaces the preceding draft only if that is the last entry and ha
 test.each([
 	["20,000 actions", Array.from({ length: 20_000 }, () => answer(""))],
 	["4,000,000 characters", Array.from({ length: 500 }, () => answer("x".repeat(8_000)))],
-])("an append past %s is rejected as a whole", (limit, actions) => {
+])("an append that would take the log past %s is rejected entirely", (limit, actions) => {
 	const computer = computerWithAda();
 	expect(() => computer.append("ada", actions)).toThrow(limit);
 	expect(computer.log("ada")).toEqual([answer("first")]);
@@ -43,23 +43,23 @@ test.each<[string, (path: string) => void, string]>([
 	["an invalid row", (path) => execute(path, "UPDATE entries SET action = '{}'"), "is damaged"],
 	["another program's database", (path) => execute(path, "PRAGMA application_id = 0; PRAGMA user_version = 0"), "is damaged"],
 	["a newer schema", (path) => execute(path, "PRAGMA user_version = 999"), "newer Quorate"],
-])("a file with %s is reported and left unchanged", (_, damage, message) => {
+])("a database file that contains %s causes an error and is left unchanged", (_, damage, message) => {
 	const computer = computerWithAda();
 	damage(computer.databasePath);
-	const before = readFileSync(computer.databasePath);
+	const bytesBefore = readFileSync(computer.databasePath);
 	expect(() => computer.log("ada")).toThrow(message);
 	expect(() => computer.append("ada", [answer("second")])).toThrow(message);
-	expect(readFileSync(computer.databasePath).equals(before)).toBe(true);
+	expect(readFileSync(computer.databasePath).equals(bytesBefore)).toBe(true);
 	rmSync(computer.databasePath);
 	expect(computer.store.create({ learner: "bo", people: ["Bo"] }).learner.people).toEqual(["Bo"]);
 });
 
-test("the error for a library that cannot be created says that saved work is unchanged", () => {
+test("when the library folder cannot be created, the error says that saved work is unchanged", () => {
 	const store = new ProgressStore(computerWithAda().databasePath);
 	expect(() => store.create({ learner: "bo", people: [] })).toThrow(expect.objectContaining({ code: "not-here", kept: "What was saved before is unchanged." }));
 });
 
-test("removing a learner erases their name and answers from the file", () => {
+test("removing a learner erases their name and answers from the database file", () => {
 	const computer = computerWithAda();
 	expect(readFileSync(computer.databasePath, "latin1")).toContain("first");
 	computer.store.remove({ learner: "ada" });

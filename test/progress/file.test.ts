@@ -22,8 +22,8 @@ test.each<[string, (text: string) => string]>([
 	["is damaged", (text) => JSON.stringify({ ...JSON.parse(text), works: [{ lessons: Array(4).fill({ entries: Array(20_000).fill({}) }) }] })],
 	["the limit is 32 levels", () => "[".repeat(100_000)],
 	["at most 16000000", (text) => text.padEnd(16_000_001)],
-])("an invalid progress file is rejected with its cause: %s", (cause, change) => {
+])("an invalid progress file is rejected with an error that contains: %s", (expectedMessage, corrupt) => {
 	const computer = new Computer();
-	expect(() => computer.import(change(sampleFileText()))).toThrow(cause);
+	expect(() => computer.import(corrupt(sampleFileText()))).toThrow(expectedMessage);
 	expect(computer.store.list()).toEqual([]);
 });

@@ -1,4 +1,4 @@
-/** Temporary libraries and sample actions for the progress tests. */
+/** Fixtures for the progress tests: temporary library folders and sample lesson actions. */
 import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -24,7 +24,10 @@ let writerCount = 0;
 /** Returns a new writer id. A writer is one open lesson page that appends to a log. */
 export const newWriter = (): string => (++writerCount).toString(16).padStart(16, "0");
 
-/** The progress store of one computer's library, used without threads. All logs belong to the lesson `commit`. */
+/**
+ * Simulates one computer: a progress store in its own library folder, called directly instead of through a worker thread. All action
+ * logs belong to the lesson `commit`.
+ */
 export class Computer {
 	nowMs = 1_900_000_000_000;
 	readonly folder = temporaryFolder();
@@ -51,7 +54,7 @@ export class Computer {
 	}
 }
 
-/** The learner's id is `ada`. */
+/** Creates a computer with one learner, whose id is `ada` and whose log contains the answer "first". */
 export function computerWithAda(): Computer {
 	const computer = new Computer();
 	computer.store.create({ learner: "ada", people: ["Ada"] });

@@ -28,7 +28,7 @@ async function openTab(learner: string | null = null): Promise<Learners> {
 	return learners;
 }
 
-test("stepping back in an older tab keeps the lessons finished in another", async () => {
+test("going back a step in an older tab does not undo the lessons finished in another tab", async () => {
 	const olderTab = await openTab();
 	const log = olderTab.logStore(practiceLog);
 	await log.append([{ kind: "next", to: 1 }]);
@@ -39,7 +39,7 @@ test("stepping back in an older tab keeps the lessons finished in another", asyn
 	expect(["commit", "quorum", "raft"].map((lesson) => reloaded.progressOf(lesson)?.isDone)).toEqual([false, true, true]);
 });
 
-test("a log store stays bound to its learner when another one begins", async () => {
+test("a log store keeps writing to its original learner after the tab switches to a new learner", async () => {
 	const tab = await openTab();
 	const { id, people } = tab.begin([" Ada ", "Bo", "", "Ada"]);
 	const log = tab.logStore(practiceLog);
@@ -58,15 +58,15 @@ test("after a restart, assigned work is found by the student's name or number", 
 	lab = testLab(lab.folder);
 	const tabAfterRestart = await openTab();
 	const { all } = tabAfterRestart.store.get();
-	const find = (name: string, number = "") => findKnownStudents(all, assignment, { name, number });
-	expect([find("example,  ZOE"), find("Z.", "7"), find("Bo")]).toMatchObject([[{ work: { student } }], [{ work: { student } }], []]);
+	const findStudents = (name: string, number = "") => findKnownStudents(all, assignment, { name, number });
+	expect([findStudents("example,  ZOE"), findStudents("Z.", "7"), findStudents("Bo")]).toMatchObject([[{ work: { student } }], [{ work: { student } }], []]);
 	expect(["exam zoe", "7", "bo"].map((query) => searchLearners(all, query).length)).toEqual([1, 1, 0]);
 	tabAfterRestart.choose(all[0]?.id ?? null);
 	await tabAfterRestart.beginAssignedWork(assignment, student);
 	expect(await tabAfterRestart.logStore(assignedLog).append([])).toEqual([answer("kept")]);
 });
 
-test("dropping assigned work in one tab keeps another tab's answers", async () => {
+test("leaving an assignment in one tab does not delete the answers given in another tab", async () => {
 	const staleTab = await openTab();
 	await staleTab.beginAssignedWork(assignment, student);
 	const workingTab = await openTab(staleTab.current?.id);
@@ -84,13 +84,13 @@ test("correcting a name keeps the answers if the student number is the same", as
 	await tab.logStore(assignedLog).append([answer("kept")]);
 	await tab.dropAssignedWork(assignment);
 	const corrected = { ...student, name: "Zoë Sample" };
-	expect([corrected, { ...student, number: "8" }].map((typed) => hasWork(tab.current, assignment, typed))).toEqual([true, false]);
+	expect([corrected, { ...student, number: "8" }].map((enteredStudent) => hasWork(tab.current, assignment, enteredStudent))).toEqual([true, false]);
 	await tab.beginAssignedWork(assignment, corrected);
 	expect(tab.assignedWork(assignment)?.student).toEqual(corrected);
 	expect(await tab.logStore(assignedLog).append([])).toEqual([answer("kept")]);
 });
 
-test("reset deletes practice only, and an open lesson cannot bring back a removed learner", async () => {
+test("a reset deletes practice answers but not assignment answers, and an open lesson cannot recreate a removed learner", async () => {
 	const tab = await openTab();
 	await tab.beginAssignedWork(assignment, student);
 	const logs = [tab.logStore(practiceLog), tab.logStore(assignedLog)] as const;
@@ -114,12 +114,12 @@ test("a learner who could not be saved is created when an append is retried", as
 	expect((await openTab()).store.get().all).toMatchObject([{ people: ["Ada"] }]);
 });
 
-test("the first list includes the migrated learners", async () => {
+test("the learner list includes learners from format 1 files the first time it is loaded", async () => {
 	copySampleLibrary(lab.folder);
 	expect((await openTab()).store.get().all.map(({ people }) => people)).toEqual([["Ada"], ["Zoë", "Bo"]]);
 });
 
-test("opening a progress file switches the learner and returns to the open assignment; an invalid file does neither", async () => {
+test("opening a progress file switches the learner and returns to the open assignment, but opening an invalid file does neither", async () => {
 	const learners = await openTab();
 	const ada = learners.begin(["Ada"]);
 	void learners.logStore(practiceLog).append([answer("in flight")]);

@@ -12,18 +12,18 @@ test("computers that exchange progress files in any order converge, and neither 
 		clockChangeMs: fc.constantFrom(0, 1, 60_000, -3_600_000),
 	});
 	const property = fc.property(fc.array(step, { minLength: 15, maxLength: 40 }), (steps) => {
-		const first = computerWithAda();
-		const files = [exportFile(first)];
-		const computers = [first, new Computer(), new Computer()];
-		for (const computer of computers) computer.import(exportFile(first));
+		const firstComputer = computerWithAda();
+		const files = [exportFile(firstComputer)];
+		const computers = [firstComputer, new Computer(), new Computer()];
+		for (const computer of computers) computer.import(exportFile(firstComputer));
 		const writers = computers.map(newWriter);
 		const answers = ["first"];
 		const lastDrafts = new Map<string, string>();
-		const answersOn = (computer: Computer): string[] => computer.log("ada").flatMap((action) => (action.kind === "answer" ? action.text : []));
+		const readAnswers = (computer: Computer): string[] => computer.log("ada").flatMap((action) => (action.kind === "answer" ? action.text : []));
 		for (const [index, { kind, on, pick, clockChangeMs }] of steps.entries()) {
 			const [computer, writer, text] = [computers[on] as Computer, writers[on] as string, String(index)];
 			computer.nowMs += clockChangeMs;
-			const before = answersOn(computer);
+			const answersBefore = readAnswers(computer);
 			if (kind === "reload") writers[on] = newWriter();
 			else if (kind === "export") files.push(exportFile(computer));
 			else if (kind === "import") computer.import(files[pick % files.length] as Uint8Array);
@@ -33,13 +33,13 @@ test("computers that exchange progress files in any order converge, and neither 
 				if (kind === "answer") answers.push(text);
 				else lastDrafts.set(writer, text);
 			}
-			expect(answersOn(computer).filter((given) => before.includes(given))).toEqual(before);
+			expect(readAnswers(computer).filter((answerText) => answersBefore.includes(answerText))).toEqual(answersBefore);
 		}
 		for (const file of computers.map(exportFile)) for (const computer of computers) computer.import(file);
-		const merged = first.log("ada");
-		for (const file of files) first.import(file);
+		const merged = firstComputer.log("ada");
+		for (const file of files) firstComputer.import(file);
 		for (const computer of computers) expect([computer.store.list().length, computer.log("ada")]).toEqual([1, merged]);
-		expect(answersOn(first).sort()).toEqual(answers.sort());
+		expect(readAnswers(firstComputer).sort()).toEqual(answers.sort());
 		for (const text of lastDrafts.values()) expect(merged).toContainEqual(draft(text));
 	});
 	fc.assert(property, { seed: 1, numRuns: 40 });

@@ -14,7 +14,7 @@ test("a name corrected on another computer is imported, and an older file does n
 	expect(school.store.list()).toMatchObject([{ people: ["Ada L."] }]);
 });
 
-test("copies with different names and different work stay separate learners", () => {
+test("two copies of a learner stay separate on import if both their names and their answers differ", () => {
 	const [school, home] = [computerWithAda(), new Computer()];
 	home.import(exportFile(school));
 	home.store.rename({ learner: "ada", people: ["Bo"] });
@@ -34,7 +34,7 @@ test("an imported file is not merged into a learner with the same name who alrea
 	expect(home.log("namesake")).toEqual([answer("mine")]);
 });
 
-test("typing the name before opening the file creates no duplicate on either computer", () => {
+test("a learner who enters their name before importing their progress file is not duplicated on either computer", () => {
 	const [school, home] = [computerWithAda(), new Computer()];
 	home.store.create({ learner: "typed", people: ["ada"] });
 	expect(home.import(exportFile(school), "typed").id).toBe("typed");

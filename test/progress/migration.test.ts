@@ -17,7 +17,7 @@ function createMigratedComputer(): Computer {
 	return computer;
 }
 
-test("migration keeps the names, step, answers and draft of practice work, and leaves the old file", () => {
+test("migration preserves the names, step, answers and draft of practice work, and leaves the old file unchanged", () => {
 	const computer = createMigratedComputer();
 	expect(computer.store.list()[1]).toMatchObject({ people: ["Zoë", "Bo"], lesson: "commit", lessons: [{ step: 4, isDone: false }] });
 	expect(Object.fromEntries(foldLog(computer.log(pairId)).blocks)).toMatchObject({
@@ -29,27 +29,27 @@ test("migration keeps the names, step, answers and draft of practice work, and l
 });
 
 test("a migrated task keeps its commands and sessions, even after an export to another computer", () => {
-	const other = new Computer();
-	expect(other.import(createMigratedComputer().transfer.exportFile(adaId)).works).toMatchObject([
+	const otherComputer = new Computer();
+	expect(otherComputer.import(createMigratedComputer().transfer.exportFile(adaId)).works).toMatchObject([
 		{ work, student: { name: "Ada", number: "1001" }, isActive: true },
 	]);
-	const { blocks, sessions, isDone } = foldLog(other.log(adaId, work));
+	const { blocks, sessions, isDone } = foldLog(otherComputer.log(adaId, work));
 	expect(blocks.get("majority")?.restored?.run?.commands).toMatchObject([{ line: "crash coordinator" }]);
 	expect(blocks.get("alone")?.restored?.run?.commands).toMatchObject([{ line: "crash coordinator" }, { line: "restart coordinator" }]);
 	expect([sessions.size, isDone]).toEqual([2, true]);
 });
 
-test("migrating again and importing the exported files change nothing", () => {
+test("migrating a second time or importing the same learners' format 1 files changes nothing", () => {
 	const computer = createMigratedComputer();
 	computer.append(pairId, [answer("new", "alone")]);
-	const state = () => [computer.store.list(), computer.log(pairId), computer.log(adaId, work)];
-	const before = state();
+	const readState = () => [computer.store.list(), computer.log(pairId), computer.log(adaId, work)];
+	const stateBefore = readState();
 	computer.transfer.migrate();
 	expect([computer.import(practiceFile).id, computer.import(assignmentFile).id]).toEqual([pairId, adaId]);
-	expect(state()).toEqual(before);
+	expect(readState()).toEqual(stateBefore);
 });
 
-test("work that the old release saves after a migration is included in the next one", () => {
+test("work that the old release saves after a migration is picked up by the next migration", () => {
 	const computer = createMigratedComputer();
 	writeFileSync(legacyFilePath(computer, pairId), laterPracticeFile.replace('"isGiven": false', '"isGiven": true'));
 	computer.transfer.migrate();
@@ -68,7 +68,7 @@ test("migrating again does not restore reset lessons or removed learners", () =>
 	expect(computer.store.list()).toMatchObject([{ id: adaId }]);
 });
 
-test("an unreadable file is reported, and neither it nor a damaged session stops the migration", () => {
+test("migration reports an unreadable progress file, and continues despite that file and damaged session files", () => {
 	const computer = new Computer();
 	copySampleLibrary(computer.folder);
 	writeFileSync(legacyFilePath(computer, pairId), practiceFile.slice(0, 100));
@@ -77,7 +77,7 @@ test("an unreadable file is reported, and neither it nor a damaged session stops
 	expect(foldLog(computer.log(adaId, work)).blocks.get("majority")?.restored).toEqual({ run: null });
 });
 
-test("a file imported without its sessions regains its runs when it is imported on the original computer", () => {
+test("progress that was imported without its session files regains its runs when it returns to the original computer", () => {
 	const [school, home] = [createMigratedComputer(), new Computer()];
 	const { id } = home.import(assignmentFile);
 	expect(home.import(assignmentFile).id).toBe(id);
@@ -90,7 +90,7 @@ test.each([
 	["belongs to another student's work", assignmentFile.replace(work, "f".repeat(16))],
 	["was created after the file", assignmentFile.replace(/"savedMs": \d+/, '"savedMs": 1700000000000')],
 	["ends before the answer", assignmentFile.replaceAll(/"atUs": \d+/g, '"atUs": 19000000')],
-])("a session of the same name is ignored if it %s", (_, file) => {
+])("an import does not restore a run from a session with the expected name if that session %s", (_, file) => {
 	const computer = new Computer();
 	copySampleLibrary(computer.folder);
 	const { id, works } = computer.import(file);

@@ -27,7 +27,7 @@ async function openAssignmentAs(name: string): Promise<void> {
 	await driver.keyboard.press("Enter");
 }
 
-test("entering a known name continues the assignment with that learner's answers", async () => {
+test("entering the name of a known learner lets the student continue the assignment with that learner's answers", async () => {
 	await openAssignmentAs("ada");
 	await driver.button(/^Continue as Ada, number 1001/).click();
 	await driver.page.getByText("2 of 2 answers").waitFor();

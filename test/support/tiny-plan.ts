@@ -5,7 +5,7 @@ import type { PlainValue } from "../../src/shared/codec.ts";
 import type { DiskPlan, LinkModel, NodePlan, Plan } from "../../src/shared/plan.ts";
 import { physics } from "./plans.ts";
 
-const plainLink: LinkModel = { ...physics, fifo: false };
+const defaultLink: LinkModel = { ...physics, fifo: false };
 
 export const plainDisk: DiskPlan = {
 	drives: 1,
@@ -26,7 +26,7 @@ export interface TinyPlan extends Partial<Omit<Plan, "nodes" | "links" | "story"
 	readonly nodes: { readonly [name: string]: TinyNode };
 	/** Links by node name; a full mesh by default. */
 	readonly links?: readonly { readonly a: string; readonly b: string; readonly physics?: Partial<LinkModel> }[];
-	/** Latency, loss and other link model overrides for all links. */
+	/** Overrides the latency, loss or other parameters of the link model for all links. */
 	readonly physics?: Partial<LinkModel>;
 	/** The scenario: timed commands. */
 	readonly story?: readonly (readonly [atUs: number, line: string])[];
@@ -35,7 +35,7 @@ export interface TinyPlan extends Partial<Omit<Plan, "nodes" | "links" | "story"
 export function tinyPlan(tiny: TinyPlan, registry: ServiceRegistry): Plan {
 	const nodeNames = Object.keys(tiny.nodes);
 	const nodes = nodeNames.map((name): NodePlan => {
-		const { services, ...rest } = tiny.nodes[name] as TinyNode;
+		const { services, ...overrides } = tiny.nodes[name] as TinyNode;
 		return {
 			name,
 			role: "node",
@@ -44,13 +44,13 @@ export function tinyPlan(tiny: TinyPlan, registry: ServiceRegistry): Plan {
 			clock: { kind: "perfect", offsetUs: 0 },
 			disk: plainDisk,
 			bootDelayUs: 10_000,
-			...rest,
+			...overrides,
 			services: services.map((service) => (typeof service === "string" ? { service, config: null } : service)),
 		};
 	});
 	const pairs = tiny.links ?? nodeNames.flatMap((a, i) => nodeNames.slice(i + 1).map((b) => ({ a, b })));
 	const links = pairs.map(({ a, b, ...link }) => {
-		const physics = { ...plainLink, ...tiny.physics, ...("physics" in link ? link.physics : {}) };
+		const physics = { ...defaultLink, ...tiny.physics, ...("physics" in link ? link.physics : {}) };
 		return { name: `${a}-${b}`, a: nodeNames.indexOf(a), b: nodeNames.indexOf(b), forward: physics, backward: physics };
 	});
 	const names = new Set(nodes.flatMap(({ services }) => services.flatMap(({ service }) => registry.get(service)?.names ?? [])));
@@ -77,7 +77,10 @@ export function registryOf(...definitions: readonly ServiceDefinition[]): Servic
 	return new Map(definitions.map((definition) => [definition.name, definition]));
 }
 
-/** A service definition without configuration. */
+/**
+ * Builds a service definition that accepts any configuration without validation.
+ * @param names the names that the service adds to the plan's name table
+ */
 export function service(name: string, names: readonly string[], start: ServiceDefinition["start"]): ServiceDefinition {
 	return { name, version: 1, summary: name, names, configure: (config) => config, start };
 }

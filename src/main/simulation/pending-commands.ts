@@ -1,4 +1,7 @@
-/** Accepts users' commands for a run and reports each one's outcome when it is due. Runs on the cluster thread. */
+/**
+ * Submits users' commands to the kernel and replies to their senders. A command for the current time is answered after the kernel
+ * has applied or rejected it. A command for a later time is answered as soon as it is scheduled. Runs on the cluster thread.
+ */
 import type { Kernel, RecordedCommand } from "../../core/kernel.ts";
 import { QuorateError, serialiseError } from "../../shared/errors.ts";
 import { normaliseLine } from "../../shared/typed-text.ts";
@@ -9,7 +12,7 @@ export class PendingCommands {
 	readonly #kernel: Kernel;
 	readonly #untilUs: number;
 	readonly #post: (message: FromCluster) => void;
-	/** Commands that are due now but have not been applied yet. */
+	/** Commands for the current time that the kernel has not applied yet. */
 	readonly #pending: { readonly id: number; readonly atUs: number; readonly line: string }[] = [];
 	/** Collects rejections while the initial commands are submitted. */
 	#rejectionReasons: string[] | null = null;
@@ -21,7 +24,11 @@ export class PendingCommands {
 		this.#post = post;
 	}
 
-	/** @returns the scheduled command, or null if it was rejected */
+	/**
+	 * Schedules a command in the kernel.
+	 * @returns the scheduled command, which can still be rejected when it is applied; null if the command is invalid or is scheduled
+	 * for a future time at or after the end of the run
+	 */
 	submit({ id, line, atUs }: { readonly id: number; readonly line: string; readonly atUs: number }): RecordedCommand | null {
 		try {
 			if (atUs > this.#kernel.commandUs && atUs >= this.#untilUs)
@@ -40,7 +47,10 @@ export class PendingCommands {
 		}
 	}
 
-	/** Submits the task's initial commands. @param applyDue applies those that are due now, if the run allows it */
+	/**
+	 * Submits the commands that the run starts with.
+	 * @param applyDue applies the commands that are due at the current time, if the run allows it
+	 */
 	submitInitial(initialCommands: RunTask["initialCommands"], applyDue: (commands: readonly RecordedCommand[]) => void): void {
 		const commands = initialCommands.map(({ atUs, line }) => this.#kernel.command(line, atUs));
 		this.#rejectionReasons = [];
@@ -49,11 +59,14 @@ export class PendingCommands {
 		this.#rejectionReasons = null;
 	}
 
-	/** Reports the outcome of a user's command to its sender. */
+	/**
+	 * Handles a command that the kernel has applied or rejected, and replies to its sender if the reply is still pending.
+	 * @param rejectionReason empty if the command was applied
+	 */
 	onCommand({ atUs, line }: Pick<RecordedCommand, "atUs" | "line">, rejectionReason: string): void {
 		if (rejectionReason !== "") this.#rejectionReasons?.push(rejectionReason);
 		const index = this.#pending.findIndex((pending) => pending.atUs === atUs && pending.line === line);
-		const [done] = index < 0 ? [] : this.#pending.splice(index, 1);
-		if (done !== undefined) this.#post({ kind: "commandDone", id: done.id, rejectionReason });
+		const [completedCommand] = index < 0 ? [] : this.#pending.splice(index, 1);
+		if (completedCommand !== undefined) this.#post({ kind: "commandDone", id: completedCommand.id, rejectionReason });
 	}
 }

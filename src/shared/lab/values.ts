@@ -1,6 +1,6 @@
 /**
- * Zod schemas for the value types of a lab file; each parses the written text into the number that the plan stores. Messages state
- * what was expected; the caller appends what was found. Pure.
+ * Zod schemas for the value types of a lab file. Quantities such as `5ms` or `10%` are parsed into the numbers that the plan stores;
+ * names, ids and texts stay strings. An error message states what was expected, and the caller appends what was found. Pure.
  */
 import { z } from "zod";
 import { unknownKeyHint } from "../nearest.ts";
@@ -68,7 +68,7 @@ export function duration({ minUs = 0, maxUs = dayUs }: { readonly minUs?: number
 	});
 }
 
-const ratioExpected = { error: "expected a ratio from 0 to 1, such as 0.01 or 1%" };
+const ratioError = { error: "expected a ratio from 0 to 1, such as 0.01 or 1%" };
 
 /** A probability: `0.1` or `10%`. */
 export const ratio = z
@@ -78,9 +78,9 @@ export const ratio = z
 			z
 				.string()
 				.overwrite(normaliseQuantity)
-				.regex(/^\d+(\.\d+)?(e[+-]?\d+)?%?$/, ratioExpected),
+				.regex(/^\d+(\.\d+)?(e[+-]?\d+)?%?$/, ratioError),
 		],
-		ratioExpected,
+		ratioError,
 	)
 	.transform((input, context) => {
 		const value = tryParseRatio(String(input));
@@ -163,17 +163,17 @@ export const id = z
 	.string({ error: "expected an id such as front-door" })
 	.regex(/^[a-z][a-z0-9-]{0,62}$/, { error: "expected an id of lower-case letters, digits and hyphens, such as front-door" });
 
-const nameExpected = "expected a name of letters, digits, hyphens and underscores that starts with a letter, at most 63 characters";
+const nameErrorMessage = "expected a name of letters, digits, hyphens and underscores that starts with a letter, at most 63 characters";
 
 /** Name of a switch or region. */
-export const name = z.string({ error: nameExpected }).regex(namePattern, { error: nameExpected });
+export const name = z.string({ error: nameErrorMessage }).regex(namePattern, { error: nameErrorMessage });
 
 /** Name of a node or node group; `{n}` is the number within the group. */
 export const nodeName = z
-	.string({ error: nameExpected })
-	.regex(/^[A-Za-z][A-Za-z0-9_-]{0,62}(\{n\}[A-Za-z0-9_-]{0,20})?$/, { error: `${nameExpected}; {n} stands for the number in a group` });
+	.string({ error: nameErrorMessage })
+	.regex(/^[A-Za-z][A-Za-z0-9_-]{0,62}(\{n\}[A-Za-z0-9_-]{0,20})?$/, { error: `${nameErrorMessage}; {n} stands for the number in a group` });
 
-/** A name, a glob such as `web-*` or `@region`. */
+/** Selects by an exact name, by a glob such as `web-*`, or by a region's name prefixed with an at sign. */
 export const target = z
 	.string({ error: "expected a name, a pattern such as web-* or a @region" })
 	.regex(/^@?[A-Za-z0-9_*-]{1,80}$/, { error: "expected a name, a pattern such as web-* or a @region" });
