@@ -4,11 +4,11 @@ import { describe, expect, test } from "vitest";
 import { targets } from "./targets.ts";
 import { setUpWindow } from "./window-fixture.ts";
 
-/** One target is enough: all show the same page. */
+/** One target is enough, because all targets show the same page. */
 describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 	const { skipReason } = target;
 	const { driver } = setUpWindow({ target });
-	/** All rules in the light theme; only the colour rules in the dark theme. */
+	/** Expects no axe violations. The light theme gets all rules, the dark theme only the colour rules. */
 	const expectAccessible = async (label: string): Promise<void> => {
 		expect(await driver.axe(), `${label}, light`).toEqual([]);
 		await driver.page.emulateMedia({ colorScheme: "dark" });
@@ -16,7 +16,7 @@ describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 		await driver.page.emulateMedia({ colorScheme: "light" });
 	};
 
-	/** Expects no animation under reduced motion, and some without it. */
+	/** Expects no CSS animation while the user prefers reduced motion, and at least one otherwise. */
 	const expectReducedMotion = async (label: string): Promise<void> => {
 		expect(await driver.animatedClasses(), label).toEqual([]);
 		await driver.page.emulateMedia({ reducedMotion: "no-preference" });
@@ -24,7 +24,8 @@ describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 		await driver.page.emulateMedia({ reducedMotion: "reduce" });
 	};
 
-	const checkEach = async (items: Locator): Promise<void> => {
+	/** Clicks each item in turn and runs axe on the resulting screen. */
+	const expectEachAccessible = async (items: Locator): Promise<void> => {
 		const count = await items.count();
 		expect(count).toBeGreaterThan(3);
 		for (let index = 0; index < count; index++) {
@@ -33,7 +34,7 @@ describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 		}
 	};
 
-	test.skipIf(skipReason)("the start page and the lab dialog pass axe", async () => {
+	test.skipIf(skipReason)("the start page and the new-run dialog have no axe violations, and the start page respects reduced motion", async () => {
 		await driver.page.locator(".card").first().waitFor();
 		await expectAccessible("start");
 		await expectReducedMotion("start");
@@ -44,21 +45,21 @@ describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 		await driver.page.locator(".lab").waitFor();
 	});
 
-	test.skipIf(skipReason)("every view passes axe", async () => {
+	test.skipIf(skipReason)("no view has axe violations, and the run screen respects reduced motion", async () => {
 		await driver.command("crash web-3");
 		await driver.keyboard.press("m");
 		await driver.waitForRowState("web-3", "down");
-		await checkEach(driver.page.locator("button.tool[aria-pressed]"));
+		await expectEachAccessible(driver.page.locator("button.tool[aria-pressed]"));
 		await expectReducedMotion("views");
 	});
 
-	test.skipIf(skipReason)("every side panel passes axe when it has content", async () => {
+	test.skipIf(skipReason)("no side panel has axe violations while a node is selected", async () => {
 		await driver.page.getByRole("tab", { name: "Nodes", exact: true }).click();
 		await driver.row("web-1").getByRole("button", { name: "web-1", exact: true }).click();
-		await checkEach(driver.page.getByLabel("Panels", { exact: true }).getByRole("tab"));
+		await expectEachAccessible(driver.page.getByLabel("Panels", { exact: true }).getByRole("tab"));
 	});
 
-	test.skipIf(skipReason)("every dialog and menu passes axe", async () => {
+	test.skipIf(skipReason)("the dialogs and menus of the run screen have no axe violations", async () => {
 		await driver.keyboard.press("/");
 		await driver.page.getByRole("combobox", { name: "Command" }).waitFor();
 		await driver.keyboard.type("c");
@@ -88,7 +89,7 @@ describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 		await driver.keyboard.press("Escape");
 	});
 
-	test.skipIf(skipReason)("the session list, its menu and the rename dialog pass axe", async () => {
+	test.skipIf(skipReason)("the session list, its menu and the rename dialog have no axe violations", async () => {
 		await driver.home();
 		await driver.page.locator(".session").first().waitFor();
 		await driver.page

@@ -4,7 +4,7 @@ import { setUpWindow } from "./window-fixture.ts";
 
 const { driver } = setUpWindow();
 
-test("a class votes twice, and sees what happened beside both votes", async () => {
+test("the class view records two rounds of votes and shows the counts next to the result of the run", async () => {
 	const { page } = driver;
 	const nextButton = page.locator(".lesson-foot .go");
 	await driver.openLesson("Who has my file?");
@@ -33,9 +33,9 @@ test("a class votes twice, and sees what happened beside both votes", async () =
 	await page.locator(".stage-view").waitFor();
 	await page.locator(".shows-text").waitFor();
 	await page.getByText("You expected").waitFor();
-	const votes = page.locator(".hands-shown");
-	expect(await votes.count()).toBeGreaterThan(0);
-	expect(await votes.allInnerTexts()).toContainEqual(expect.stringContaining("15"));
+	const voteCounts = page.locator(".hands-shown");
+	expect(await voteCounts.count()).toBeGreaterThan(0);
+	expect(await voteCounts.allInnerTexts()).toContainEqual(expect.stringContaining("15"));
 
 	await driver.button("More").click();
 	await page.getByRole("menuitem", { name: "End class view" }).click();

@@ -18,15 +18,15 @@ beforeAll(async () => {
 });
 afterAll(() => browser.close());
 
-type Check = (bytes: Buffer) => unknown;
+type FormatCheck = (bytes: Buffer) => unknown;
 
-const matchesMarkup =
-	(root: RegExp): Check =>
+const createMarkupCheck =
+	(pattern: RegExp): FormatCheck =>
 	(bytes) =>
-		expect(bytes.toString()).toMatch(root);
+		expect(bytes.toString()).toMatch(pattern);
 
-/** A quick validity check for each format. */
-const formats: { readonly [Format in ExportFormat | "png-topology" | "png-timeline"]: Check } = {
+/** A quick validity check of the exported bytes, for each format. */
+const formatChecks: { readonly [Format in ExportFormat | "png-topology" | "png-timeline"]: FormatCheck } = {
 	jsonl: (bytes) => {
 		const events = bytes
 			.toString()
@@ -36,12 +36,12 @@ const formats: { readonly [Format in ExportFormat | "png-topology" | "png-timeli
 		// After 700 ms the balancer has noticed the crash and sends web-3 only health checks, until the scenario restarts it.
 		const crashedUs = events.find(({ node, kind }) => node === "web-3" && kind === "nodeCrashed").atUs;
 		const restartedUs = events.find(({ atUs, node, kind }) => atUs > crashedUs && node === "web-3" && kind === "nodeBooted")?.atUs ?? Infinity;
-		const sent = events.filter(
+		const balancerSends = events.filter(
 			({ atUs, node, kind, fields }) =>
 				atUs > crashedUs + 700_000 && atUs < restartedUs && node === "balancer" && kind === "messageSent" && fields.name !== "http.health",
 		);
-		expect(sent.filter(({ fields }) => fields.to === "web-3")).toEqual([]);
-		expect(sent.filter(({ fields }) => fields.to === "web-2").length).toBeGreaterThan(5);
+		expect(balancerSends.filter(({ fields }) => fields.to === "web-3")).toEqual([]);
+		expect(balancerSends.filter(({ fields }) => fields.to === "web-2").length).toBeGreaterThan(5);
 	},
 	csv: (bytes) => expect(bytes.toString()).toMatch(/^\w+(,\w+)+\r\n/),
 	"csv-excel": (bytes) => expect(bytes.toString("utf16le")).toMatch(/^\ufeff\w+(\t\w+)+\r\n/),
@@ -52,34 +52,34 @@ const formats: { readonly [Format in ExportFormat | "png-topology" | "png-timeli
 		expect(batches.flatMap((batch) => JSON.parse(batch).resourceSpans).length).toBeGreaterThan(5);
 	},
 	pcapng: (bytes) => expect(bytes.subarray(0, 4).toString("hex")).toBe("0a0d0d0a"),
-	"svg-topology": matchesMarkup(/^(<\?xml[^>]*>\s*)?<svg [\s\S]*web-3[\s\S]*<\/svg>\s*$/),
-	"svg-timeline": matchesMarkup(/^(<\?xml[^>]*>\s*)?<svg [\s\S]*web-3[\s\S]*<\/svg>\s*$/),
-	html: matchesMarkup(/^<!doctype html>[\s\S]*Load balancing[\s\S]*<\/html>\s*$/i),
+	"svg-topology": createMarkupCheck(/^(<\?xml[^>]*>\s*)?<svg [\s\S]*web-3[\s\S]*<\/svg>\s*$/),
+	"svg-timeline": createMarkupCheck(/^(<\?xml[^>]*>\s*)?<svg [\s\S]*web-3[\s\S]*<\/svg>\s*$/),
+	html: createMarkupCheck(/^<!doctype html>[\s\S]*Load balancing[\s\S]*<\/html>\s*$/i),
 	"png-topology": (bytes) => expect(bytes.subarray(1, 4).toString("latin1")).toBe("PNG"),
 	"png-timeline": (bytes) => expect(bytes.subarray(1, 4).toString("latin1")).toBe("PNG"),
 };
 
-// Reporters count skipped tests without showing the reason.
+// Print the reason, because reporters count skipped tests without showing it.
 for (const [, { name, skipReason }] of targets) if (skipReason !== null) process.stdout.write(`NOT RUN: the lesson on ${name}, because ${skipReason}\n`);
 
-function firstBytes(path: string, count: number): Buffer {
-	const bytes = Buffer.alloc(count);
-	const file = openSync(path, "r");
-	readSync(file, bytes, 0, count, 0);
-	closeSync(file);
+function readFirstBytes(path: string, byteCount: number): Buffer {
+	const bytes = Buffer.alloc(byteCount);
+	const descriptor = openSync(path, "r");
+	readSync(descriptor, bytes, 0, byteCount, 0);
+	closeSync(descriptor);
 	return bytes;
 }
 
 describe.each(targets)("a classroom workflow on %s", (_title, { skipReason, open }) => {
 	const folder = mkdtempSync(join(tmpdir(), "quorate-lesson-"));
-	let lab: LabWindow;
+	let labWindow: LabWindow;
 	let driver: WindowDriver;
 	let sessionPath: string;
 
-	const openWindow = async (library: string): Promise<void> => {
-		mkdirSync(join(folder, library), { recursive: true });
-		lab = await open(browser, { folder: join(folder, library), colours: "light" });
-		driver = new WindowDriver(lab.page);
+	const openWindow = async (subfolder: string): Promise<void> => {
+		mkdirSync(join(folder, subfolder), { recursive: true });
+		labWindow = await open(browser, { folder: join(folder, subfolder), colours: "light" });
+		driver = new WindowDriver(labWindow.page);
 	};
 
 	/** The page renders PNGs and saves them immediately; other formats run as background jobs with a Save button. */
@@ -95,11 +95,11 @@ describe.each(targets)("a classroom workflow on %s", (_title, { skipReason, open
 
 	beforeAll(() => (skipReason === null ? openWindow(".") : undefined));
 	afterAll(async () => {
-		if (skipReason === null) await lab.close();
+		if (skipReason === null) await labWindow.close();
 		rmSync(folder, { recursive: true, force: true });
 	});
 
-	test.skipIf(skipReason)("the front-door lab starts and plays", async () => {
+	test.skipIf(skipReason)("the front-door lab starts, and its web servers receive messages", async () => {
 		await driver.selectLab("front-door");
 		await driver.page.getByLabel("Visitors per second (mean)").fill("100");
 		await driver.page.getByRole("button", { name: "Start", exact: true }).click();
@@ -115,7 +115,7 @@ describe.each(targets)("a classroom workflow on %s", (_title, { skipReason, open
 		for (const name of ["web-1", "web-2", "web-4", "web-5"]) await driver.waitForRowRate(name, /^[1-9]/);
 	});
 
-	test.skipIf(skipReason)("a link is cut by keyboard", async () => {
+	test.skipIf(skipReason)("cutting a link by keyboard stops the traffic to web-1 only", async () => {
 		await driver.tabTo("balancer – web-1");
 		await driver.keyboard.press("x");
 		await driver.waitForRowState("balancer – web-1", "cut");
@@ -123,7 +123,7 @@ describe.each(targets)("a classroom workflow on %s", (_title, { skipReason, open
 		for (const name of ["web-2", "web-4", "web-5"]) await driver.waitForRowRate(name, /^[1-9]/);
 	});
 
-	test.skipIf(skipReason)("two servers are partitioned with the lasso", async () => {
+	test.skipIf(skipReason)("partitioning two servers with the lasso stops their traffic", async () => {
 		await driver.lasso("web-4", "web-5");
 		await driver.page.getByRole("button", { name: "Partition 2 nodes from the rest" }).first().click();
 		await driver.page.getByText("partition {web-4 web-5} {crowd balancer web-1 web-2 web-3}").first().waitFor();
@@ -131,7 +131,7 @@ describe.each(targets)("a classroom workflow on %s", (_title, { skipReason, open
 		await driver.waitForRowRate("web-2", /^[1-9]/);
 	});
 
-	test.skipIf(skipReason)("stepping back shows the past, in every view", async () => {
+	test.skipIf(skipReason)("seeking and stepping back show the state of the link at the viewed time", async () => {
 		await driver.keyboard.press(" ");
 		await driver.page.getByRole("button", { name: "Play", exact: true }).waitFor();
 		await driver.keyboard.press("Home");
@@ -144,24 +144,24 @@ describe.each(targets)("a classroom workflow on %s", (_title, { skipReason, open
 		await driver.waitForRowState("balancer – web-1", "cut");
 	});
 
-	test.skipIf(skipReason)("a new branch continues from the viewed time", async () => {
+	test.skipIf(skipReason)("a new branch continues from the viewed time to the end of the run", async () => {
 		await driver.keyboard.press("f");
 		await driver.page.getByText("branch 1", { exact: true }).waitFor();
 		await driver.keyboard.press("End");
 		await driver.page.getByText("Ended", { exact: true }).waitFor();
 	});
 
-	test.skipIf(skipReason)("the session is saved as one file", async () => {
+	test.skipIf(skipReason)("the session is saved as one SQLite file", async () => {
 		await driver.page.getByRole("button", { name: "Export…" }).click();
-		sessionPath = await lab.saveFile(() => driver.page.getByRole("button", { name: "Session file: the whole run" }).click());
-		expect(firstBytes(sessionPath, 15).toString("latin1")).toBe("SQLite format 3");
+		sessionPath = await labWindow.saveFile(() => driver.page.getByRole("button", { name: "Session file: the whole run" }).click());
+		expect(readFirstBytes(sessionPath, 15).toString("latin1")).toBe("SQLite format 3");
 		expect(driver.pageErrors).toEqual([]);
 	});
 
-	test.skipIf(skipReason)("another library opens the file and verifies every event", async () => {
-		await lab.close();
+	test.skipIf(skipReason)("a window with a different library opens the saved file and verifies every event", async () => {
+		await labWindow.close();
 		await openWindow("other");
-		await lab.chooseFile(sessionPath, () => driver.page.getByRole("button", { name: "Open a file…" }).click());
+		await labWindow.chooseFile(sessionPath, () => driver.page.getByRole("button", { name: "Open a file…" }).click());
 		await driver.page.locator(".lab").waitFor();
 		await driver.page.getByRole("button", { name: "Branches", exact: true }).click();
 		await driver.page.getByRole("button", { name: "Verify session" }).click();
@@ -174,15 +174,15 @@ describe.each(targets)("a classroom workflow on %s", (_title, { skipReason, open
 		await driver.page.getByText(/^The first [\d,]+ events are the same\. Then:$/).waitFor();
 	});
 
-	/** The first target exports every format; the others export one from the log and one from the page. */
-	const testedFormats = open === targets[0]?.[1].open ? (Object.keys(formats) as (keyof typeof formats)[]) : (["jsonl", "png-topology"] as const);
+	/** The first target exports every format. The others export one that is built from the event log and one that the page renders. */
+	const testedFormats = open === targets[0]?.[1].open ? (Object.keys(formatChecks) as (keyof typeof formatChecks)[]) : (["jsonl", "png-topology"] as const);
 	test.skipIf(skipReason).each(testedFormats)("the run is exported as %s", async (format) => {
-		const path = await lab.saveFile(() => exportAs(format));
-		formats[format](readFileSync(path));
+		const path = await labWindow.saveFile(() => exportAs(format));
+		formatChecks[format](readFileSync(path));
 	});
 
 	test.skipIf(skipReason)("the page had no errors and made no external requests", () => {
 		expect(driver.pageErrors).toEqual([]);
-		expect(lab.strayRequests).toEqual([]);
+		expect(labWindow.strayRequests).toEqual([]);
 	});
 });

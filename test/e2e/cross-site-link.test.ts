@@ -11,7 +11,7 @@ import { openBrowser } from "../support/browser.ts";
 
 let browser: Browser;
 let folder: string;
-let lab: WebLab;
+let webLab: WebLab;
 let otherSite: Server;
 let page: Page;
 
@@ -20,9 +20,9 @@ beforeAll(async () => {
 	mkdirSync(join(folder, "page"));
 	writeFileSync(join(folder, "page", "index.html"), '<!doctype html><title>Quorate</title><script src="/main.js"></script>');
 	writeFileSync(join(folder, "page", "main.js"), "new WebSocket('/lab').onopen = () => { document.title = 'Connected'; };");
-	lab = await openWebLab({ libraryFolder: join(folder, "library"), pageFolder: join(folder, "page") });
-	const address = lab.host.url;
-	otherSite = createServer((_, response) => response.writeHead(200, { "Content-Type": "text/html" }).end(`<!doctype html><a href="${address}">Our lab</a>`));
+	webLab = await openWebLab({ libraryFolder: join(folder, "library"), pageFolder: join(folder, "page") });
+	const labUrl = webLab.host.url;
+	otherSite = createServer((_, response) => response.writeHead(200, { "Content-Type": "text/html" }).end(`<!doctype html><a href="${labUrl}">Our lab</a>`));
 	await new Promise<void>((resolve) => otherSite.listen(0, "127.0.0.1", resolve));
 	browser = await openBrowser();
 	page = await browser.newPage();
@@ -31,16 +31,16 @@ beforeAll(async () => {
 afterAll(async () => {
 	await browser.close();
 	otherSite.close();
-	await lab.close();
+	await webLab.close();
 	rmSync(folder, { recursive: true, force: true });
 });
 
-test("a cross-site link opens the window, also when clicked twice", async () => {
+test("a link on another site opens the window and connects, on both the first and the second click", async () => {
 	for (let click = 0; click < 2; click++) {
 		// Browsers treat `localhost` and 127.0.0.1 as different sites.
 		await page.goto(`http://localhost:${(otherSite.address() as AddressInfo).port}/`);
 		const [response] = await Promise.all([page.waitForNavigation({ waitUntil: "load" }), page.getByRole("link").click()]);
-		expect([response?.status(), page.url()]).toEqual([200, new URL("/", lab.host.url).href]);
+		expect([response?.status(), page.url()]).toEqual([200, new URL("/", webLab.host.url).href]);
 		await page.waitForFunction("document.title === 'Connected'");
 	}
 });

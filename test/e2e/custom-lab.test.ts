@@ -8,33 +8,33 @@ import { openBrowser } from "../support/browser.ts";
 import { CliProcess } from "../support/command-line.ts";
 import { WindowDriver } from "./window-driver.ts";
 
-const text = readFileSync(new URL("../../resources/labs/ping/lab.yaml", import.meta.url), "utf8").replace(/^title: .*$/m, "title: My pings");
+const labYaml = readFileSync(new URL("../../resources/labs/ping/lab.yaml", import.meta.url), "utf8").replace(/^title: .*$/m, "title: My pings");
 const folder = mkdtempSync(join(tmpdir(), "quorate-own-lab-"));
-const file = join(folder, "my-pings.yaml");
+const labPath = join(folder, "my-pings.yaml");
 let browser: Browser;
-let host: CliProcess;
+let server: CliProcess;
 
 beforeAll(async () => {
-	writeFileSync(file, text);
+	writeFileSync(labPath, labYaml);
 	browser = await openBrowser();
-	host = new CliProcess(["serve", "--no-open", "--library", join(folder, "library"), file], { cwd: folder });
+	server = new CliProcess(["serve", "--no-open", "--library", join(folder, "library"), labPath], { cwd: folder });
 });
 afterAll(async () => {
 	await browser.close();
-	host.child.kill("SIGTERM");
-	await host.finished;
+	server.child.kill("SIGTERM");
+	await server.finished;
 	rmSync(folder, { recursive: true, force: true });
 });
 
-test("a custom lab opens in the setup dialog, reloads when edited, and shows errors with their line", async () => {
-	let out = "";
-	host.child.stdout?.on("data", (chunk: string) => {
-		out += chunk;
+test("a custom lab opens in the new-run dialog, reloads when its file is edited, and reports errors with line and column", async () => {
+	let stdout = "";
+	server.child.stdout?.on("data", (chunk: string) => {
+		stdout += chunk;
 	});
-	await host.waitForOutput(/token=\S+\n/);
+	await server.waitForOutput(/token=\S+\n/);
 	const context = await browser.newContext({ viewport: { width: 1280, height: 720 }, reducedMotion: "reduce" });
 	const page = await context.newPage();
-	await page.goto(out.trim());
+	await page.goto(stdout.trim());
 	const driver = new WindowDriver(page);
 
 	const dialog = page.getByRole("dialog");
@@ -44,15 +44,15 @@ test("a custom lab opens in the setup dialog, reloads when edited, and shows err
 	await page.getByText("My pings").first().waitFor();
 	await driver.home();
 
-	writeFileSync(file, text.replace("title: My pings", "title: More pings"));
+	writeFileSync(labPath, labYaml.replace("title: My pings", "title: More pings"));
 	await page.getByText("“my-pings.yaml” has changed.").waitFor();
-	writeFileSync(file, text.replace(/^duration: .*$/m, "duration: soon"));
-	const problem = page.locator(".own-lab pre");
-	await problem.filter({ hasText: "duration" }).waitFor();
-	const line = text.split("\n").findIndex((candidate) => candidate.startsWith("duration:")) + 1;
-	expect(await problem.innerText()).toContain(`line ${line}, column 11`);
+	writeFileSync(labPath, labYaml.replace(/^duration: .*$/m, "duration: soon"));
+	const errorMessage = page.locator(".own-lab pre");
+	await errorMessage.filter({ hasText: "duration" }).waitFor();
+	const durationLineNumber = labYaml.split("\n").findIndex((candidate) => candidate.startsWith("duration:")) + 1;
+	expect(await errorMessage.innerText()).toContain(`line ${durationLineNumber}, column 11`);
 
-	writeFileSync(file, text.replace("title: My pings", "title: Corrected pings"));
+	writeFileSync(labPath, labYaml.replace("title: My pings", "title: Corrected pings"));
 	await page.getByText("“my-pings.yaml” has changed.").waitFor();
 	await page.locator(".own-lab").getByRole("button", { name: "New run…" }).click();
 	await dialog.getByText("Corrected pings").first().waitFor();

@@ -27,11 +27,11 @@ test.each([
 	["app://quorate/", "writable", false, false],
 	["app://quorate/", "readable", true, false],
 	["app://other/", "readable", false, false],
-])("%s asks for a %s handle (directory: %s): %s", async (url, fileAccessType, isDirectory, isGranted) => {
+])("a request from %s for a %s file handle (directory: %s) is granted: %s", async (url, fileAccessType, isDirectory, isGranted) => {
 	expect(await desktop.permission("fileSystem", url, { fileAccessType, isDirectory })).toMatchObject({ requested: isGranted, checked: isGranted });
 });
 
-test("the help dialog leads to the version and the licences", async () => {
+test("the About button of the shortcuts dialog shows the version and the licences", async () => {
 	const page = await desktop.page();
 	await page.getByRole("button", { name: "Keyboard shortcuts" }).click();
 	await page.getByRole("button", { name: "About Quorate" }).click();

@@ -17,7 +17,10 @@ import { WindowDriver } from "./window-driver.ts";
 
 const frameChannel = "quorate:frame";
 const pageUrl = "app://quorate/";
-/** Makes a second instance quit the first. Copied from src/main/window/quit-handlers.ts, which only Electron can load. */
+/**
+ * With this flag, a second instance makes the first one quit. Copied from src/main/window/quit-handlers.ts, which only Electron can
+ * load.
+ */
 const quitFlag = "--end-quorate";
 const helloFrame = writeFrame({ kind: "hello", contractVersion });
 
@@ -38,7 +41,7 @@ afterAll(async () => {
 });
 
 let launchCount = 0;
-async function start(args: readonly string[] = [], options: Pick<DesktopOptions, "root" | "launchFile"> = {}): Promise<Page> {
+async function launchApp(args: readonly string[] = [], options: Pick<DesktopOptions, "root" | "launchFile"> = {}): Promise<Page> {
 	const testFolder = join(folder, String(++launchCount));
 	mkdirSync(testFolder);
 	desktop = await DesktopStandIn.open({
@@ -51,13 +54,13 @@ async function start(args: readonly string[] = [], options: Pick<DesktopOptions,
 	return new WindowDriver(await desktop.focusedPage(0)).page;
 }
 
-/** Waits for the lab screen. */
+/** Waits until a session is open on the run screen. */
 const waitForSession = (page: Page): Promise<void> => page.locator(".lab").waitFor();
 
 describe("the renderer", () => {
 	let page: Page;
 	beforeAll(async () => {
-		page = await start();
+		page = await launchApp();
 		await page.locator(".card").first().waitFor();
 	});
 	afterAll(() => desktop.close());
@@ -75,14 +78,14 @@ describe("the renderer", () => {
 		expect(exposed).toEqual({ bridgeKeys: ["host", "onFrame", "send"], others: [] });
 	});
 
-	test("can send only byte frames within the size limit", async () => {
+	test("cannot send messages that are not byte arrays or that exceed the frame size limit", async () => {
 		const messagesToPageBefore = await desktop.sentSoFar();
-		await page.evaluate((bytes) => {
+		await page.evaluate((byteCount) => {
 			interface BridgeGlobals {
 				readonly quorate: { send(frame: unknown): void };
 			}
 			const { quorate: bridge } = globalThis as unknown as BridgeGlobals;
-			for (const frame of ["hello", 5, null, {}, [1, 2, 3], new Uint8Array(bytes)]) bridge.send(frame);
+			for (const frame of ["hello", 5, null, {}, [1, 2, 3], new Uint8Array(byteCount)]) bridge.send(frame);
 		}, windowFrameBytesMax + 1);
 		expect(await desktop.sentSoFar()).toBe(messagesToPageBefore);
 	});
@@ -107,9 +110,9 @@ describe("the renderer", () => {
 	});
 
 	test.each(["/../main/electron.js", "/%2e%2e/main/electron.js", "/..%2fmain/electron.js", "//other/", "/package.json"])("cannot fetch %s", async (path) => {
-		const status = await page.evaluate(async (address) => {
+		const status = await page.evaluate(async (url) => {
 			const { fetch } = globalThis as unknown as { fetch(url: string): Promise<{ readonly status: number }> };
-			return fetch(address).then(
+			return fetch(url).then(
 				(response) => response.status,
 				() => 0,
 			);
@@ -130,9 +133,9 @@ describe("the renderer", () => {
 				eval(text: string): unknown;
 			}
 			const { document, fetch, eval: run } = globalThis as unknown as Browser;
-			const load = (name: string, src: string): Promise<boolean> =>
+			const isLoadBlocked = (tagName: string, src: string): Promise<boolean> =>
 				new Promise((resolve) => {
-					const element = document.createElement(name);
+					const element = document.createElement(tagName);
 					element.onload = () => resolve(false);
 					element.onerror = () => resolve(true);
 					element.src = src;
@@ -147,8 +150,8 @@ describe("the renderer", () => {
 				}
 			};
 			return {
-				script: await load("script", "https://evil.example/x.js"),
-				image: await load("img", "https://evil.example/x.png"),
+				script: await isLoadBlocked("script", "https://evil.example/x.js"),
+				image: await isLoadBlocked("img", "https://evil.example/x.png"),
 				connection: await fetch("https://evil.example/").then(
 					() => false,
 					() => true,
@@ -171,7 +174,7 @@ describe("the renderer", () => {
 		expect(page.url()).not.toContain("evil");
 	});
 
-	test("can reload itself, as it must after losing the connection", async () => {
+	test("can reload itself, which it needs to do after losing the connection", async () => {
 		const pageLoad = page.waitForEvent("load");
 		await page.evaluate(() => {
 			const { location } = globalThis as unknown as { readonly location: { reload(): void } };
@@ -212,7 +215,7 @@ describe("the renderer", () => {
 		expect(await desktop.sentSoFar()).toBe(messagesToPageBefore);
 	});
 
-	test("gets a reply to a valid frame, and none to other messages", async () => {
+	test("gets a reply to a valid frame, and no reply to malformed messages", async () => {
 		const messagesToPageBefore = await desktop.sentSoFar();
 		for (const content of ["hello", 5, null, { kind: "hello" }, [helloFrame]]) desktop.forge(frameChannel, [content], { url: pageUrl, isMain: true });
 		expect(await desktop.sentSoFar()).toBe(messagesToPageBefore);
@@ -224,34 +227,34 @@ describe("the renderer", () => {
 describe("opening files", () => {
 	afterEach(() => desktop.close());
 
-	test("opens a file given on the command line", async () => {
-		const page = await start(["--some-switch", homeworkPath]);
+	test("a file given on the command line is opened and added to the recent files", async () => {
+		const page = await launchApp(["--some-switch", homeworkPath]);
 		await waitForSession(page);
 		expect((await desktop.state()).recent).toEqual([homeworkPath]);
 	});
 
-	test("opens a file passed to a second instance, relative to its working directory", async () => {
-		const page = await start();
+	test("a file passed to a second instance is resolved against that instance's working directory and opened", async () => {
+		const page = await launchApp();
 		await page.locator(".card").first().waitFor();
 		expect(await desktop.startSecondInstance(["homework.quorate"], folder)).toBe(0);
 		await waitForSession(page);
 		expect(desktop.pages).toHaveLength(1);
 	});
 
-	test("opens a file URL, as Linux desktops pass it", async () => {
-		const oddPath = join(folder, "Ada's 1st run.quorate");
-		cpSync(homeworkPath, oddPath);
-		await waitForSession(await start([pathToFileURL(oddPath).href]));
-		expect((await desktop.state()).recent).toEqual([oddPath]);
+	test("a file URL, as passed by Linux desktops, is opened", async () => {
+		const specialCharactersPath = join(folder, "Ada's 1st run.quorate");
+		cpSync(homeworkPath, specialCharactersPath);
+		await waitForSession(await launchApp([pathToFileURL(specialCharactersPath).href]));
+		expect((await desktop.state()).recent).toEqual([specialCharactersPath]);
 	});
 
-	test("opens a file that the OS sends before the app is ready", async () => {
-		await waitForSession(await start([], { launchFile: homeworkPath }));
+	test("a file that the OS sends before the app is ready is opened", async () => {
+		await waitForSession(await launchApp([], { launchFile: homeworkPath }));
 		expect(desktop.pages).toHaveLength(1);
 	});
 
 	test("a second instance without a file restores the minimised window", async () => {
-		const page = await start();
+		const page = await launchApp();
 		await page.locator(".card").first().waitFor();
 		desktop.minimize();
 		expect(await desktop.startSecondInstance([], folder)).toBe(0);
@@ -259,8 +262,8 @@ describe("opening files", () => {
 		expect(desktop.pages).toHaveLength(1);
 	});
 
-	test("opens a file from the OS only in the front window", async () => {
-		await start();
+	test("a file sent by the OS opens only in the focused window", async () => {
+		await launchApp();
 		await desktop.clickMenu("File", "New Window");
 		const pages = [await desktop.page(0), await desktop.focusedPage(1)] as const;
 		for (const page of pages) await page.locator(".card").first().waitFor();
@@ -270,7 +273,7 @@ describe("opening files", () => {
 	});
 
 	test("Open Recent reopens a file until the list is cleared", async () => {
-		const page = await start([homeworkPath]);
+		const page = await launchApp([homeworkPath]);
 		await waitForSession(page);
 		await page.getByRole("button", { name: "All labs and sessions" }).click();
 		await page.locator(".card").first().waitFor();
@@ -283,15 +286,15 @@ describe("opening files", () => {
 	});
 
 	test("a file that is not a session shows an error and is not added to the recent files", async () => {
-		const essay = join(folder, "essay.quorate");
-		writeFileSync(essay, "My holidays");
-		const page = await start([essay]);
+		const nonSessionPath = join(folder, "essay.quorate");
+		writeFileSync(nonSessionPath, "My holidays");
+		const page = await launchApp([nonSessionPath]);
 		await page.locator(".notice", { hasText: "essay.quorate could not be opened." }).waitFor();
 		expect((await desktop.state()).menu.filter((line) => line.includes("essay"))).toEqual([]);
 	});
 
-	test("menu items act on the front window", async () => {
-		const page = await start([homeworkPath]);
+	test("menu items open their dialogs in the focused window", async () => {
+		const page = await launchApp([homeworkPath]);
 		await waitForSession(page);
 		await desktop.clickMenu("File", "Export…");
 		await page.getByRole("dialog", { name: "Export" }).waitFor();
@@ -301,11 +304,11 @@ describe("opening files", () => {
 	});
 });
 
-test("the packaged files suffice to open a session and run a lab", async () => {
+test("the packaged files alone are enough to open a session and run a lab", async () => {
 	const root = join(folder, "packed");
 	const files = packagedFiles(readBuilderConfig(), process.platform === "darwin" ? "mac" : process.platform === "win32" ? "win" : "linux", process.arch);
 	for (const path of files) cpSync(join(rootDirectory, path), join(root, path));
-	const page = await start([homeworkPath], { root });
+	const page = await launchApp([homeworkPath], { root });
 	await waitForSession(page);
 	await page.getByRole("button", { name: "All labs and sessions" }).click();
 	const driver = new WindowDriver(page);
@@ -320,7 +323,7 @@ describe("shutdown", () => {
 	let page: Page;
 	let driver: WindowDriver;
 	beforeEach(async () => {
-		page = await start();
+		page = await launchApp();
 		driver = new WindowDriver(page);
 		await driver.start("front-door", "Start");
 		await driver.waitForRowRate("web-1", /^[1-9]/);
@@ -328,7 +331,7 @@ describe("shutdown", () => {
 	afterEach(() => desktop.close());
 
 	/** Expects an intact session file with no journal or lock files. */
-	const expectClosed = async (): Promise<void> => {
+	const expectSessionClosedCleanly = async (): Promise<void> => {
 		const library = join(folder, String(launchCount), "library");
 		const files = readdirSync(library);
 		expect(files.filter((name) => /\.quorate-/.test(name))).toEqual([]);
@@ -339,40 +342,40 @@ describe("shutdown", () => {
 	test("closing the last window closes recordings and exits", async () => {
 		await desktop.closeWindow();
 		expect(await desktop.ended).toBe(0);
-		await expectClosed();
+		await expectSessionClosedCleanly();
 	});
 
 	test.each(["SIGINT", "SIGTERM"] as const)("%s closes recordings and exits", async (signal) => {
 		desktop.kill(signal);
 		expect(await desktop.ended).toBe(0);
-		await expectClosed();
+		await expectSessionClosedCleanly();
 	});
 
 	test("repeated quit requests exit once, after recordings are closed", async () => {
 		for (let i = 0; i < 3; i++) desktop.kill("SIGINT");
 		desktop.kill("SIGTERM");
 		expect(await desktop.ended).toBe(0);
-		await expectClosed();
+		await expectSessionClosedCleanly();
 	});
 
 	test("a quit request from a second instance, as sent by the Windows launcher, closes recordings and exits", async () => {
 		expect(await desktop.startSecondInstance([quitFlag], folder)).toBe(0);
 		expect(await desktop.ended).toBe(0);
-		await expectClosed();
+		await expectSessionClosedCleanly();
 	});
 
 	test("an OS shutdown is delayed until recordings are closed", async () => {
 		expect(await desktop.shutDown()).toBe(true);
 		expect(await desktop.ended).toBe(0);
-		await expectClosed();
+		await expectSessionClosedCleanly();
 	});
 
-	test("an uncaught error closes recordings and names the log with its stack", async () => {
+	test("an uncaught error closes recordings and prints the path of a log that contains the stack trace", async () => {
 		desktop.kill("SIGUSR2");
 		expect(await desktop.ended).toBe(70);
-		const log = /Please report this error\. Details: (.+)/.exec(desktop.errors)?.[1] ?? "";
-		expect(readFileSync(log, "utf8")).toMatch(/Error: a fault that nobody caught\n {4}at /);
-		await expectClosed();
+		const logPath = /Please report this error\. Details: (.+)/.exec(desktop.errors)?.[1] ?? "";
+		expect(readFileSync(logPath, "utf8")).toMatch(/Error: a fault that nobody caught\n {4}at /);
+		await expectSessionClosedCleanly();
 	});
 
 	test("a crashed renderer reloads and shows the live run, up to a retry limit", async () => {

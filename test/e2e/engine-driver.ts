@@ -3,23 +3,24 @@ import { expect, vi } from "vitest";
 import type { BrowserSession } from "../support/browser-session.ts";
 import { eventually } from "./window-driver.ts";
 
-const collectErrors = `(() => {
+/** Page script that collects uncaught errors, unhandled rejections and CSP violations in `window.testErrors`. */
+const collectErrorsScript = `(() => {
 	window.testErrors = [];
 	addEventListener("error", ({ error }) => error && testErrors.push(String(error)));
 	addEventListener("unhandledrejection", ({ reason }) => testErrors.push(String(reason)));
 	addEventListener("securitypolicyviolation", ({ violatedDirective }) => testErrors.push(violatedDirective));
 })()`;
 
-/** An expression for the elements whose label or text matches. */
-function query(selector: string, text: string | RegExp): string {
-	const matches = typeof text === "string" ? `includes(${JSON.stringify(text)})` : `match(${text})`;
+/** Builds a JavaScript expression for the elements whose ARIA label or text matches. */
+function buildQuery(selector: string, text: string | RegExp): string {
+	const matchCall = typeof text === "string" ? `includes(${JSON.stringify(text)})` : `match(${text})`;
 	return `[...document.querySelectorAll(${JSON.stringify(selector)})].filter((element) =>
-		[element.getAttribute("aria-label") ?? "", element.textContent.trim()].some((text) => text.${matches}))`;
+		[element.getAttribute("aria-label") ?? "", element.textContent.trim()].some((text) => text.${matchCall}))`;
 }
 
 export class EngineDriver {
 	readonly session: BrowserSession;
-	#clicks = 0;
+	#clickCount = 0;
 
 	constructor(session: BrowserSession) {
 		this.session = session;
@@ -28,7 +29,7 @@ export class EngineDriver {
 	async open(url: string): Promise<void> {
 		await this.session.goto(url);
 		await this.waitFor("#root > *");
-		await this.session.evaluate(collectErrors);
+		await this.session.evaluate(collectErrorsScript);
 	}
 
 	/** Uncaught errors and policy violations since `open`. */
@@ -37,11 +38,11 @@ export class EngineDriver {
 	}
 
 	async text(selector: string): Promise<string> {
-		return String(await this.session.evaluate(`${query(selector, "")}[0]?.innerText ?? ""`));
+		return String(await this.session.evaluate(`${buildQuery(selector, "")}[0]?.innerText ?? ""`));
 	}
 
 	async count(selector: string, text: string | RegExp = ""): Promise<number> {
-		return Number(await this.session.evaluate(`${query(selector, text)}.length`));
+		return Number(await this.session.evaluate(`${buildQuery(selector, text)}.length`));
 	}
 
 	async waitFor(selector: string, text: string | RegExp = ""): Promise<void> {
@@ -50,9 +51,9 @@ export class EngineDriver {
 
 	async click(selector: string, text: string | RegExp = ""): Promise<void> {
 		await this.waitFor(selector, text);
-		// CSS cannot select by text, so the element gets a marker.
-		const marker = ++this.#clicks;
-		await this.session.evaluate(`${query(selector, text)}[0].setAttribute("data-click", ${marker})`);
+		// CSS cannot select by text, so mark the element with a unique attribute.
+		const marker = ++this.#clickCount;
+		await this.session.evaluate(`${buildQuery(selector, text)}[0].setAttribute("data-click", ${marker})`);
 		await this.session.click(`[data-click="${marker}"]`);
 	}
 }

@@ -7,27 +7,27 @@ import { setUpWindow } from "./window-fixture.ts";
 
 const { driver } = setUpWindow();
 const student = new Student(driver, "mouse");
-/** Layouts already checked by axe, which is slow and would find the same in the next lesson. */
+/** Layouts that axe has already checked. Axe is slow, and would report the same results for the same layout in another lesson. */
 const checkedLayouts = new Set<string>();
-/** Their optional parts are slow and draw nothing new. test/lessons covers their tasks. */
+/** Lessons whose optional parts are skipped here, because they are slow and draw nothing new. test/lessons covers their tasks. */
 const expensiveLessons: readonly string[] = ["fifty-servers", "files-on-cheap-drives"];
 
-/** Runs in the page. */
+/** Runs in the page: whether any of the elements overflows horizontally. */
 function hasOverflow(elements: readonly unknown[]): boolean {
 	return (elements as readonly { scrollWidth: number; clientWidth: number }[]).some(({ scrollWidth, clientWidth }) => scrollWidth > clientWidth);
 }
 
 beforeAll(() => driver.page.clock.install());
-// Also after a failure, so that the next lesson starts from the list.
+// Leave the lesson even after a failure, so that the next test starts from the lesson list.
 afterEach(async () => {
 	if ((await driver.page.locator(".lesson-screen").count()) > 0) await driver.page.locator(".home").click();
 });
 
-test.each(lessonIds())("%s", async (id) => {
+test.each(lessonIds())("a student completes the lesson %s by mouse, with no clipped content or axe violations", async (id) => {
 	const { lesson } = readLesson(id);
 	const problems: string[] = [];
 	const onState = async (state: string): Promise<void> => {
-		for (const line of await findClipped(driver.page)) problems.push(`${state}: ${line}`);
+		for (const clipped of await findClipped(driver.page)) problems.push(`${state}: ${clipped}`);
 		if (await driver.page.locator(".lesson-step").evaluateAll(hasOverflow)) problems.push(`${state}: the step is wider than its column`);
 		const layout = await driver.page
 			.locator(".stage-view, .lesson-words > *")

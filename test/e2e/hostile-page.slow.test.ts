@@ -17,8 +17,8 @@ const reboundHosts = ["evil.example", "rebound.example"] as const;
 let browser: Browser;
 let context: BrowserContext;
 let folder: string;
-let lab: CliProcess;
-let base: URL;
+let server: CliProcess;
+let labUrl: URL;
 let driver: WindowDriver;
 let attackerServer: Server;
 let attackerPort: number;
@@ -26,16 +26,16 @@ let attackerPort: number;
 beforeAll(async () => {
 	browser = await openBrowser(reboundHosts.map((name) => `MAP ${name} 127.0.0.1`));
 	folder = mkdtempSync(join(tmpdir(), "quorate-hostile-"));
-	lab = new CliProcess(["serve", "--no-open", "--library", folder], { cwd: folder });
-	let out = "";
-	lab.child.stdout?.on("data", (text: string) => {
-		out += text;
+	server = new CliProcess(["serve", "--no-open", "--library", folder], { cwd: folder });
+	let stdout = "";
+	server.child.stdout?.on("data", (text: string) => {
+		stdout += text;
 	});
-	await lab.waitForOutput(/token=\S+\n/);
-	base = new URL(out.trim());
+	await server.waitForOutput(/token=\S+\n/);
+	labUrl = new URL(stdout.trim());
 	context = await browser.newContext();
 	const page = await context.newPage();
-	await page.goto(base.href);
+	await page.goto(labUrl.href);
 	driver = new WindowDriver(page);
 	await driver.start("front-door", "Start paused");
 	attackerServer = createServer((_, response) => response.writeHead(200, { "Content-Type": "text/html" }).end("<!doctype html><title>Free games</title>"));
@@ -47,27 +47,27 @@ afterAll(async () => {
 	await context.close();
 	await browser.close();
 	attackerServer.close();
-	lab.child.kill("SIGTERM");
-	await lab.finished;
+	server.child.kill("SIGTERM");
+	await server.finished;
 	rmSync(folder, { recursive: true, force: true });
 });
 
 /** Expects the original window to still work, without page errors. */
-async function expectUnharmed(): Promise<void> {
-	const before = await driver.page.locator(".clock").textContent();
+async function expectLabWindowWorks(): Promise<void> {
+	const clockBefore = await driver.page.locator(".clock").textContent();
 	await driver.keyboard.press("m");
 	await driver.page
 		.locator(".clock")
-		.filter({ hasNotText: before ?? "" })
+		.filter({ hasNotText: clockBefore ?? "" })
 		.waitFor();
 	expect(driver.pageErrors).toEqual([]);
 }
 
-/** Opens a WebSocket from the page and reports the outcome. */
+/** Opens a WebSocket from the page, optionally sends one message, and returns "open", "answered", "refused" or "closed <code>". */
 function trySocket(
 	page: Page,
 	url: string,
-	send?: { readonly bytes: number } | { readonly text: string } | { readonly values: readonly number[] },
+	payload?: { readonly bytes: number } | { readonly text: string } | { readonly values: readonly number[] },
 ): Promise<string> {
 	return page.evaluate(
 		({ address, content }) =>
@@ -90,7 +90,7 @@ function trySocket(
 				socket.addEventListener("message", () => resolve("answered"));
 				socket.addEventListener("close", ({ code }) => resolve(wasOpen ? `closed ${code}` : "refused"));
 			}),
-		{ address: url, content: send },
+		{ address: url, content: payload },
 	);
 }
 
@@ -118,24 +118,24 @@ function tryFetch(page: Page, url: string, mode: "cors" | "no-cors"): Promise<st
 describe.each([
 	["on another host", () => `http://evil.example:${attackerPort}/`],
 	["on another loopback port, which shares cookies", () => `http://127.0.0.1:${attackerPort}/`],
-])("a page %s", (_, address) => {
+])("a page %s", (_, getPageUrl) => {
 	let page: Page;
 	beforeAll(async () => {
 		page = await context.newPage();
-		await page.goto(address());
+		await page.goto(getPageUrl());
 	});
 	afterAll(() => page.close());
 
 	test("cannot read any response of the web host", async () => {
 		for (const path of ["/", "/index.html", "/files/aaaaaaaaaaaaaaaaaaaaaaaa", "/?token=guess"]) {
-			expect(await tryFetch(page, new URL(path, base).href, "cors"), path).toBe("nothing");
-			expect(await tryFetch(page, new URL(path, base).href, "no-cors"), path).toMatch(/^(nothing|opaque 0 )$/);
+			expect(await tryFetch(page, new URL(path, labUrl).href, "cors"), path).toBe("nothing");
+			expect(await tryFetch(page, new URL(path, labUrl).href, "no-cors"), path).toMatch(/^(nothing|opaque 0 )$/);
 		}
 	});
 
 	test("cannot open a WebSocket", async () => {
-		expect(await trySocket(page, `ws://${base.host}/lab`)).toBe("refused");
-		expect(await trySocket(page, `ws://localhost:${base.port}/lab`)).toBe("refused");
+		expect(await trySocket(page, `ws://${labUrl.host}/lab`)).toBe("refused");
+		expect(await trySocket(page, `ws://localhost:${labUrl.port}/lab`)).toBe("refused");
 	});
 
 	test("cannot embed the lab in an iframe", async () => {
@@ -155,52 +155,52 @@ describe.each([
 				document.body.append(frame);
 			});
 			return frame.contentDocument !== null;
-		}, new URL("/", base).href);
+		}, new URL("/", labUrl).href);
 		expect(isEmbedded).toBe(false);
 		for (const frame of page.frames().slice(1)) expect(await frame.locator("#root").count()).toBe(0);
 	});
 
 	test("loses its reference to a lab window that it opened", async () => {
-		const [opened] = await Promise.all([
+		const [openedPage] = await Promise.all([
 			context.waitForEvent("page"),
 			page.evaluate((url) => {
 				const globals = globalThis as unknown as { open(url: string): { readonly closed: boolean } | null; held?: unknown };
 				globals.held = globals.open(url);
-			}, new URL("/", base).href),
+			}, new URL("/", labUrl).href),
 		]);
 		await page.waitForFunction(() => (globalThis as unknown as { readonly held: { readonly closed: boolean } | null }).held?.closed !== false);
-		await opened.close();
+		await openedPage.close();
 	});
 
-	test("leaves the lab window working", expectUnharmed);
+	test("leaves the lab window working", expectLabWindowWorks);
 });
 
 test("DNS rebinding to the lab's port is rejected", async () => {
 	const page = await context.newPage();
-	const response = await page.goto(`http://rebound.example:${base.port}/`);
+	const response = await page.goto(`http://rebound.example:${labUrl.port}/`);
 	expect(response?.status()).toBe(421);
 	expect(await page.locator("#root").count()).toBe(0);
-	expect(await tryFetch(page, `http://rebound.example:${base.port}/index.html`, "cors")).toMatch(/^basic 421 /);
-	expect(await trySocket(page, `ws://rebound.example:${base.port}/lab`)).toBe("refused");
+	expect(await tryFetch(page, `http://rebound.example:${labUrl.port}/index.html`, "cors")).toMatch(/^basic 421 /);
+	expect(await trySocket(page, `ws://rebound.example:${labUrl.port}/lab`)).toBe("refused");
 	await page.close();
-	await expectUnharmed();
+	await expectLabWindowWorks();
 });
 
-test("another browser is rejected, even with the already used token URL", async () => {
-	const stranger = await browser.newContext();
-	const page = await stranger.newPage();
-	expect((await page.goto(new URL("/", base).href))?.status()).toBe(403);
-	expect((await page.goto(base.href))?.status()).toBe(403);
-	expect(await trySocket(page, `ws://${base.host}/lab`)).toBe("refused");
-	await stranger.close();
-	await expectUnharmed();
+test("another browser profile is rejected, even if it presents the already used token URL", async () => {
+	const otherContext = await browser.newContext();
+	const page = await otherContext.newPage();
+	expect((await page.goto(new URL("/", labUrl).href))?.status()).toBe(403);
+	expect((await page.goto(labUrl.href))?.status()).toBe(403);
+	expect(await trySocket(page, `ws://${labUrl.host}/lab`)).toBe("refused");
+	await otherContext.close();
+	await expectLabWindowWorks();
 });
 
 describe("frames from the lab's own origin", () => {
 	let page: Page;
 	beforeAll(async () => {
 		page = await context.newPage();
-		await page.goto(new URL("/", base).href);
+		await page.goto(new URL("/", labUrl).href);
 		await page.locator(".card").first().waitFor();
 	});
 	afterAll(() => page.close());
@@ -210,8 +210,8 @@ describe("frames from the lab's own origin", () => {
 		["text", { text: "hello" }, /^closed 1003$/],
 		["a malformed frame", { values: [0xc1, 0xff, 0x00] }, /^answered$/],
 		["an empty frame", { bytes: 0 }, /^answered$/],
-	])("%s closes that socket or is rejected, without affecting other windows", async (_, content, result) => {
-		expect(await trySocket(page, `ws://${base.host}/lab`, content)).toMatch(result);
-		await expectUnharmed();
+	])("sending %s closes only that socket or gets a rejection, and other windows keep working", async (_, payload, expectedOutcome) => {
+		expect(await trySocket(page, `ws://${labUrl.host}/lab`, payload)).toMatch(expectedOutcome);
+		await expectLabWindowWorks();
 	});
 });

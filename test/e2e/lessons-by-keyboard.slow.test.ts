@@ -1,4 +1,7 @@
-/** Completes three lessons by keyboard only, injecting the faults without help, then opens each run with all tools. */
+/**
+ * Completes three lessons by keyboard only, injecting the faults without the built-in help, then opens each run on the full run
+ * screen.
+ */
 import { describe, expect, test } from "vitest";
 import { readLesson } from "../../src/main/run/lesson-catalog.ts";
 import { Student } from "./student.ts";
@@ -8,7 +11,7 @@ import { setUpWindow } from "./window-fixture.ts";
 describe("by keyboard only", () => {
 	const { driver } = setUpWindow();
 	const student = new Student(driver, "keyboard");
-	const crash =
+	const createCrashTask =
 		(...nodes: readonly string[]) =>
 		async (): Promise<void> => {
 			for (const name of nodes) {
@@ -17,16 +20,16 @@ describe("by keyboard only", () => {
 			}
 			await driver.page.getByText("Done", { exact: true }).waitFor();
 		};
-	const selectOverwritten = async (): Promise<void> => {
+	const selectOverwrittenWrite = async (): Promise<void> => {
 		await student.press(driver.page.getByRole("button", { name: /was overwritten/ }).first());
 		await expect.poll(() => driver.page.locator(".lesson-foot .go").innerText(), eventually).not.toContain("Select it");
 	};
 
 	test.each([
-		["load-balancer", { "Do the task first": crash("web-1", "web-2") }],
-		["split-brain", { "Select it on the drawing": selectOverwritten }],
+		["load-balancer", { "Do the task first": createCrashTask("web-1", "web-2") }],
+		["split-brain", { "Select it on the drawing": selectOverwrittenWrite }],
 		["quorum", {}],
-	])("%s", async (id, tasks) => {
+	])("a student completes the lesson %s and explores its run", async (id, tasks) => {
 		const { lesson } = readLesson(id);
 		await student.learn(lesson, { tasks });
 		await student.press(driver.button("Explore with all tools").first());

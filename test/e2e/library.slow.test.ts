@@ -16,7 +16,7 @@ const { driver } = fixture;
 
 afterAll(() => void vi.unstubAllEnvs());
 
-test("with answers off, neither a button nor an old history entry leads to the teacher's page", async () => {
+test("with QUORATE_ANSWERS=off, neither a button nor an old history entry leads to the teacher's page", async () => {
 	await driver.page.locator(".to-labs").waitFor();
 	await driver.page.evaluate(`history.replaceState(${JSON.stringify({ ...startRoute, page: "teacher" })}, "")`);
 	await fixture.lab.reload();
@@ -25,16 +25,16 @@ test("with answers off, neither a button nor an old history entry leads to the t
 });
 
 test("the trash is emptied only after confirmation", async () => {
-	const trashed = (): string[] => readdirSync(join(fixture.library, ".trash"));
+	const listTrash = (): string[] => readdirSync(join(fixture.library, ".trash"));
 	await driver.toLabs();
 	await driver.page.getByText(/^Size: [1-9]/).waitFor();
 	await driver.page.locator(".session-open").press("Delete");
 	await driver.button("Empty trash…").click();
 	await driver.page.getByText("This deletes 1 session (").waitFor();
 	await driver.button("Cancel").click();
-	expect(trashed()).toHaveLength(1);
+	expect(listTrash()).toHaveLength(1);
 	await driver.button("Empty trash…").click();
 	await driver.button("Empty trash").click();
 	await driver.page.getByText(/^Trash:/).waitFor({ state: "detached" });
-	expect(trashed()).toEqual([]);
+	expect(listTrash()).toEqual([]);
 });

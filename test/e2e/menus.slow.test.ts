@@ -11,16 +11,16 @@ import { DesktopStandIn } from "../support/electron-double/desktop.ts";
 import { WindowDriver } from "./window-driver.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-menus-"));
-const homework = join(folder, "homework.quorate");
-const essay = join(folder, "essay.quorate");
+const sessionPath = join(folder, "homework.quorate");
+const nonSessionPath = join(folder, "essay.quorate");
 let browser: Browser;
 let desktop: DesktopStandIn;
 let page: Page;
 let driver: WindowDriver;
 
 beforeAll(async () => {
-	writeFileSync(essay, "My holidays");
-	await quorate(["run", "ping", "--save", homework, "--speed", "max"]);
+	writeFileSync(nonSessionPath, "My holidays");
+	await quorate(["run", "ping", "--save", sessionPath, "--speed", "max"]);
 	browser = await openBrowser();
 	mkdirSync(join(folder, "library"));
 	desktop = await DesktopStandIn.open({ browser, folder: join(folder, "electron"), libraryFolder: join(folder, "library") });
@@ -41,7 +41,7 @@ const closeDialog = async (name: string): Promise<void> => {
 };
 
 /** Menu path and expected effect of each action. The tests run in this order and share one window. */
-const items: { readonly [action in (typeof menuActions)[number]]: { readonly labels: readonly [string, string]; waitForEffect(): Promise<unknown> } } = {
+const menuCases: { readonly [action in (typeof menuActions)[number]]: { readonly labels: readonly [string, string]; waitForEffect(): Promise<unknown> } } = {
 	about: { labels: ["Help", "About Quorate"], waitForEffect: () => page.locator(".notice", { hasText: /^Quorate \d+\.\d+\.\d+, engine \d+/ }).waitFor() },
 	shortcuts: {
 		labels: ["Help", "Keyboard Shortcuts"],
@@ -71,17 +71,17 @@ const items: { readonly [action in (typeof menuActions)[number]]: { readonly lab
 	newRun: { labels: ["File", "New Run…"], waitForEffect: () => page.locator(".card").first().waitFor() },
 };
 
-test.each(Object.entries(items))("%s", async (action, { labels, waitForEffect }) => {
-	if (action === "open") desktop.answer("open", homework);
+test.each(Object.entries(menuCases))("the menu item for the %s action takes effect in the window", async (action, { labels, waitForEffect }) => {
+	if (action === "open") desktop.answer("open", sessionPath);
 	await desktop.clickMenu(...labels);
 	await waitForEffect();
 	expect(driver.pageErrors).toEqual([]);
 });
 
-test("Open shows nothing when cancelled, and an error for a file that is not a session", async () => {
+test("File > Open shows no error when cancelled, and one error for a file that is not a session", async () => {
 	await desktop.clickMenu("File", "Open…");
 	await expect.poll(() => desktop.dialogs.length).toBe(2);
-	desktop.answer("open", essay);
+	desktop.answer("open", nonSessionPath);
 	await desktop.clickMenu("File", "Open…");
 	await page.locator(".notice.fault").waitFor();
 	expect(await page.locator(".notice.fault").count()).toBe(1);
@@ -89,7 +89,7 @@ test("Open shows nothing when cancelled, and an error for a file that is not a s
 });
 
 test("the menu has exactly one item per action", async () => {
-	expect(Object.keys(items).sort()).toEqual([...menuActions].sort());
+	expect(Object.keys(menuCases).sort()).toEqual([...menuActions].sort());
 	const { menu } = await desktop.state();
 	const appItems = menu.filter((line) => /…|Verify|Undo in|Light|Keyboard|About/.test(line));
 	expect(appItems).toHaveLength(menuActions.length);

@@ -9,42 +9,42 @@ import { setUpWindow } from "./window-fixture.ts";
 const fixture = setUpWindow({ perTest: "folder" });
 const { driver } = fixture;
 
-async function expectShown(selector: string): Promise<void> {
+async function expectVisible(selector: string): Promise<void> {
 	await expect.poll(() => driver.page.locator(selector).count(), eventually).toBe(1);
 }
 
-async function press(button: "goBack" | "goForward" | "reload", selector: string): Promise<void> {
+async function navigateAndExpect(button: "goBack" | "goForward" | "reload", selector: string): Promise<void> {
 	await driver.page[button]();
-	await expectShown(selector);
+	await expectVisible(selector);
 }
 
 test("Back, Forward and Reload work across the start page, the labs and a run", async () => {
 	await driver.start("ping", "Start paused");
-	await press("reload", ".lab");
-	await press("goBack", ".labs-page");
-	await press("goBack", "main.start");
-	await press("goForward", ".labs-page");
-	await press("reload", ".labs-page");
-	await press("goForward", ".lab");
+	await navigateAndExpect("reload", ".lab");
+	await navigateAndExpect("goBack", ".labs-page");
+	await navigateAndExpect("goBack", "main.start");
+	await navigateAndExpect("goForward", ".labs-page");
+	await navigateAndExpect("reload", ".labs-page");
+	await navigateAndExpect("goForward", ".lab");
 });
 
 test("Back, Forward and Reload work across the teacher's pages and keep the opened key", async () => {
-	const path = join(fixture.folder, "key.json");
-	writeFileSync(path, JSON.stringify(await makeTestAssignment({ seeds: 1 })));
+	const keyPath = join(fixture.folder, "key.json");
+	writeFileSync(keyPath, JSON.stringify(await makeTestAssignment({ seeds: 1 })));
 	await driver.button(/For teachers/).click();
 	await driver.button(/^Mark/).click();
-	await driver.page.locator(".marking input[type=file]").setInputFiles(path);
+	await driver.page.locator(".marking input[type=file]").setInputFiles(keyPath);
 	const keyOpenedSelector = ".marking input[webkitdirectory]";
-	await expectShown(keyOpenedSelector);
-	await press("reload", keyOpenedSelector);
-	await press("goBack", ".teacher-page");
-	await press("goForward", keyOpenedSelector);
+	await expectVisible(keyOpenedSelector);
+	await navigateAndExpect("reload", keyOpenedSelector);
+	await navigateAndExpect("goBack", ".teacher-page");
+	await navigateAndExpect("goForward", keyOpenedSelector);
 });
 
-test("Back returns from Explore to its lesson, also after a reload", async () => {
+test('Back returns from "Explore with all tools" to the lesson, even after a reload', async () => {
 	await driver.openLesson("Who has my file?");
-	await expectShown(".lesson");
-	await press("reload", ".lesson");
+	await expectVisible(".lesson");
+	await navigateAndExpect("reload", ".lesson");
 	await driver.page.locator(".lesson-foot .go").click();
 	// Explore is locked until the prediction has been run.
 	await driver.page.locator(".lesson input[type=radio]").first().check();
@@ -55,29 +55,29 @@ test("Back returns from Explore to its lesson, also after a reload", async () =>
 		.waitFor();
 	await driver.button(/^More/).click();
 	await driver.page.getByRole("menuitem", { name: "Explore with all tools" }).click();
-	await expectShown(".to-lesson");
-	await press("goBack", ".lesson");
-	await press("goForward", ".to-lesson");
-	await press("reload", ".to-lesson");
-	await press("goBack", ".lesson");
-	await press("goBack", "main.start");
+	await expectVisible(".to-lesson");
+	await navigateAndExpect("goBack", ".lesson");
+	await navigateAndExpect("goForward", ".to-lesson");
+	await navigateAndExpect("reload", ".to-lesson");
+	await navigateAndExpect("goBack", ".lesson");
+	await navigateAndExpect("goBack", "main.start");
 });
 
-test("an assignment and its lesson survive a reload", async () => {
-	const path = join(fixture.folder, "assignment.json");
-	writeFileSync(path, JSON.stringify((await makeTestAssignment({ seeds: 1 })).assignment));
-	await fixture.lab.chooseFile(path, () => driver.button(/Open a file/).click());
+test("an assignment and its lesson survive a reload, until the session storage is cleared", async () => {
+	const assignmentPath = join(fixture.folder, "assignment.json");
+	writeFileSync(assignmentPath, JSON.stringify((await makeTestAssignment({ seeds: 1 })).assignment));
+	await fixture.lab.chooseFile(assignmentPath, () => driver.button(/Open a file/).click());
 	await driver.page.getByLabel("Your name").fill("Student A");
 	await driver.button("Begin").click();
-	await expectShown(".hand-in");
-	await press("reload", ".hand-in");
+	await expectVisible(".hand-in");
+	await navigateAndExpect("reload", ".hand-in");
 	await driver.button(/^One link/).click();
-	await expectShown(".lesson");
-	await press("reload", ".lesson");
-	await press("goBack", ".hand-in");
-	await press("goBack", "main.start");
-	await press("goForward", ".hand-in");
+	await expectVisible(".lesson");
+	await navigateAndExpect("reload", ".lesson");
+	await navigateAndExpect("goBack", ".hand-in");
+	await navigateAndExpect("goBack", "main.start");
+	await navigateAndExpect("goForward", ".hand-in");
 	await driver.page.evaluate("sessionStorage.clear()");
-	await press("reload", "main.start");
+	await navigateAndExpect("reload", "main.start");
 	await driver.page.getByText("Open the file of the assignment again").first().waitFor();
 });

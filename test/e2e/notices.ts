@@ -11,7 +11,7 @@ interface Element {
 	matches(selector: string): boolean;
 }
 
-interface Browser {
+interface BrowserGlobals {
 	readonly document: { readonly body: unknown; querySelectorAll(selector: string): Iterable<Element> };
 	readonly MutationObserver: new (callback: () => void) => { observe(target: unknown, options: object): void; disconnect(): void };
 }
@@ -22,7 +22,7 @@ async function watchNotices(
 	successPrefix: string | null,
 ): Promise<{ firstNotice(): Promise<{ readonly isError: boolean; readonly text: string }>; stop(): Promise<void> }> {
 	const handle = await page.evaluateHandle((prefix) => {
-		const { document, MutationObserver } = globalThis as unknown as Browser;
+		const { document, MutationObserver } = globalThis as unknown as BrowserGlobals;
 		const notices = () => [...document.querySelectorAll(".notices .notice, .jobs .notice, .said-here .notice")];
 		const isError = (element: Element) => element.matches(".fault, .notices .warning, .said-here .warning");
 		// Ignore errors that were already visible.
@@ -49,7 +49,7 @@ async function watchNotices(
 }
 
 /** Text of the notices and dialogs, for a timeout message. */
-async function visibleNotices(page: Page): Promise<string> {
+async function describeVisibleNotices(page: Page): Promise<string> {
 	const texts = await page.locator(".notice, .opening, [aria-busy=true], dialog, [role=dialog]").allInnerTexts();
 	return texts.length === 0 ? "nothing" : texts.map((text) => text.slice(0, 500)).join("\n");
 }
@@ -63,7 +63,7 @@ interface ActionOptions<Result> {
 /** Performs the action and waits for its result. @throws on an error notice, with its text; on timeout, with the visible notices */
 export async function performAndWait<Result>(page: Page, { action, result }: ActionOptions<Result>): Promise<Result> {
 	const expectsNotice = typeof result === "string";
-	if (!expectsNotice) result.catch(() => {}); // the race below reports the rejection
+	if (!expectsNotice) result.catch(() => {}); // Avoids an unhandled rejection; the race below reports it.
 	const watcher = await watchNotices(page, expectsNotice ? result : null);
 	let timer: NodeJS.Timeout | undefined;
 	try {
@@ -73,7 +73,7 @@ export async function performAndWait<Result>(page: Page, { action, result }: Act
 			return undefined as Result;
 		});
 		const timeout = new Promise<never>((_, reject) => {
-			timer = setTimeout(() => void visibleNotices(page).then((text) => reject(new Error(`timed out; the page shows:\n${text}`)), reject), waitMsMax);
+			timer = setTimeout(() => void describeVisibleNotices(page).then((text) => reject(new Error(`timed out; the page shows:\n${text}`)), reject), waitMsMax);
 		});
 		return await Promise.race(expectsNotice ? [noticeResult, timeout] : [result, noticeResult, timeout]);
 	} finally {

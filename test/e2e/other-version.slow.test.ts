@@ -30,7 +30,7 @@ test("two Windows-1252 lessons with the same file name are both added to an assi
 	await driver.button(strings.startPage.toStart).click();
 });
 
-test("continuing an outdated session offers to run it again, in a new session", async () => {
+test("continuing a session saved by another version offers to run it again as a new session", async () => {
 	await driver.toLabs();
 	await driver.page.locator(".session-open").click();
 	await driver

@@ -12,13 +12,13 @@ import { nextPush } from "../support/lab-window.ts";
 import { connectClient } from "../support/web-host-process.ts";
 
 const root = mkdtempSync(join(tmpdir(), "quorate-start-"));
-const groups: number[] = [];
+const processGroups: number[] = [];
 const exitMsMax = 20_000;
 let folder: string;
-let count = 0;
+let testCount = 0;
 
 beforeEach(() => {
-	folder = join(root, String(++count));
+	folder = join(root, String(++testCount));
 	mkdirSync(join(folder, "bin"), { recursive: true });
 	mkdirSync(join(folder, "electron"));
 	// Basic tools for PATH, without this computer's browsers.
@@ -26,7 +26,7 @@ beforeEach(() => {
 	for (const name of ["sh", "sleep", "mv"]) symlinkSync(join("/bin", name), join(folder, "tools", name));
 });
 afterEach(() => {
-	for (const group of groups.splice(0)) killGroup(group, "SIGKILL");
+	for (const group of processGroups.splice(0)) killGroup(group, "SIGKILL");
 });
 afterAll(() => rmSync(root, { recursive: true, force: true }));
 
@@ -38,7 +38,10 @@ function killGroup(group: number, signal: NodeJS.Signals): void {
 	}
 }
 
-/** Writes a script that records its arguments and pids. By default it first spawns a child, as browsers do. */
+/**
+ * Writes an executable shell script that runs `prelude`, records its pids and arguments, and then runs `body`. The default prelude
+ * spawns a child process, as browsers do.
+ */
 function writeStub(path: string, body: string, prelude = "sleep 1000 &"): void {
 	const fullPath = join(folder, path);
 	writeFileSync(
@@ -55,18 +58,18 @@ ${body}
 }
 
 /** Waits for the stub to run and returns its arguments. */
-async function argsOf(path: string): Promise<readonly string[]> {
-	const file = `${join(folder, path)}.words`;
+async function waitForStubArgs(path: string): Promise<readonly string[]> {
+	const argsPath = `${join(folder, path)}.words`;
 	await new Promise<void>((resolve) => {
-		const watcher = watch(dirname(file), check);
+		const watcher = watch(dirname(argsPath), check);
 		function check(): void {
-			if (!existsSync(file)) return;
+			if (!existsSync(argsPath)) return;
 			watcher.close();
 			resolve();
 		}
 		check();
 	});
-	return readFileSync(file, "utf8").trimEnd().split("\n");
+	return readFileSync(argsPath, "utf8").trimEnd().split("\n");
 }
 
 function isAlive(pid: number): boolean {
@@ -79,7 +82,7 @@ function isAlive(pid: number): boolean {
 	}
 }
 
-function livePids(path: string): readonly number[] {
+function readLivePids(path: string): readonly number[] {
 	return readFileSync(`${join(folder, path)}.pids`, "utf8")
 		.trim()
 		.split(" ")
@@ -87,9 +90,9 @@ function livePids(path: string): readonly number[] {
 		.filter(isAlive);
 }
 
-/** Polls, because a killed process takes a moment to exit. */
+/** Expects the stub and its child to exit. Polls, because a killed process does not exit instantly. */
 async function expectAllExited(path: string): Promise<void> {
-	await expect.poll(() => livePids(path), { timeout: exitMsMax }).toEqual([]);
+	await expect.poll(() => readLivePids(path), { timeout: exitMsMax }).toEqual([]);
 }
 
 interface StartedProcess {
@@ -103,7 +106,7 @@ interface StartedProcess {
 }
 
 /** Spawns the command in its own process group, as a terminal does. */
-function start(command: readonly string[], env: NodeJS.ProcessEnv = {}): StartedProcess {
+function spawnInGroup(command: readonly string[], env: NodeJS.ProcessEnv = {}): StartedProcess {
 	const { WAYLAND_DISPLAY: _, NODE_OPTIONS: __, ...inheritedEnv } = process.env;
 	const [program = "", ...args] = command;
 	const child = spawn(program, args, {
@@ -130,7 +133,7 @@ function start(command: readonly string[], env: NodeJS.ProcessEnv = {}): Started
 		for (const listener of stderrListeners) listener();
 	});
 	const group = child.pid ?? 0;
-	groups.push(group);
+	processGroups.push(group);
 	return {
 		child,
 		group,
@@ -146,25 +149,25 @@ function start(command: readonly string[], env: NodeJS.ProcessEnv = {}): Started
 	};
 }
 
-const script = [process.execPath, join(rootDirectory, "scripts/start.mjs")];
+const startCommand = [process.execPath, join(rootDirectory, "scripts/start.mjs")];
 describe("with Electron installed", () => {
-	test("Electron gets the application and the file arguments, and Ctrl-C ends all its processes", async () => {
+	test("Electron receives the application path and the file arguments, and Ctrl-C ends all its processes", async () => {
 		// The shell would miss a signal that arrives during exec.
-		const endsOnSignal = "trap 'kill $!; exit' INT\nsleep 1000 &";
-		writeStub("electron/electron", "wait", `[ -z "$ELECTRON_RUN_AS_NODE" ] || exit 1\n${endsOnSignal}`);
-		const { group, ended, errors } = start([...script, "--a-switch", "monday.quorate"], { INIT_CWD: folder, ELECTRON_RUN_AS_NODE: "1" });
-		expect(await argsOf("electron/electron")).toEqual([expect.stringMatching(/[\\/]$/), "--a-switch", join(folder, "monday.quorate")]);
+		const exitOnSigint = "trap 'kill $!; exit' INT\nsleep 1000 &";
+		writeStub("electron/electron", "wait", `[ -z "$ELECTRON_RUN_AS_NODE" ] || exit 1\n${exitOnSigint}`);
+		const { group, ended, errors } = spawnInGroup([...startCommand, "--a-switch", "monday.quorate"], { INIT_CWD: folder, ELECTRON_RUN_AS_NODE: "1" });
+		expect(await waitForStubArgs("electron/electron")).toEqual([expect.stringMatching(/[\\/]$/), "--a-switch", join(folder, "monday.quorate")]);
 		killGroup(group, "SIGINT");
 		await ended;
 		await expectAllExited("electron/electron");
 		expect(errors()).toBe("");
 	});
 
-	test("a failing Electron is reported in one line, and a browser app window opens instead", async () => {
+	test("a failure of Electron is reported in one line, and the window opens in a browser instead", async () => {
 		writeStub("electron/electron", "exit 1", "");
 		writeStub("bin/chromium", "wait");
-		const { group, ended, errors, out } = start(script);
-		const args = await argsOf("bin/chromium");
+		const { group, ended, errors, out } = spawnInGroup(startCommand);
+		const args = await waitForStubArgs("bin/chromium");
 		expect(errors()).toBe("quorate: Electron does not run here, so the window opens in a browser\n");
 		expect(args).toContain(`--app=${out().trim()}`);
 		killGroup(group, "SIGINT");
@@ -178,23 +181,23 @@ describe("without Electron", () => {
 		["Ctrl-C to the process group", (started: StartedProcess) => killGroup(started.group, "SIGINT")],
 		["SIGTERM to the launcher only", (started: StartedProcess) => started.child.kill("SIGTERM")],
 		["closing the terminal", (started: StartedProcess) => killGroup(started.group, "SIGHUP")],
-	])("a browser window opens, and %s ends all processes", async (_, end) => {
+	])("a browser window opens, and %s ends all processes", async (_, terminate) => {
 		writeStub("bin/chromium", "wait");
-		const started = start(script);
-		await argsOf("bin/chromium");
+		const started = spawnInGroup(startCommand);
+		await waitForStubArgs("bin/chromium");
 		expect(started.errors()).toBe("quorate: Electron's program cannot be had here, so the window opens in a browser\n");
-		end(started);
+		terminate(started);
 		expect(await started.ended).toBe(0);
 		await expectAllExited("bin/chromium");
 		await expect(fetch(started.out().trim())).rejects.toThrow();
 	});
 
-	test("a session argument is opened, and a file that is not a session shows an error", async () => {
+	test("a session file given as an argument is opened, and any other file is reported as an error", async () => {
 		writeStub("bin/chromium", "wait");
 		await quorate(["run", "ping", "--save", join(folder, "homework.quorate"), "--speed", "max"]);
 		writeFileSync(join(folder, "essay.quorate"), "My holidays");
-		const { group, ended, out } = start([...script, "homework.quorate", "essay.quorate"], { INIT_CWD: folder });
-		await argsOf("bin/chromium");
+		const { group, ended, out } = spawnInGroup([...startCommand, "homework.quorate", "essay.quorate"], { INIT_CWD: folder });
+		await waitForStubArgs("bin/chromium");
 		const client = await connectClient(out().trim());
 		const [{ session }, notice] = await Promise.all([nextPush(client, "openSession"), nextPush(client, "notice")]);
 		expect([session, notice.text]).toEqual(["homework", `${join(folder, "essay.quorate")} could not be opened.`]);
@@ -204,8 +207,8 @@ describe("without Electron", () => {
 
 	test("a browser that ignores signals is killed", async () => {
 		writeStub("bin/chromium", "wait", "trap '' TERM INT HUP; sleep 1000 &");
-		const { child, ended } = start(script);
-		await argsOf("bin/chromium");
+		const { child, ended } = spawnInGroup(startCommand);
+		await waitForStubArgs("bin/chromium");
 		child.kill("SIGINT");
 		expect(await ended).toBe(0);
 		await expectAllExited("bin/chromium");
@@ -213,7 +216,7 @@ describe("without Electron", () => {
 
 	test("closing the window stops the server", async () => {
 		writeStub("bin/chromium", "exit 0", "");
-		const { ended, out } = start(script);
+		const { ended, out } = spawnInGroup(startCommand);
 		expect(await ended).toBe(0);
 		await expect(fetch(out().trim())).rejects.toThrow();
 	});
@@ -224,8 +227,8 @@ describe("without Electron", () => {
 	])("when %s, the URL is opened in the default browser", async (_, hasBrokenBrowser) => {
 		if (hasBrokenBrowser) writeStub("bin/chromium", "exit 1", "");
 		writeStub("bin/xdg-open", "exit 0", "");
-		const { group, ended, out } = start(script);
-		expect(await argsOf("bin/xdg-open")).toEqual([out().trim()]);
+		const { group, ended, out } = spawnInGroup(startCommand);
+		expect(await waitForStubArgs("bin/xdg-open")).toEqual([out().trim()]);
 		expect((await fetch(out().trim(), { redirect: "manual" })).status).toBe(303);
 		killGroup(group, "SIGINT");
 		expect(await ended).toBe(0);
@@ -242,7 +245,7 @@ describe("without Electron", () => {
 		const env = { ELECTRON_SKIP_BINARY_DOWNLOAD: "", ELECTRON_MIRROR: `http://127.0.0.1:${port}/`, TMPDIR: folder, XDG_CACHE_HOME: folder };
 		const stderrLines: string[] = [];
 		for (let i = 0; i < 2; i++) {
-			const { group, ended, errors, waitForStderr } = start(script, env);
+			const { group, ended, errors, waitForStderr } = spawnInGroup(startCommand, env);
 			await waitForStderr(/Open the address above/);
 			stderrLines.push(...errors().split("\n").slice(0, 3));
 			killGroup(group, "SIGINT");
@@ -259,8 +262,8 @@ describe("without Electron", () => {
 		mirror.close();
 	});
 
-	test("without any browser, the URL is printed", async () => {
-		const { group, ended, out, waitForStderr } = start(script);
+	test("the URL is printed when no browser is installed", async () => {
+		const { group, ended, out, waitForStderr } = spawnInGroup(startCommand);
 		await waitForStderr(/No browser found\. Open the address above in a browser\.\n/);
 		expect(out()).toMatch(/^http:\/\/127\.0\.0\.1:\d+\/\?token=\S+\n$/);
 		killGroup(group, "SIGINT");
@@ -270,8 +273,8 @@ describe("without Electron", () => {
 
 test("Ctrl-C ends all processes when started through npm", async () => {
 	writeStub("bin/chromium", "wait");
-	const { group, ended } = start(["npm", "start", "--silent"], { PATH: `${join(folder, "bin")}:${process.env.PATH}` });
-	await argsOf("bin/chromium");
+	const { group, ended } = spawnInGroup(["npm", "start", "--silent"], { PATH: `${join(folder, "bin")}:${process.env.PATH}` });
+	await waitForStubArgs("bin/chromium");
 	killGroup(group, "SIGINT");
 	await ended;
 	await expectAllExited("bin/chromium");

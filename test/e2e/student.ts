@@ -10,20 +10,20 @@ import type { WindowDriver } from "./window-driver.ts";
 /** Needing more actions than this for one lesson means that the student is in a loop. */
 const actionsMax = 90;
 const tabsMax = 60;
-/** An element that is missing for this long has been removed. */
+/** An element that stays missing for this long is assumed to have been removed. */
 const elementWaitMs = 2_000;
 /** Interval between hints, with a margin. */
-const hintMs = 31_000;
+const hintIntervalMs = 31_000;
 const hintsMax = 6;
-/** Enough for the slowest run, a year of ten thousand drives. */
+/** Timeout for a run to end. Long enough for the slowest lesson, which simulates ten thousand drives for a year. */
 const runMsMax = 240_000;
 
-const oneLine = (text: string): string => text.replaceAll(/\s+/g, " ").trim();
+const collapseWhitespace = (text: string): string => text.replaceAll(/\s+/g, " ").trim();
 
 /** The rendered text of Markdown, up to its first placeholder. */
-function shownText(markdown: string): string {
-	const [before = ""] = markdown.split(/(?<!\\)\{/);
-	return oneLine(before.replaceAll(/\[([^\]]*)\]\([^)]*\)/g, "$1").replaceAll(/[*`\\]/g, ""));
+function toPlainText(markdown: string): string {
+	const [prefix = ""] = markdown.split(/(?<!\\)\{/);
+	return collapseWhitespace(prefix.replaceAll(/\[([^\]]*)\]\([^)]*\)/g, "$1").replaceAll(/[*`\\]/g, ""));
 }
 
 interface LearnOptions {
@@ -48,7 +48,7 @@ export class Student {
 	}
 
 	/** The primary button's label, or an ellipsis while it is busy. */
-	async #label(): Promise<string> {
+	async #primaryButtonLabel(): Promise<string> {
 		const [label = ""] = await this.#primaryButton.evaluateAll((buttons) =>
 			(buttons as unknown as readonly { readonly ariaBusy: string; readonly innerText: string }[]).map(({ ariaBusy, innerText }) =>
 				ariaBusy === "true" ? "…" : innerText,
@@ -59,7 +59,7 @@ export class Student {
 
 	/** Moves the focus to the target with Tab or Shift+Tab. */
 	async #tabTo(target: Locator): Promise<void> {
-		const findTarget = (): Promise<"here" | "before" | "after"> =>
+		const findTargetDirection = (): Promise<"here" | "before" | "after"> =>
 			target.evaluate(
 				(element) => {
 					interface DomNode {
@@ -72,8 +72,8 @@ export class Student {
 				undefined,
 				{ timeout: elementWaitMs },
 			);
-		for (let tabs = 0; tabs < tabsMax; tabs++) {
-			const direction = await findTarget();
+		for (let tabCount = 0; tabCount < tabsMax; tabCount++) {
+			const direction = await findTargetDirection();
 			if (direction === "here") return;
 			await this.#driver.keyboard.press(direction === "before" ? "Shift+Tab" : "Tab");
 		}
@@ -99,7 +99,7 @@ export class Student {
 		while (!(await option.isChecked())) await this.#driver.keyboard.press("ArrowDown");
 	}
 
-	async #write(text: string): Promise<void> {
+	async #typeAnswer(text: string): Promise<void> {
 		const field = this.#driver.page.locator(".lesson-words input.input, .lesson-words textarea").last();
 		if (this.#inputDevice === "mouse") return field.fill(text);
 		await this.#tabTo(field);
@@ -107,32 +107,34 @@ export class Student {
 	}
 
 	/** Selects the correct options of the open question. */
-	async #answer(blocks: readonly LessonBlock[]): Promise<void> {
+	async #selectCorrectOptions(blocks: readonly LessonBlock[]): Promise<void> {
 		const options = this.#driver.page.locator(".lesson-words label.choice:has(input:enabled)");
-		const texts = (await options.allInnerTexts()).map(oneLine);
-		const questionText = oneLine(await this.#driver.page.locator(".choices:has(input:enabled) legend").innerText());
+		const texts = (await options.allInnerTexts()).map(collapseWhitespace);
+		const questionText = collapseWhitespace(await this.#driver.page.locator(".choices:has(input:enabled) legend").innerText());
 		const correctTexts = blocks
-			.filter((block) => "text" in block && questionText.startsWith(shownText(block.text)))
+			.filter((block) => "text" in block && questionText.startsWith(toPlainText(block.text)))
 			.flatMap((block) =>
-				block.kind === "predict" || block.kind === "choice" ? block.options.filter(({ isRight }) => isRight).map(({ text }) => shownText(text)) : [],
+				block.kind === "predict" || block.kind === "choice" ? block.options.filter(({ isRight }) => isRight).map(({ text }) => toPlainText(text)) : [],
 			);
-		const chosen = texts.flatMap((text, index) => (correctTexts.some((answer) => text.startsWith(answer)) ? [index] : []));
-		expect(chosen, `a right answer among ${texts.join(" | ")}`).not.toEqual([]);
-		for (const index of chosen) await this.#choose(options.nth(index).locator("input"));
+		const correctIndexes = texts.flatMap((text, index) => (correctTexts.some((answer) => text.startsWith(answer)) ? [index] : []));
+		expect(correctIndexes, `a right answer among ${texts.join(" | ")}`).not.toEqual([]);
+		for (const index of correctIndexes) await this.#choose(options.nth(index).locator("input"));
 	}
 
 	/** Waits for the run to end, clicking "Skip to the result" as soon as it appears. */
 	async #waitForRunEnd(): Promise<void> {
-		const skip = this.#driver.button("Skip to the result");
-		let isSkipped = false;
-		const button = async (): Promise<string> => {
-			if (!isSkipped && (await skip.count()) > 0) {
-				isSkipped = true;
-				await (this.#inputDevice === "mouse" ? skip.click({ timeout: elementWaitMs }) : skip.press("Enter", { timeout: elementWaitMs })).catch(() => {}); // the run has ended in the meantime
+		const skipButton = this.#driver.button("Skip to the result");
+		let hasSkipped = false;
+		const skipAndReadLabel = async (): Promise<string> => {
+			if (!hasSkipped && (await skipButton.count()) > 0) {
+				hasSkipped = true;
+				await (this.#inputDevice === "mouse" ? skipButton.click({ timeout: elementWaitMs }) : skipButton.press("Enter", { timeout: elementWaitMs })).catch(
+					() => {},
+				); // the run has ended in the meantime
 			}
-			return this.#label();
+			return this.#primaryButtonLabel();
 		};
-		await expect.poll(button, { timeout: runMsMax }).not.toMatch(/…$/);
+		await expect.poll(skipAndReadLabel, { timeout: runMsMax }).not.toMatch(/…$/);
 	}
 
 	#heading(): Promise<string> {
@@ -141,29 +143,29 @@ export class Student {
 
 	/** Fast-forwards through all hints and clicks "Show me". */
 	async #askForHelp(): Promise<void> {
-		const help = this.#driver.button("Show me");
-		for (let hints = 0; hints < hintsMax && (await help.count()) === 0; hints++) await this.#driver.page.clock.fastForward(hintMs);
-		await this.press(help);
+		const helpButton = this.#driver.button("Show me");
+		for (let hintCount = 0; hintCount < hintsMax && (await helpButton.count()) === 0; hintCount++) await this.#driver.page.clock.fastForward(hintIntervalMs);
+		await this.press(helpButton);
 		await this.#waitForRunEnd();
 	}
 
-	async #performAction(button: string, blocks: readonly LessonBlock[]): Promise<void> {
-		switch (button) {
+	async #performAction(buttonLabel: string, blocks: readonly LessonBlock[]): Promise<void> {
+		switch (buttonLabel) {
 			case "Choose an answer":
 			case "Choose one or more answers":
-				return this.#answer(blocks);
+				return this.#selectCorrectOptions(blocks);
 			case "Enter a number": {
-				const questionText = oneLine(await this.#driver.page.locator(".question:has(input.number:not([readonly])) label").last().innerText());
+				const questionText = collapseWhitespace(await this.#driver.page.locator(".question:has(input.number:not([readonly])) label").last().innerText());
 				const block = blocks.find(
-					(candidate) => (candidate.kind === "number" || candidate.kind === "try") && questionText.startsWith(shownText(candidate.text)),
+					(candidate) => (candidate.kind === "number" || candidate.kind === "try") && questionText.startsWith(toPlainText(candidate.text)),
 				);
 				if (block?.kind === "try") return this.#askForHelp();
-				return this.#write(block?.kind === "number" && Number.isFinite(Number(block.answer)) ? block.answer : "1");
+				return this.#typeAnswer(block?.kind === "number" && Number.isFinite(Number(block.answer)) ? block.answer : "1");
 			}
 			case "Change your answer":
 				return this.press(this.#driver.button("Show the answer"));
 			case "Write an answer":
-				return this.#write("Both can fail.");
+				return this.#typeAnswer("Both can fail.");
 			case "Select it on the drawing":
 			case "Do the task first":
 				return this.#askForHelp();
@@ -182,17 +184,17 @@ export class Student {
 		const blocks = [...(earlier === null ? [] : [earlier.question]), ...steps.flatMap((step) => step.blocks)];
 		await this.#primaryButton.waitFor();
 		const summary = this.#driver.page.locator(".lesson-summary");
-		const seen = new Set<string>();
+		const seenStates = new Set<string>();
 		for (let actionCount = 0; actionCount < actionsMax && (await summary.count()) === 0; actionCount++) {
-			const button = await this.#label();
-			if (button === "" || button === "…") {
+			const buttonLabel = await this.#primaryButtonLabel();
+			if (buttonLabel === "" || buttonLabel === "…") {
 				await this.#waitForRunEnd();
 				continue;
 			}
-			const state = `${await this.#heading()}: ${button}`;
-			if (!seen.has(state)) await onState?.(state);
-			seen.add(state);
-			await (tasks[button]?.() ?? this.#performAction(button, blocks));
+			const state = `${await this.#heading()}: ${buttonLabel}`;
+			if (!seenStates.has(state)) await onState?.(state);
+			seenStates.add(state);
+			await (tasks[buttonLabel]?.() ?? this.#performAction(buttonLabel, blocks));
 		}
 		await summary.waitFor();
 		await onState?.("Summary");

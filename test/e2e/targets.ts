@@ -29,7 +29,7 @@ export interface LabWindow {
 	saveFile(action: () => Promise<void>): Promise<string>;
 	/** Runs an action that opens a file chooser, and selects `path`. */
 	chooseFile(path: string, action: () => Promise<void>): Promise<void>;
-	/** URLs of requests to other hosts. */
+	/** URLs of requests that the page made to other hosts. Tests expect none. */
 	readonly strayRequests: readonly string[];
 	close(): Promise<void>;
 }
@@ -44,12 +44,12 @@ export interface Target {
 const viewport = { width: 1280, height: 720 };
 
 export async function openWeb(browser: Browser, { folder, colours, isOneThread = false }: OpenOptions): Promise<LabWindow> {
-	const temporary = join(folder, "tmp");
-	mkdirSync(temporary, { recursive: true });
-	const executor = isOneThread ? ["--executor", "inline"] : [];
-	const host = new CliProcess(["serve", "--no-open", "--library", join(folder, "library"), ...executor], {
+	const tempFolder = join(folder, "tmp");
+	mkdirSync(tempFolder, { recursive: true });
+	const executorArgs = isOneThread ? ["--executor", "inline"] : [];
+	const host = new CliProcess(["serve", "--no-open", "--library", join(folder, "library"), ...executorArgs], {
 		cwd: folder,
-		env: { TMPDIR: temporary, TEMP: temporary },
+		env: { TMPDIR: tempFolder, TEMP: tempFolder },
 	});
 	const url = await host.address();
 	const context = await browser.newContext({ viewport, colorScheme: colours, reducedMotion: "reduce", acceptDownloads: true });
@@ -59,19 +59,19 @@ export async function openWeb(browser: Browser, { folder, colours, isOneThread =
 	});
 	const page = await context.newPage();
 	await page.goto(url);
-	let downloads = 0;
+	let downloadCount = 0;
 	return {
 		page,
 		strayRequests,
 		reload: async () => void (await page.reload()),
 		async openAnother() {
-			const other = await context.newPage();
-			await other.goto(new URL("/", url).href);
-			return other;
+			const otherPage = await context.newPage();
+			await otherPage.goto(new URL("/", url).href);
+			return otherPage;
 		},
 		async saveFile(action) {
 			const download = await performAndWait(page, { action, result: page.waitForEvent("download") });
-			const path = join(folder, `${++downloads} ${basename(download.suggestedFilename())}`);
+			const path = join(folder, `${++downloadCount} ${basename(download.suggestedFilename())}`);
 			await download.saveAs(path);
 			return path;
 		},
@@ -90,7 +90,7 @@ export async function openWeb(browser: Browser, { folder, colours, isOneThread =
 async function openStandIn(browser: Browser, { folder, colours }: OpenOptions): Promise<LabWindow> {
 	const desktop = await DesktopStandIn.open({ browser, folder: join(folder, "electron"), libraryFolder: join(folder, "library"), colours });
 	const page = await desktop.page();
-	let saves = 0;
+	let saveCount = 0;
 	return {
 		page,
 		get strayRequests() {
@@ -102,7 +102,7 @@ async function openStandIn(browser: Browser, { folder, colours }: OpenOptions): 
 			return desktop.page(1);
 		},
 		async saveFile(action) {
-			const path = join(folder, `saved ${++saves}`);
+			const path = join(folder, `saved ${++saveCount}`);
 			desktop.answer("save", path);
 			await performAndWait(page, { action, result: `Saved as ${basename(path)}` });
 			return path;
@@ -116,16 +116,16 @@ async function openStandIn(browser: Browser, { folder, colours }: OpenOptions): 
 }
 
 /** Path of the executable inside Electron's dist folder. */
-const executableNames: { readonly [platform: string]: string } = { darwin: "Electron.app/Contents/MacOS/Electron", win32: "electron.exe" };
+const executablePaths: { readonly [platform: string]: string } = { darwin: "Electron.app/Contents/MacOS/Electron", win32: "electron.exe" };
 
 /** Path of the Electron executable: under `ELECTRON_OVERRIDE_DIST_PATH` if set, else the one that the npm package downloaded. */
-function electronExecutable(): string | null {
+function findElectronExecutable(): string | null {
 	const overrideFolder = process.env.ELECTRON_OVERRIDE_DIST_PATH ?? "";
 	if (overrideFolder !== "") {
-		const executable = join(overrideFolder, executableNames[process.platform] ?? "electron");
+		const executable = join(overrideFolder, executablePaths[process.platform] ?? "electron");
 		return existsSync(executable) ? executable : null;
 	}
-	const folder = electronFolder();
+	const folder = findElectronFolder();
 	if (folder === null) return null;
 	const pathFile = join(folder, "path.txt");
 	if (!existsSync(pathFile)) return null;
@@ -134,7 +134,7 @@ function electronExecutable(): string | null {
 }
 
 /** Folder of the electron package, or null in a production-only install. */
-function electronFolder(): string | null {
+function findElectronFolder(): string | null {
 	try {
 		return dirname(createRequire(import.meta.url).resolve("electron/package.json"));
 	} catch {
@@ -143,7 +143,7 @@ function electronFolder(): string | null {
 }
 
 function electronSkipReason(): string | null {
-	if (electronExecutable() === null)
+	if (findElectronExecutable() === null)
 		return process.env.ELECTRON_OVERRIDE_DIST_PATH
 			? "ELECTRON_OVERRIDE_DIST_PATH names a folder without Electron's program"
 			: "Electron's program is not installed";
@@ -155,7 +155,7 @@ function electronSkipReason(): string | null {
 async function openElectron(_: Browser, { folder, colours }: OpenOptions): Promise<LabWindow> {
 	const { ELECTRON_RUN_AS_NODE: __, NODE_OPTIONS: ___, ...inheritedEnv } = process.env as { [name: string]: string };
 	const app: ElectronApplication = await _electron.launch({
-		executablePath: electronExecutable() ?? "",
+		executablePath: findElectronExecutable() ?? "",
 		args: [rootDirectory, `--user-data-dir=${join(folder, "electron")}`],
 		env: { ...inheritedEnv, QUORATE_LIBRARY: join(folder, "library") },
 		colorScheme: colours,
@@ -167,23 +167,23 @@ async function openElectron(_: Browser, { folder, colours }: OpenOptions): Promi
 	app.context().on("request", (request) => {
 		if (request.url().startsWith("http")) strayRequests.push(request.url());
 	});
-	let saves = 0;
+	let saveCount = 0;
 	return {
 		page,
 		strayRequests,
 		reload: async () => void (await page.reload()),
 		async openAnother() {
-			const [other] = await Promise.all([
+			const [otherPage] = await Promise.all([
 				app.waitForEvent("window"),
 				app.evaluate(({ Menu }) => {
-					const file = Menu.getApplicationMenu()?.items.find(({ label }) => label === "File");
-					file?.submenu?.items.find(({ label }) => label === "New Window")?.click();
+					const fileMenu = Menu.getApplicationMenu()?.items.find(({ label }) => label === "File");
+					fileMenu?.submenu?.items.find(({ label }) => label === "New Window")?.click();
 				}),
 			]);
-			return other;
+			return otherPage;
 		},
 		async saveFile(action) {
-			const path = join(folder, `saved ${++saves}`);
+			const path = join(folder, `saved ${++saveCount}`);
 			await app.evaluate(({ dialog }, filePath) => {
 				dialog.showSaveDialog = (async () => ({ canceled: false, filePath })) as typeof dialog.showSaveDialog;
 			}, path);

@@ -13,10 +13,10 @@ async function countSheets(page: Page, format: "A4" | "Letter"): Promise<number>
 	return pdf.toString("latin1").match(/\/Type\s*\/Page\b(?!s)/g)?.length ?? 0;
 }
 
-test.each(lessonIds())("the page of %s fits on one sheet", async (id) => {
-	const parsed = readLesson(id);
+test.each(lessonIds())("the teacher page of the lesson %s fits on one A4 or Letter sheet", async (id) => {
+	const parsedLesson = readLesson(id);
 	const page = await fixture.browser.newPage();
-	await page.setContent(new TextDecoder().decode(exportLessons([parsed], "page")));
+	await page.setContent(new TextDecoder().decode(exportLessons([parsedLesson], "page")));
 	expect([await countSheets(page, "A4"), await countSheets(page, "Letter")]).toEqual([1, 1]);
 	await page.close();
 });

@@ -12,9 +12,9 @@ beforeAll(async () => {
 });
 
 /** The most frequent opaque colours of a canvas as `#rrggbb`, most frequent first. */
-function coloursOf(canvas: string): Promise<readonly string[]> {
+function readFrequentColours(canvasSelector: string): Promise<readonly string[]> {
 	return driver.page.evaluate(`(() => {
-		const canvas = document.querySelector(${JSON.stringify(canvas)});
+		const canvas = document.querySelector(${JSON.stringify(canvasSelector)});
 		const { data } = canvas.getContext("2d").getImageData(0, 0, canvas.width, canvas.height);
 		const counts = new Map();
 		for (let at = 0; at < data.length; at += 4) {
@@ -26,23 +26,23 @@ function coloursOf(canvas: string): Promise<readonly string[]> {
 	})()`) as Promise<readonly string[]>;
 }
 
-const canvases = [".topology-canvas", ".timeline-canvas", ".scrubber canvas"] as const;
+const canvasSelectors = [".topology-canvas", ".timeline-canvas", ".scrubber canvas"] as const;
 
 /** Waits until no canvas has a colour that is exclusive to the other theme. */
 async function waitForTheme(theme: "light" | "dark"): Promise<void> {
-	const other = palettes[theme === "light" ? "dark" : "light"];
+	const otherPalette = palettes[theme === "light" ? "dark" : "light"];
 	const themeColours = new Set(Object.values(palettes[theme]));
 	// The text on the yellow time cursor is dark in both themes.
-	const foreign = new Set(Object.values(other).filter((colour) => !themeColours.has(colour) && colour !== palettes.light.ink));
+	const otherThemeColours = new Set(Object.values(otherPalette).filter((colour) => !themeColours.has(colour) && colour !== palettes.light.ink));
 	await expect
 		.poll(async () => {
-			const canvasColours = await Promise.all(canvases.map(coloursOf));
+			const canvasColours = await Promise.all(canvasSelectors.map(readFrequentColours));
 			return canvasColours.map((colours) => ({
 				own: colours.some((colour) => themeColours.has(colour)),
-				foreign: colours.filter((colour) => foreign.has(colour)),
+				foreign: colours.filter((colour) => otherThemeColours.has(colour)),
 			}));
 		}, eventually)
-		.toEqual(canvases.map(() => ({ own: true, foreign: [] })));
+		.toEqual(canvasSelectors.map(() => ({ own: true, foreign: [] })));
 }
 
 test("system and manual theme changes repaint the topology, timeline and scrubber of a paused run", async () => {

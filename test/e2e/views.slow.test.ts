@@ -28,25 +28,25 @@ const recordingsFolder = mkdtempSync(join(tmpdir(), "quorate-recorded-"));
 
 beforeAll(async () => {
 	for (const viewCase of told) {
-		const variant = viewCase.variant === undefined ? [] : ["--variant", viewCase.variant];
-		await record(join(recordingsFolder, `${sessionNameOf(viewCase)}.quorate`), [viewCase.lab, ...variant, "--until", viewCase.until]);
+		const variantArgs = viewCase.variant === undefined ? [] : ["--variant", viewCase.variant];
+		await record(join(recordingsFolder, `${sessionNameOf(viewCase)}.quorate`), [viewCase.lab, ...variantArgs, "--until", viewCase.until]);
 	}
 });
 afterAll(() => rmSync(recordingsFolder, { recursive: true, force: true }));
 
 test("every view has a test case whose lab runs its service", () => {
-	const names = globSync("*/*.view.tsx", { cwd: viewsFolder }).map((path) => basename(path));
-	expect(told.map(({ view }) => `${view}.view.tsx`).sort()).toEqual(names.sort());
+	const viewFileNames = globSync("*/*.view.tsx", { cwd: viewsFolder }).map((path) => basename(path));
+	expect(told.map(({ view }) => `${view}.view.tsx`).sort()).toEqual(viewFileNames.sort());
 	for (const { view, lab } of told) {
-		const text = readFileSync(join(viewsFolder, view, `${view}.view.tsx`), "utf8");
-		const [, listed = ""] = /\bservices:\s*\[([^\]]*)\]/.exec(text) ?? [];
-		const services = listed.match(/[\w-]+/g) ?? [];
+		const viewSource = readFileSync(join(viewsFolder, view, `${view}.view.tsx`), "utf8");
+		const [, serviceList = ""] = /\bservices:\s*\[([^\]]*)\]/.exec(viewSource) ?? [];
+		const services = serviceList.match(/[\w-]+/g) ?? [];
 		const labText = readFileSync(join(rootDirectory, "resources/labs", lab, "lab.yaml"), "utf8");
 		expect(services.some((service) => new RegExp(`service: ${service}\\b`).test(labText))).toBe(true);
 	}
 });
 
-/** One target is enough: all show the same page. */
+/** One target is enough, because all targets show the same page. */
 describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 	const { skipReason } = target;
 	const { driver } = setUpWindow({ target, prepare: ({ library }) => cpSync(recordingsFolder, library, { recursive: true }) });
@@ -65,7 +65,7 @@ describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 		if ((await page.locator(".lab").count()) > 0) await driver.home();
 		await driver.openSession(sessionNameOf(viewCase));
 		await driver.button("Services").click();
-		// Press End before a tab has the focus; there it would select the last tab.
+		// Press End before a tab has the focus, because in a tab list End selects the last tab.
 		await driver.keyboard.press("End");
 		await page.locator(".service-bar").getByRole("tab", { name: viewCase.tab, exact: true }).click();
 		const view = page.locator(".service-view[data-state=active]");
@@ -80,13 +80,13 @@ describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 		expect(await driver.axe(["color-contrast"]), "dark").toEqual([]);
 		// Activating a fact selects its event and highlights the event's causes and effects.
 		await view.locator("[data-events]").last().focus();
-		// Query the focused element, because another may have become the last.
+		// Query the focused link, because a re-render may have added links after it.
 		const eventIndexes = (await view.locator("[data-events]:focus").getAttribute("data-events"))?.split(" ");
 		await driver.keyboard.press("Enter");
 		await view.locator(".view-cone", { hasText: "selected event" }).waitFor();
 		await view.locator(".cone-self").first().waitFor();
-		const index = (await page.locator(".inspect-event").innerText()).match(/#(\d+)/)?.[1] ?? "none";
-		expect(eventIndexes).toContain(index);
+		const selectedEventIndex = (await page.locator(".inspect-event").innerText()).match(/#(\d+)/)?.[1] ?? "none";
+		expect(eventIndexes).toContain(selectedEventIndex);
 		expect(await driver.axe(["color-contrast"]), "highlighted, dark").toEqual([]);
 		await page.emulateMedia({ colorScheme: "light" });
 		expect(await driver.axe(), "highlighted, light").toEqual([]);
@@ -94,7 +94,7 @@ describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 		expect(driver.pageErrors).toEqual([]);
 	});
 
-	test.skipIf(skipReason)("a view updates during a live run, and measures this computer on request", async () => {
+	test.skipIf(skipReason)("a service view updates during a live run, and benchmarks the user's computer on request", async () => {
 		const { page } = driver;
 		if ((await page.locator(".lab").count()) > 0) await driver.home();
 		await driver.start("one-box-or-many", "Start");

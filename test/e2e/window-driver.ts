@@ -8,7 +8,7 @@ import type { Locator, Page } from "playwright-core";
 
 const axeSource = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 
-/** Long enough for a busy computer. */
+/** Timeout for every wait. Long enough for a busy computer. */
 const waitMsMax = 90_000;
 
 const pageTextLengthMax = 3_000;
@@ -21,10 +21,10 @@ export interface AxeFinding {
 	readonly html: readonly string[];
 }
 
-/** A page with more tab stops is unusable by keyboard. */
+/** Limit on Tab presses. A page with more tab stops is unusable by keyboard. */
 const tabsMax = 200;
 
-function isAnyInFocus(elements: readonly unknown[]): boolean {
+function isAnyFocused(elements: readonly unknown[]): boolean {
 	return elements.includes((globalThis as unknown as { readonly document: { readonly activeElement: unknown } }).document.activeElement);
 }
 
@@ -33,16 +33,16 @@ interface Point {
 	readonly y: number;
 }
 
-/** Prefix of the clock's text at a time in the first minute. @param time in whole seconds or milliseconds */
-function clockAt(time: string): string {
+/** Formats a time in the first minute as the prefix of the clock's text. @param time whole seconds or milliseconds: `2s`, `300ms` */
+function formatClockPrefix(time: string): string {
 	const [, number, unit] = /^(\d+)(ms|s)$/.exec(time) ?? [];
 	const ms = unit === "s" ? Number(number) * 1_000 : Number(number);
 	if (!(ms < 60_000)) throw new Error(`${time} is not a time in the first minute`);
 	return `00:${(ms / 1_000).toFixed(3).padStart(6, "0")}`;
 }
 
-/** Lets tests refer to a lab by its id. */
-function titleOf(lab: string): string {
+/** Reads the title of a bundled lab, so that tests can refer to it by id. Returns any other string unchanged. */
+function resolveLabTitle(lab: string): string {
 	const path = new URL(`../../resources/labs/${lab}/lab.yaml`, import.meta.url);
 	return existsSync(path) ? (/^title: (.+)$/m.exec(readFileSync(path, "utf8"))?.[1] ?? lab) : lab;
 }
@@ -83,7 +83,7 @@ export class WindowDriver {
 		return this.page.keyboard;
 	}
 
-	/** Matches the exact name. */
+	/** The button with exactly this accessible name. */
 	button(name: string | RegExp): Locator {
 		return this.page.getByRole("button", { name, exact: true });
 	}
@@ -119,7 +119,7 @@ export class WindowDriver {
 		await this.toLabs();
 		await this.page
 			.locator(".card")
-			.filter({ has: this.page.getByRole("heading", { name: titleOf(lab), exact: true }) })
+			.filter({ has: this.page.getByRole("heading", { name: resolveLabTitle(lab), exact: true }) })
 			.click();
 	}
 
@@ -139,8 +139,8 @@ export class WindowDriver {
 	}
 
 	/** Selects the timeline's time base, e.g. `Lamport time`. */
-	async orderBy(time: string): Promise<void> {
-		await this.page.locator(".time-base").first().selectOption({ label: time });
+	async orderBy(timeBase: string): Promise<void> {
+		await this.page.locator(".time-base").first().selectOption({ label: timeBase });
 	}
 
 	/** Runs a paused run until a time. @param time as typed: `2s`, `300ms` */
@@ -151,7 +151,7 @@ export class WindowDriver {
 		await dialog.getByLabel("Run until").fill(time);
 		await this.keyboard.press("Enter");
 		await dialog.waitFor({ state: "detached" });
-		await this.clock.filter({ hasText: clockAt(time) }).waitFor();
+		await this.clock.filter({ hasText: formatClockPrefix(time) }).waitFor();
 		await this.button("Play").waitFor();
 	}
 
@@ -180,8 +180,8 @@ export class WindowDriver {
 	}
 
 	/** Waits until the row's incoming message rate matches the pattern. */
-	async waitForRowRate(name: string, perSecond: RegExp): Promise<void> {
-		await this.row(name).locator("td.number").filter({ hasText: perSecond }).waitFor();
+	async waitForRowRate(name: string, ratePattern: RegExp): Promise<void> {
+		await this.row(name).locator("td.number").filter({ hasText: ratePattern }).waitFor();
 	}
 
 	/** Page coordinates of a node, after pending layout and drawing. */
@@ -216,12 +216,12 @@ export class WindowDriver {
 	/** Waits for animation frames, so that pending drawing has finished. */
 	async waitForFrames(count: number): Promise<void> {
 		await this.page.evaluate(async (count) => {
-			const { requestAnimationFrame } = globalThis as unknown as { requestAnimationFrame(drawn: () => void): void };
-			for (let frames = 0; frames < count; frames++) await new Promise<void>((drawn) => requestAnimationFrame(() => drawn()));
+			const { requestAnimationFrame } = globalThis as unknown as { requestAnimationFrame(callback: () => void): void };
+			for (let frames = 0; frames < count; frames++) await new Promise<void>((resolve) => requestAnimationFrame(() => resolve()));
 		}, count);
 	}
 
-	/** In table order. */
+	/** Node names in table order. */
 	async nodeNames(): Promise<readonly string[]> {
 		const rows = this.page.locator("table", { has: this.page.getByText("Nodes", { exact: true }) }).locator(".row-name");
 		await rows.first().waitFor();
@@ -238,9 +238,9 @@ export class WindowDriver {
 	/** Selects the nodes with the lasso tool. */
 	async lasso(...nodes: readonly string[]): Promise<void> {
 		const positions = await Promise.all(nodes.map((node) => this.positionOf(node)));
-		const margin = 34;
-		const [left, right] = [Math.min(...positions.map(({ x }) => x)) - margin, Math.max(...positions.map(({ x }) => x)) + margin];
-		const [top, bottom] = [Math.min(...positions.map(({ y }) => y)) - margin, Math.max(...positions.map(({ y }) => y)) + margin];
+		const marginPx = 34;
+		const [left, right] = [Math.min(...positions.map(({ x }) => x)) - marginPx, Math.max(...positions.map(({ x }) => x)) + marginPx];
+		const [top, bottom] = [Math.min(...positions.map(({ y }) => y)) - marginPx, Math.max(...positions.map(({ y }) => y)) + marginPx];
 		await this.page.getByRole("button", { name: "Lasso" }).click();
 		const { mouse } = this.page;
 		await mouse.move(left, top);
@@ -255,8 +255,8 @@ export class WindowDriver {
 	/** Presses Tab until the button has the focus. */
 	async tabTo(name: string): Promise<void> {
 		const target = this.button(name);
-		for (let steps = 0; steps < tabsMax; steps++) {
-			if ((await target.evaluateAll(isAnyInFocus)) === true) return;
+		for (let tabCount = 0; tabCount < tabsMax; tabCount++) {
+			if ((await target.evaluateAll(isAnyFocused)) === true) return;
 			await this.keyboard.press("Tab");
 		}
 		throw new Error(`${tabsMax} Tab presses did not reach ${name}`);
@@ -268,11 +268,11 @@ export class WindowDriver {
 			interface Element {
 				readonly className: unknown;
 			}
-			interface Browser {
+			interface BrowserGlobals {
 				readonly document: { querySelectorAll(selector: string): Iterable<Element> };
 				getComputedStyle(element: Element): { readonly transitionDuration: string; readonly animationName: string };
 			}
-			const { document, getComputedStyle } = globalThis as unknown as Browser;
+			const { document, getComputedStyle } = globalThis as unknown as BrowserGlobals;
 			return [...document.querySelectorAll("*")]
 				.filter((element) => {
 					const { transitionDuration, animationName } = getComputedStyle(element);
@@ -283,11 +283,11 @@ export class WindowDriver {
 	}
 
 	/** Enters a command using only the keyboard. */
-	async command(line: string): Promise<void> {
+	async command(commandLine: string): Promise<void> {
 		await this.keyboard.press("/");
 		const field = this.page.getByRole("combobox", { name: "Command" });
 		await field.waitFor();
-		await this.keyboard.type(line);
+		await this.keyboard.type(commandLine);
 		await this.keyboard.press("Enter");
 		await field.waitFor({ state: "detached" });
 	}
@@ -299,12 +299,12 @@ export class WindowDriver {
 				interface Transfer {
 					readonly items: { add(file: unknown): void };
 				}
-				interface Browser {
+				interface BrowserGlobals {
 					readonly DataTransfer: new () => Transfer;
 					readonly File: new (parts: readonly unknown[], name: string) => unknown;
 					atob(text: string): string;
 				}
-				const { DataTransfer, File, atob } = globalThis as unknown as Browser;
+				const { DataTransfer, File, atob } = globalThis as unknown as BrowserGlobals;
 				const dataTransfer = new DataTransfer();
 				dataTransfer.items.add(new File([Uint8Array.from(atob(base64), (character) => character.charCodeAt(0))], name));
 				return dataTransfer;
@@ -314,22 +314,22 @@ export class WindowDriver {
 		await this.page.dispatchEvent(selector, "drop", { dataTransfer: transfer });
 	}
 
-	/** Serious and critical axe violations. @param only rule ids; default: all */
-	async axe(only?: readonly string[]): Promise<readonly AxeFinding[]> {
+	/** Runs axe and returns the serious and critical violations. @param ruleIds default: all rules */
+	async axe(ruleIds?: readonly string[]): Promise<readonly AxeFinding[]> {
 		// The page's CSP blocks script tags, but not evaluation through DevTools.
 		if (await this.page.evaluate(() => !("axe" in globalThis))) await this.page.evaluate(axeSource);
 		return this.page.evaluate(async (rules) => {
-			interface Result {
+			interface AxeResult {
 				readonly violations: readonly { readonly id: string; readonly impact: string; readonly nodes: readonly { readonly html: string }[] }[];
 			}
 			interface Axe {
-				run(root: unknown, options: object): Promise<Result>;
+				run(root: unknown, options: object): Promise<AxeResult>;
 			}
 			const { axe, document } = globalThis as unknown as { axe: Axe; document: unknown };
 			const { violations } = await axe.run(document, { resultTypes: ["violations"], ...(rules === null ? {} : { runOnly: rules }) });
 			return violations
 				.filter(({ impact }) => impact === "serious" || impact === "critical")
 				.map(({ id, nodes }) => ({ rule: id, html: nodes.slice(0, 3).map(({ html }) => html.slice(0, 200)) }));
-		}, only ?? null);
+		}, ruleIds ?? null);
 	}
 }

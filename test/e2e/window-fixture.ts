@@ -22,12 +22,15 @@ export interface WindowFixtureOptions {
 	/** Web host only. `inline` (default) is twice as fast; `automatic` is what users get. */
 	readonly executor?: "inline" | "automatic";
 	readonly colours?: OpenOptions["colours"];
-	/** "folder" gives each test its own folder and window. By default they share one: opening it takes longer than most tests. */
+	/**
+	 * "folder" gives each test its own folder and window. By default all tests share one window, because opening it takes longer than
+	 * most tests.
+	 */
 	readonly perTest?: "folder";
 	/** Records canvas drawing calls, for `lastCanvasFrame`. */
 	readonly recordsCanvas?: boolean;
 	/** Fills each folder before its window opens. */
-	prepare?(at: WindowFolder): Promise<void> | void;
+	prepare?(folders: WindowFolder): Promise<void> | void;
 }
 
 /** Available in tests and in hooks registered after `setUpWindow`. */
@@ -51,44 +54,44 @@ export function setUpWindow({
 	let browser: Browser | undefined;
 	let folder: string | undefined;
 	let lab: LabWindow | undefined;
-	const required = <Part>(part: Part | undefined): Part => {
-		if (part === undefined) throw new Error("no window is open");
-		return part;
+	const requireOpen = <Value>(value: Value | undefined): Value => {
+		if (value === undefined) throw new Error("no window is open");
+		return value;
 	};
 	const fixture: WindowFixture = {
 		driver,
 		get browser() {
-			return required(browser);
+			return requireOpen(browser);
 		},
 		get folder() {
-			return required(folder);
+			return requireOpen(folder);
 		},
 		get library() {
-			return join(required(folder), "library");
+			return join(requireOpen(folder), "library");
 		},
 		get lab() {
-			return required(lab);
+			return requireOpen(lab);
 		},
 	};
 	if (target.skipReason !== null) return fixture;
 
-	const [before, after] = perTest === "folder" ? [beforeEach, afterEach] : [beforeAll, afterAll];
+	const [beforeHook, afterHook] = perTest === "folder" ? [beforeEach, afterEach] : [beforeAll, afterAll];
 	// After-hooks run in reverse order, so resources close in reverse order, even if one hook fails.
 	let pageErrors: readonly string[] = [];
-	after(() => expect(pageErrors).toEqual([]));
+	afterHook(() => expect(pageErrors).toEqual([]));
 	beforeAll(async () => {
 		browser = await openBrowser();
 	});
 	afterAll(() => browser?.close());
-	before(async () => {
+	beforeHook(async () => {
 		folder = mkdtempSync(join(tmpdir(), "quorate-window-"));
 		mkdirSync(fixture.library);
 		await prepare?.(fixture);
 	});
-	after(() => {
+	afterHook(() => {
 		if (folder !== undefined) rmSync(folder, { recursive: true, force: true });
 	});
-	before(async () => {
+	beforeHook(async () => {
 		lab = await target.open(fixture.browser, { folder: fixture.folder, colours, isOneThread: executor === "inline" });
 		if (recordsCanvas) {
 			await installCanvasRecorder(lab.page);
@@ -96,7 +99,7 @@ export function setUpWindow({
 		}
 		driver.attach(lab.page);
 	});
-	after(async () => {
+	afterHook(async () => {
 		pageErrors = [...driver.pageErrors];
 		await lab?.close();
 		lab = undefined;

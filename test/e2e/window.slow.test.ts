@@ -8,7 +8,7 @@ import { targets } from "./targets.ts";
 import { WindowDriver } from "./window-driver.ts";
 import { setUpWindow } from "./window-fixture.ts";
 
-/** One target is enough: all show the same page. */
+/** One target is enough, because all targets show the same page. */
 describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 	const { skipReason } = target;
 	const fixture = setUpWindow({ target });
@@ -20,7 +20,7 @@ describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 		await driver.page.locator(".card").first().waitFor();
 	});
 
-	test.skipIf(skipReason)("a run is stepped, given faults, rewound and branched by keyboard", async () => {
+	test.skipIf(skipReason)("a user steps a run, injects faults, rewinds and creates a branch, all by keyboard", async () => {
 		await driver.start("front-door", "Start paused");
 		await driver.keyboard.press("m");
 		await driver.waitForRowState("web-3", "up");
@@ -60,7 +60,7 @@ describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 		expect(await driver.row("web-1").count()).toBe(1);
 	});
 
-	test.skipIf(skipReason)("a lab without a guide offers its variants and its lessons", async () => {
+	test.skipIf(skipReason)("the guide panel of a lab without a guide offers the lab's variants and lessons", async () => {
 		await driver.start("front-door", "Start paused");
 		await driver.keyboard.press("g");
 		const guide = driver.page.getByRole("region", { name: "Guide" });
@@ -77,7 +77,7 @@ describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 		await driver.toLabs();
 	});
 
-	test.skipIf(skipReason)("a custom lab's guide links to nodes and to run setups", async () => {
+	test.skipIf(skipReason)("links in a custom lab's guide inspect a node and prefill the new-run dialog", async () => {
 		const labFolder = join(fixture.folder, "own-lab");
 		mkdirSync(labFolder);
 		writeFileSync(join(labFolder, "lab.yaml"), readLab("front-door").text);
@@ -99,14 +99,14 @@ describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 		await driver.keyboard.press("Escape");
 	});
 
-	test.skipIf(skipReason)("? lists the keyboard shortcuts", async () => {
+	test.skipIf(skipReason)("pressing ? opens the list of keyboard shortcuts", async () => {
 		await driver.keyboard.press("?");
 		await driver.page.getByRole("dialog", { name: "Keyboard shortcuts" }).waitFor();
 		expect(await driver.page.locator(".keys kbd").count()).toBeGreaterThan(20);
 		await driver.keyboard.press("Escape");
 	});
 
-	test.skipIf(skipReason)("a page reloaded during a run returns to the still running run", async () => {
+	test.skipIf(skipReason)("reloading the page during a run returns to that run, which keeps playing", async () => {
 		await driver.start("front-door", "Start");
 		await driver.waitForRowRate("web-1", /^[1-9]/);
 		await fixture.lab.reload();
@@ -117,23 +117,23 @@ describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 		await driver.button("Play").waitFor();
 	});
 
-	test.skipIf(skipReason)("two windows on one run see each other's commands", async () => {
+	test.skipIf(skipReason)("two windows that show the same run see each other's commands", async () => {
 		await driver.start("front-door", "Start paused");
 		await driver.keyboard.press("m");
 		await driver.waitForRowState("web-2", "up");
-		const other = new WindowDriver(await fixture.lab.openAnother());
-		await other.liveSession().locator(".session-open").click();
-		await other.waitForRowState("web-2", "up");
-		await other.command("crash web-2");
-		await other.keyboard.press("m");
-		await other.waitForRowState("web-2", "down");
+		const otherDriver = new WindowDriver(await fixture.lab.openAnother());
+		await otherDriver.liveSession().locator(".session-open").click();
+		await otherDriver.waitForRowState("web-2", "up");
+		await otherDriver.command("crash web-2");
+		await otherDriver.keyboard.press("m");
+		await otherDriver.waitForRowState("web-2", "down");
 		await driver.waitForRowState("web-2", "down");
 		await driver.command("pause web-1");
 		await driver.keyboard.press("m");
 		await driver.waitForRowState("web-1", "paused");
-		await other.waitForRowState("web-1", "paused");
-		expect(other.pageErrors).toEqual([]);
-		await other.page.close();
+		await otherDriver.waitForRowState("web-1", "paused");
+		expect(otherDriver.pageErrors).toEqual([]);
+		await otherDriver.page.close();
 	});
 
 	test.skipIf(skipReason)("a dropped session is imported and opened; any other file shows an error", async () => {

@@ -1,4 +1,4 @@
-/** Browser smoke tests of a run and of the teacher's page. The slow tier covers the details. */
+/** Browser smoke tests of a run and of the teacher's page. The `*.slow.test.ts` files cover the details. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { setUpWindow } from "./window-fixture.ts";
@@ -24,19 +24,19 @@ test("a run with a crash is saved, reopened, verified and exported", async () =>
 	await driver.button("Go to end").click();
 	await page.getByText("Ended", { exact: true }).waitFor();
 	await page.getByRole("button", { name: "Export…" }).click();
-	const session = await fixture.lab.saveFile(() => page.getByRole("button", { name: "Session file: the whole run" }).click());
+	const sessionPath = await fixture.lab.saveFile(() => page.getByRole("button", { name: "Session file: the whole run" }).click());
 	await driver.keyboard.press("Escape");
 	await driver.home();
 
-	await fixture.lab.chooseFile(session, () => page.getByRole("button", { name: "Open a file…" }).click());
+	await fixture.lab.chooseFile(sessionPath, () => page.getByRole("button", { name: "Open a file…" }).click());
 	await driver.button("Branches").click();
 	await page.getByRole("button", { name: "Verify session" }).click();
 	await page.getByText("Verified: all events match.").waitFor();
 	await page.getByRole("button", { name: "Export…" }).click();
 	await page.locator("input[name=format][value=jsonl]").check();
 	await driver.button("Export").click();
-	const exported = await fixture.lab.saveFile(() => page.locator(".jobs .notice").getByRole("button", { name: "Save…" }).click());
-	const events: unknown[] = readFileSync(exported, "utf8")
+	const exportPath = await fixture.lab.saveFile(() => page.locator(".jobs .notice").getByRole("button", { name: "Save…" }).click());
+	const events: unknown[] = readFileSync(exportPath, "utf8")
 		.trimEnd()
 		.split("\n")
 		.map((line) => JSON.parse(line));

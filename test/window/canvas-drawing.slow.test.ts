@@ -1,4 +1,4 @@
-/** The topology, timeline and scrubber canvases show the same state as the tables, by shape and text. */
+/** The topology, timeline and scrubber canvases show the same state as the tables, using shapes and text. */
 import { beforeEach, expect, test } from "vitest";
 import { nodeIcons } from "../../src/shared/drawing/node-icons.ts";
 import { palettes } from "../../src/shared/drawing/palette.ts";
@@ -19,19 +19,19 @@ const staticLayer = (): Promise<CanvasFrame> => lastCanvasFrame(driver.page, ".t
 const animatedLayer = (): Promise<CanvasFrame> => lastCanvasFrame(driver.page, ".topology-canvas", 1);
 const scrubber = (): Promise<CanvasFrame> => lastCanvasFrame(driver.page, ".scrubber canvas");
 const timeline = (): Promise<CanvasFrame> => lastCanvasFrame(driver.page, ".timeline-canvas");
-const count = <Value>(values: readonly Value[], wanted: Value): number => values.filter((value) => value === wanted).length;
+const countOccurrences = <Value>(values: readonly Value[], target: Value): number => values.filter((value) => value === target).length;
 const textsOf = ({ words }: CanvasFrame): readonly string[] => words.map(({ text }) => text);
 
 /** The texts drawn at and below a node's name. */
-async function labelsOf(node: string): Promise<readonly string[]> {
+async function readNodeLabels(node: string): Promise<readonly string[]> {
 	const { words } = await staticLayer();
-	const name = words.find(({ text }) => text === node);
-	if (name === undefined) return [];
-	return words.filter(({ x, y }) => Math.abs(y - name.y) < 60 && y >= name.y && Math.abs(x - name.x) < 90).map(({ text }) => text);
+	const nameLabel = words.find(({ text }) => text === node);
+	if (nameLabel === undefined) return [];
+	return words.filter(({ x, y }) => Math.abs(y - nameLabel.y) < 60 && y >= nameLabel.y && Math.abs(x - nameLabel.x) < 90).map(({ text }) => text);
 }
 
 test("each node is drawn with its name, state, clock, skew and state icon", async () => {
-	for (const line of ["crash web-1", "pause web-2", "slow web-3 4x", "clock web-4 +2s"]) await driver.command(line);
+	for (const command of ["crash web-1", "pause web-2", "slow web-3 4x", "clock web-4 +2s"]) await driver.command(command);
 	await driver.waitForRowState("web-3", "slow");
 	for (const [node, state] of [
 		["crowd", "up"],
@@ -40,96 +40,96 @@ test("each node is drawn with its name, state, clock, skew and state icon", asyn
 		["web-3", "slow"],
 		["web-5", "up"],
 	] as const)
-		await expect.poll(() => labelsOf(node), eventually).toContain(state);
-	const web4Labels = await labelsOf("web-4");
+		await expect.poll(() => readNodeLabels(node), eventually).toContain(state);
+	const web4Labels = await readNodeLabels("web-4");
 	expect(web4Labels).toEqual(expect.arrayContaining(["up", "+2 s", expect.stringMatching(/^00:02\.0/)]));
 	// A crashed node shows no clock.
-	expect((await labelsOf("web-1")).filter((text) => /^00:/.test(text))).toEqual([]);
+	expect((await readNodeLabels("web-1")).filter((text) => /^00:/.test(text))).toEqual([]);
 	const { icons } = await staticLayer();
-	expect([nodeIcons.down, nodeIcons.paused, nodeIcons.slow, nodeIcons.up].map((icon) => count(icons, icon))).toEqual([1, 1, 1, 4]);
+	expect([nodeIcons.down, nodeIcons.paused, nodeIcons.slow, nodeIcons.up].map((icon) => countOccurrences(icons, icon))).toEqual([1, 1, 1, 4]);
 });
 
 test("a busy node shows its queue length, and its load bar turns red above the threshold", async () => {
 	await driver.command("slow web-2 20x");
 	await driver.keyboard.press("/");
 	await driver.keyboard.press("Escape");
-	const redBarCount = async (): Promise<number> => count((await staticLayer()).fills, colours.bad);
+	const redBarCount = async (): Promise<number> => countOccurrences((await staticLayer()).fills, colours.bad);
 	expect(await redBarCount()).toBe(0);
 	await driver.runUntil("2s");
-	await expect.poll(() => labelsOf("web-2"), eventually).toEqual(expect.arrayContaining(["slow", expect.stringMatching(/^queue [1-9]/)]));
+	await expect.poll(() => readNodeLabels("web-2"), eventually).toEqual(expect.arrayContaining(["slow", expect.stringMatching(/^queue [1-9]/)]));
 	await expect.poll(redBarCount, eventually).toBeGreaterThan(0);
 });
 
 test("a link shows its latency and loss, and its dash pattern shows its state", async () => {
-	const dashes = [
+	const linkCases = [
 		["cut balancer web-1", "balancer – web-1", "cut", `${colours.bad} 9,6`],
 		["clog balancer web-2", "balancer – web-2", "holds messages", `${colours.warning} 2,5`],
 		["set link balancer web-4 lossRatio 10%", "balancer – web-4", "changed", `${colours.warning} 12,4,3,4`],
 	] as const;
-	const before = (await staticLayer()).lines;
-	for (const [, , , line] of dashes) expect(before).not.toContain(line);
-	for (const [command, row, state, line] of dashes) {
+	const linesBefore = (await staticLayer()).lines;
+	for (const [, , , lineStyle] of linkCases) expect(linesBefore).not.toContain(lineStyle);
+	for (const [command, row, state, lineStyle] of linkCases) {
 		await driver.command(command);
 		await driver.waitForRowState(row, state);
-		await expect.poll(async () => count((await staticLayer()).lines, line), eventually).toBe(1);
+		await expect.poll(async () => countOccurrences((await staticLayer()).lines, lineStyle), eventually).toBe(1);
 	}
 	await driver.command("cut balancer -> web-3");
 	await driver.waitForRowState("balancer – web-3", "cut one way");
-	await expect.poll(async () => count((await staticLayer()).lines, `${colours.bad} 9,6`), eventually).toBe(2);
+	await expect.poll(async () => countOccurrences((await staticLayer()).lines, `${colours.bad} 9,6`), eventually).toBe(2);
 	await driver.command("set link balancer web-5 floorUs 30ms");
 	const drawnTexts = async (): Promise<readonly string[]> => [...textsOf(await staticLayer()), ...textsOf(await animatedLayer())];
 	await expect.poll(drawnTexts, eventually).toEqual(expect.arrayContaining(["1 ms · loss 10%", "30 ms"]));
 	await driver.command("heal all");
-	await expect.poll(async () => count((await staticLayer()).lines, `${colours.bad} 9,6`), eventually).toBe(0);
+	await expect.poll(async () => countOccurrences((await staticLayer()).lines, `${colours.bad} 9,6`), eventually).toBe(0);
 });
 
-test("each side of a partition has a lettered boundary until it is healed", async () => {
-	const parts = async () => {
+test("each side of a partition has a boundary labelled with a letter, until the partition is healed", async () => {
+	const readPartitionBoundaries = async () => {
 		const { words, lines } = await staticLayer();
 		const letters = words.filter(({ text }) => /^[A-D]$/.test(text)).map(({ text }) => text);
 		return { letters, first: lines.includes(`${colours.bad} 14,7`), second: lines.includes(`${colours.bad} 3,6`) };
 	};
-	expect(await parts()).toEqual({ letters: [], first: false, second: false });
+	expect(await readPartitionBoundaries()).toEqual({ letters: [], first: false, second: false });
 	await driver.command("partition {web-1 web-2} {crowd balancer web-3 web-4 web-5}");
-	await expect.poll(parts, eventually).toMatchObject({ letters: ["A", "B"], first: true, second: true });
+	await expect.poll(readPartitionBoundaries, eventually).toMatchObject({ letters: ["A", "B"], first: true, second: true });
 	await driver.command("heal all");
-	await expect.poll(parts, eventually).toEqual({ letters: [], first: false, second: false });
+	await expect.poll(readPartitionBoundaries, eventually).toEqual({ letters: [], first: false, second: false });
 });
 
-test("an in-flight message is an envelope, becomes a cross when dropped, and arrives later when delayed", async () => {
+test("an in-flight message is drawn as an envelope, becomes a cross when dropped, and arrives later when delayed", async () => {
 	await driver.runUntil("30ms");
-	const crosses = async (): Promise<number> => (await animatedLayer()).stamps.filter((stamp) => stamp.includes(colours.bad)).length;
-	const envelopes = async (): Promise<number> => (await animatedLayer()).stamps.filter((stamp) => stamp.includes(colours.message)).length;
-	expect(await crosses()).toBe(0);
-	const envelopesBefore = await envelopes();
+	const crossCount = async (): Promise<number> => (await animatedLayer()).stamps.filter((stamp) => stamp.includes(colours.bad)).length;
+	const envelopeCount = async (): Promise<number> => (await animatedLayer()).stamps.filter((stamp) => stamp.includes(colours.message)).length;
+	expect(await crossCount()).toBe(0);
+	const envelopesBefore = await envelopeCount();
 	expect(envelopesBefore).toBeGreaterThan(0);
 	await driver.page.getByText(/^Messages in transit: /).click();
 	const rows = driver.page.locator(".messages-under-way tbody tr");
-	const inFlight = rows.filter({ hasText: "→ in transit" });
-	const dropped = (await inFlight.last().locator(".row-name").textContent()) ?? "";
-	await inFlight.last().locator(".row-name").press("Shift+F10");
+	const inFlightRows = rows.filter({ hasText: "→ in transit" });
+	const droppedMessageName = (await inFlightRows.last().locator(".row-name").textContent()) ?? "";
+	await inFlightRows.last().locator(".row-name").press("Shift+F10");
 	await driver.page.getByRole("menuitem", { name: "Drop message" }).press("Enter");
-	await driver.page.locator(".messages-under-way tr", { hasText: dropped }).getByText("✕ lost").waitFor();
-	await expect.poll(crosses, eventually).toBe(1);
+	await driver.page.locator(".messages-under-way tr", { hasText: droppedMessageName }).getByText("✕ lost").waitFor();
+	await expect.poll(crossCount, eventually).toBe(1);
 
-	const row = inFlight.first();
-	const name = (await row.locator(".row-name").textContent()) ?? "";
+	const row = inFlightRows.first();
+	const messageName = (await row.locator(".row-name").textContent()) ?? "";
 	await row.locator(".row-name").press("Enter");
-	await driver.page.locator(".inspect-head", { hasText: name }).waitFor();
+	await driver.page.locator(".inspect-head", { hasText: messageName }).waitFor();
 	const arrivalMs = async (): Promise<number> => {
 		const text = (await driver.page.locator(".view-facts div", { hasText: "Arrives" }).locator("dd").textContent()) ?? "";
 		return Number(/^([\d.]+)s/.exec(text)?.[1]) * 1_000;
 	};
-	const before = await arrivalMs();
+	const arrivalBeforeMs = await arrivalMs();
 	await driver.page
 		.locator(".inspect-actions")
 		.getByTitle(/^All actions for/)
 		.click();
 	await driver.page.getByRole("menuitem", { name: "Delay by 200 ms" }).click();
-	await expect.poll(async () => Math.round((await arrivalMs()) - before), eventually).toBe(200);
+	await expect.poll(async () => Math.round((await arrivalMs()) - arrivalBeforeMs), eventually).toBe(200);
 });
 
-test("a duplicate has its own symbol and is labelled in the legend, the list and the inspector", async () => {
+test("a duplicate message has its own symbol and is labelled in the legend, the list and the inspector", async () => {
 	const legend = driver.page.locator(".legend", { hasText: "duplicate" });
 	const duplicateCount = async (): Promise<number> => (await animatedLayer()).stamps.filter((stamp) => stamp.includes(colours.warning)).length;
 	await driver.runUntil("30ms");
@@ -139,11 +139,11 @@ test("a duplicate has its own symbol and is labelled in the legend, the list and
 	await driver.runUntil("34ms");
 	await legend.waitFor();
 	await driver.page.getByText(/^Messages in transit: /).click();
-	const copies = driver.page.locator(".messages-under-way tbody tr", { hasText: /#\d+ \(copy \d+\)/ });
-	await copies.first().waitFor();
-	await expect.poll(duplicateCount, eventually).toBe(await copies.count());
+	const duplicateRows = driver.page.locator(".messages-under-way tbody tr", { hasText: /#\d+ \(copy \d+\)/ });
+	await duplicateRows.first().waitFor();
+	await expect.poll(duplicateCount, eventually).toBe(await duplicateRows.count());
 	expect((await animatedLayer()).stamps.length).toBeGreaterThan(await duplicateCount());
-	await copies.first().locator(".row-name").press("Enter");
+	await duplicateRows.first().locator(".row-name").press("Enter");
 	await driver.page
 		.locator(".inspect-head", { hasText: /\(copy \d+\)/ })
 		.getByText("duplicate", { exact: true })
@@ -153,21 +153,21 @@ test("a duplicate has its own symbol and is labelled in the legend, the list and
 });
 
 test("the scrubber has different marks for faults and repairs", async () => {
-	const marks = async () => {
+	const readMarkCounts = async () => {
 		const { fills, lines } = await scrubber();
-		return { faults: count(fills, colours.bad), repairs: count(lines, colours.good) };
+		return { faults: countOccurrences(fills, colours.bad), repairs: countOccurrences(lines, colours.good) };
 	};
-	expect(await marks()).toEqual({ faults: 0, repairs: 0 });
+	expect(await readMarkCounts()).toEqual({ faults: 0, repairs: 0 });
 	await driver.command("crash web-3");
-	await expect.poll(marks, eventually).toEqual({ faults: 1, repairs: 0 });
+	await expect.poll(readMarkCounts, eventually).toEqual({ faults: 1, repairs: 0 });
 	await driver.command("restart web-3");
-	await expect.poll(async () => (await marks()).repairs, eventually).toBeGreaterThan(0);
+	await expect.poll(async () => (await readMarkCounts()).repairs, eventually).toBeGreaterThan(0);
 	await driver.command("cut balancer web-1");
-	await expect.poll(async () => (await marks()).faults, eventually).toBe(2);
+	await expect.poll(async () => (await readMarkCounts()).faults, eventually).toBe(2);
 });
 
 /** The timeline's lane names, top to bottom. */
-async function lanes(): Promise<readonly string[]> {
+async function readLaneNames(): Promise<readonly string[]> {
 	const names = await driver.nodeNames();
 	const { words } = await timeline();
 	return words
@@ -180,24 +180,24 @@ test("the timeline's axis switches between simulation time, node clocks, Lamport
 	await driver.command("clock web-1 +1s");
 	await driver.runUntil("300ms");
 	await driver.keyboard.press("3");
-	await expect.poll(lanes, eventually).toEqual(["crowd", "balancer", "web-1", "web-2", "web-3", "web-4", "web-5"]);
-	const order = () => driver.page.locator(".time-base option:checked").innerText();
-	const axisKinds = async () => {
-		const axis = (await timeline()).words.filter(({ x, y }) => y < 24 && x > 104).map(({ text }) => text);
-		const has = (pattern: RegExp): boolean => axis.filter((text) => pattern.test(text)).length > 1;
-		return { stamps: has(/^L\d+$/), weights: has(/^Σ\d+$/), ticks: has(/^\d/) };
+	await expect.poll(readLaneNames, eventually).toEqual(["crowd", "balancer", "web-1", "web-2", "web-3", "web-4", "web-5"]);
+	const selectedTimeBase = () => driver.page.locator(".time-base option:checked").innerText();
+	const readAxisLabelKinds = async () => {
+		const axisLabels = (await timeline()).words.filter(({ x, y }) => y < 24 && x > 104).map(({ text }) => text);
+		const hasLabels = (pattern: RegExp): boolean => axisLabels.filter((text) => pattern.test(text)).length > 1;
+		return { stamps: hasLabels(/^L\d+$/), weights: hasLabels(/^Σ\d+$/), ticks: hasLabels(/^\d/) };
 	};
-	await expect.poll(axisKinds, eventually).toEqual({ stamps: false, weights: false, ticks: true });
+	await expect.poll(readAxisLabelKinds, eventually).toEqual({ stamps: false, weights: false, ticks: true });
 	await driver.keyboard.press("b");
-	await expect.poll(order, eventually).toBe("node clocks");
-	await expect.poll(axisKinds, eventually).toEqual({ stamps: false, weights: false, ticks: true });
+	await expect.poll(selectedTimeBase, eventually).toBe("node clocks");
+	await expect.poll(readAxisLabelKinds, eventually).toEqual({ stamps: false, weights: false, ticks: true });
 	await driver.keyboard.press("b");
-	await expect.poll(order, eventually).toBe("Lamport time");
-	await expect.poll(axisKinds, eventually).toEqual({ stamps: true, weights: false, ticks: false });
+	await expect.poll(selectedTimeBase, eventually).toBe("Lamport time");
+	await expect.poll(readAxisLabelKinds, eventually).toEqual({ stamps: true, weights: false, ticks: false });
 	await driver.orderBy("vector clocks");
-	await expect.poll(axisKinds, eventually).toEqual({ stamps: false, weights: true, ticks: false });
+	await expect.poll(readAxisLabelKinds, eventually).toEqual({ stamps: false, weights: true, ticks: false });
 	await driver.orderBy("simulation time");
-	await expect.poll(axisKinds, eventually).toEqual({ stamps: false, weights: false, ticks: true });
+	await expect.poll(readAxisLabelKinds, eventually).toEqual({ stamps: false, weights: false, ticks: true });
 });
 
 test("lanes are reordered and zoomed by keyboard, and every view highlights the selected event's causes and effects", async () => {
@@ -206,7 +206,7 @@ test("lanes are reordered and zoomed by keyboard, and every view highlights the 
 	await driver.button("Lanes").press("Enter");
 	await driver.button("Move web-1 up").press("Enter");
 	await driver.keyboard.press("Escape");
-	await expect.poll(lanes, eventually).toEqual(["crowd", "web-1", "balancer", "web-2", "web-3", "web-4", "web-5"]);
+	await expect.poll(readLaneNames, eventually).toEqual(["crowd", "web-1", "balancer", "web-2", "web-3", "web-4", "web-5"]);
 
 	const visibleEventCount = async (): Promise<number> =>
 		Number(((await driver.page.locator(".timeline-bar [role=status]").textContent()) ?? "").replaceAll(/[^\d]/g, ""));
@@ -220,22 +220,22 @@ test("lanes are reordered and zoomed by keyboard, and every view highlights the 
 	for (let presses = 0; presses < 3; presses++) await driver.keyboard.press("+");
 	await expect.poll(visibleEventCount, eventually).toBeLessThan(totalCount / 2);
 
-	const highlights = async () => {
-		const [stage, time] = [(await staticLayer()).lines, (await timeline()).lines];
-		const has = (lines: readonly string[], colour: string, isDashed: boolean): boolean =>
+	const readHighlights = async () => {
+		const [topologyLines, timelineLines] = [(await staticLayer()).lines, (await timeline()).lines];
+		const hasLine = (lines: readonly string[], colour: string, isDashed: boolean): boolean =>
 			lines.some((line) => line.startsWith(colour) && line.includes(" ") === isDashed);
 		return {
-			topology: [has(stage, colours.past, true), has(stage, colours.future, false)],
-			timeline: [has(time, colours.past, true), has(time, colours.future, false)],
+			topology: [hasLine(topologyLines, colours.past, true), hasLine(topologyLines, colours.future, false)],
+			timeline: [hasLine(timelineLines, colours.past, true), hasLine(timelineLines, colours.future, false)],
 		};
 	};
-	expect(await highlights()).toEqual({ topology: [false, false], timeline: [false, false] });
+	expect(await readHighlights()).toEqual({ topology: [false, false], timeline: [false, false] });
 	await driver.page.getByRole("tab", { name: "Events" }).click();
 	await driver.page.locator("#event-search").fill("kind=messageDelivered node=balancer");
 	await driver.page.locator(".event-row", { hasNotText: "balancer" }).first().waitFor({ state: "detached" });
 	await driver.page.locator(".event-row").nth(4).click();
 	await driver.page.locator('.event-row[aria-selected="true"]').waitFor();
-	await expect.poll(highlights, eventually).toEqual({ topology: [true, true], timeline: [true, true] });
+	await expect.poll(readHighlights, eventually).toEqual({ topology: [true, true], timeline: [true, true] });
 	await driver.page.locator("#event-search").fill("");
 	for (const side of ["past", "future"]) await driver.page.locator(`.event-row.${side}`).first().waitFor();
 	await driver.page.getByRole("tab", { name: "Nodes", exact: true }).click();
@@ -243,7 +243,7 @@ test("lanes are reordered and zoomed by keyboard, and every view highlights the 
 	for (const label of [/a cause of the selected event|a cause and an effect/, /an effect of the selected event|a cause and an effect/])
 		await driver.page.locator("tr").filter({ hasText: label }).first().waitFor();
 	await driver.keyboard.press("Escape");
-	await expect.poll(highlights, eventually).toEqual({ topology: [false, false], timeline: [false, false] });
+	await expect.poll(readHighlights, eventually).toEqual({ topology: [false, false], timeline: [false, false] });
 });
 
 test("the leader has a crown and a label, and a suspected node is labelled", async () => {
@@ -252,14 +252,14 @@ test("the leader has a crown and a label, and a suspected node is labelled", asy
 	await driver.keyboard.press("2");
 	expect(textsOf(await staticLayer())).not.toContain("leader");
 	await driver.runUntil("1s");
-	await expect.poll(async () => count(textsOf(await staticLayer()), "leader"), eventually).toBe(1);
-	expect(count((await staticLayer()).icons, nodeIcons.leader)).toBe(1);
+	await expect.poll(async () => countOccurrences(textsOf(await staticLayer()), "leader"), eventually).toBe(1);
+	expect(countOccurrences((await staticLayer()).icons, nodeIcons.leader)).toBe(1);
 
 	await driver.home();
 	await driver.start("failure-detectors", "Start paused");
 	await driver.keyboard.press("2");
 	await driver.command("pause node-3");
 	await driver.runUntil("4s");
-	await expect.poll(() => labelsOf("node-3"), eventually).toContainEqual(expect.stringMatching(/^suspected/));
-	expect((await labelsOf("node-5")).join(" ")).not.toContain("suspected");
+	await expect.poll(() => readNodeLabels("node-3"), eventually).toContainEqual(expect.stringMatching(/^suspected/));
+	expect((await readNodeLabels("node-5")).join(" ")).not.toContain("suspected");
 });

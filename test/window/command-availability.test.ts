@@ -1,4 +1,7 @@
-/** The window disables commands that would have no effect. It must agree with the kernel, and use the same names for node states. */
+/**
+ * The window disables commands that would have no effect. Its rules must match the kernel's, and both must use the same names for
+ * node states.
+ */
 import { expect, test } from "vitest";
 import { InlineExecutor } from "../../src/core/inline-executor.ts";
 import { Kernel } from "../../src/core/kernel.ts";
@@ -30,21 +33,22 @@ const commands = [
 	"resume a b",
 ];
 
-function kernelRejections(status: NodeStatusView, line: string): readonly string[] {
+/** Runs the command on a node with the given status and returns the kernel's rejection messages. */
+function collectKernelRejections(status: NodeStatusView, line: string): readonly string[] {
 	const plan = tinyPlan({ nodes: { a: { services: [] }, b: { services: [] } }, story: [...setupCommands[status], [10_000, line]] }, new Map());
 	const kernel = new Kernel({ plan, seed: 1, executor: new InlineExecutor(new Map()) });
-	const list = new EventList(plan);
-	kernel.log.observe(list);
+	const eventList = new EventList(plan);
+	kernel.log.observe(eventList);
 	kernel.advance({ untilUs: 11_000 });
-	return list.of("commandRefused").map(({ body }) => String(body));
+	return eventList.of("commandRefused").map(({ body }) => String(body));
 }
 
 test.each(nodeStatuses.flatMap((status) => commands.map((line) => ({ status, line }))))(
-	"the window agrees with the kernel for a node that is $status: $line",
+	"for a node that is $status, the window disables $line exactly when the kernel rejects it",
 	({ status, line }) => {
 		const plan = tinyPlan({ nodes: { a: { services: [] }, b: { services: [] } } }, new Map());
 		const nodes = [status, "up"].map((nodeStatus) => ({ status: nodeStatus }) as NodeView);
-		const rejections = kernelRejections(status, line);
+		const rejections = collectKernelRejections(status, line);
 		expect(commandDisabledReason(parseCommand(line, plan), { plan, nodes }) !== undefined).toBe(rejections.length > 0);
 		for (const rejection of rejections) expect(rejection).toContain(`a is ${/already/.test(rejection) ? "already " : ""}${strings.nodeStates[status]}`);
 	},

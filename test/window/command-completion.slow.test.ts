@@ -16,9 +16,9 @@ test("Tab completes a command, arrows select a suggestion, and Enter submits it"
 	expect(await field.inputValue()).toBe("crash ");
 	await driver.keyboard.type("web-");
 	const options = driver.page.getByRole("listbox", { name: "Command" }).getByRole("option");
-	const servers = ["web-*", "web-1", "web-2", "web-3", "web-4", "web-5"].map((name) => `crash ${name}`);
+	const expectedSuggestions = ["web-*", "web-1", "web-2", "web-3", "web-4", "web-5"].map((name) => `crash ${name}`);
 	expect(await field.inputValue()).toBe("crash web-");
-	await expect.poll(() => options.allTextContents(), eventually).toEqual(servers);
+	await expect.poll(() => options.allTextContents(), eventually).toEqual(expectedSuggestions);
 	for (let presses = 0; presses < 2; presses++) await driver.keyboard.press("ArrowDown");
 	await driver.keyboard.press("Enter");
 	expect(await field.inputValue()).toBe("crash web-2 ");

@@ -6,15 +6,15 @@ import { setUpWindow } from "../e2e/window-fixture.ts";
 const { driver } = setUpWindow();
 
 /** Matches a menu item with or without its trailing shortcut. */
-const item = (name: string) => driver.page.getByRole("menuitem", { name: new RegExp(`^${name.replaceAll(/[.…]/g, ".")} ?([a-zA-Z/]|Enter)?$`) });
+const menuItem = (name: string) => driver.page.getByRole("menuitem", { name: new RegExp(`^${name.replaceAll(/[.…]/g, ".")} ?([a-zA-Z/]|Enter)?$`) });
 
 /** Clicks a context menu item, or reaches a submenu item by keyboard. */
 async function clickMenuItem(position: { readonly x: number; readonly y: number }, itemName: string, subitemName?: string): Promise<void> {
 	await driver.page.mouse.click(position.x, position.y, { button: "right" });
-	if (subitemName === undefined) await item(itemName).click();
+	if (subitemName === undefined) await menuItem(itemName).click();
 	else {
-		await item(itemName).press("ArrowRight");
-		await item(subitemName).press("Enter");
+		await menuItem(itemName).press("ArrowRight");
+		await menuItem(subitemName).press("Enter");
 	}
 	await driver.page.getByRole("menu").first().waitFor({ state: "detached" });
 }
@@ -22,12 +22,12 @@ async function clickMenuItem(position: { readonly x: number; readonly y: number 
 /** The value of a labelled field in the active panel. */
 const fieldValue = (name: string) => driver.page.locator(".panel[data-state=active] dl div", { hasText: name }).locator("dd").first();
 
-test("a node is paused, slowed, crashed and restarted, and its clock gets skew and drift", async () => {
+test("a node's context menu pauses, slows, crashes and restarts it, and sets its clock skew and drift", async () => {
 	await driver.start("front-door", "Start paused");
 	await driver.keyboard.press("m");
 	await driver.keyboard.press("2");
 	await driver.waitForRowState("web-1", "up");
-	const [position, other] = [await driver.positionOf("web-1"), await driver.positionOf("web-2")];
+	const [position, otherPosition] = [await driver.positionOf("web-1"), await driver.positionOf("web-2")];
 	const expectStateAfter = async (state: string | RegExp, itemName: string, subitemName?: string): Promise<void> => {
 		await clickMenuItem(position, itemName, subitemName);
 		await driver.row("web-1").getByText(state).first().waitFor();
@@ -41,17 +41,17 @@ test("a node is paused, slowed, crashed and restarted, and its clock gets skew a
 	await driver.runUntil("1s");
 	await driver.waitForRowState("web-1", "up");
 	await clickMenuItem(position, "Clock and drift", "Set clock 2 s ahead");
-	await clickMenuItem(other, "Clock and drift", "Drift 200 ppm fast");
+	await clickMenuItem(otherPosition, "Clock and drift", "Drift 200 ppm fast");
 	await clickMenuItem(position, "Inspect");
 	await expect.poll(() => fieldValue("Node clock").textContent(), eventually).toMatch(/^00:03\.0.* \(skew 2 s\)$/);
 	await expect.poll(() => fieldValue("Starts").textContent(), eventually).toBe("2");
 	await driver.runUntil("3s");
-	await clickMenuItem(other, "Inspect");
-	// Two seconds at 200 ppm.
+	await clickMenuItem(otherPosition, "Inspect");
+	// Two seconds at 200 ppm give a skew of 400 µs.
 	await expect.poll(() => fieldValue("Node clock").textContent(), eventually).toMatch(/\(skew (400|399(\.\d+)?) µs\)$/);
 });
 
-test("Show events lists only that node's events", async () => {
+test('the "Show events" menu item lists only the events of that node', async () => {
 	await driver.start("front-door", "Start paused");
 	await driver.runUntil("300ms");
 	await driver.keyboard.press("2");
@@ -63,34 +63,34 @@ test("Show events lists only that node's events", async () => {
 	await driver.page.locator(".events-bar", { hasText: /^[1-9]\d* of [\d,]+ events match$/ }).waitFor();
 });
 
-test("a link is held, cut one way, made lossy and slow, and healed", async () => {
+test("a link's context menu holds its messages, cuts and heals it, and sets its loss and latency", async () => {
 	await driver.start("front-door", "Start paused");
 	await driver.keyboard.press("2");
-	const name = "balancer – web-1";
-	await driver.waitForRowState(name, "up");
-	const [a, b] = [await driver.positionOf("balancer"), await driver.positionOf("web-1")];
-	const middle = { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 };
+	const linkName = "balancer – web-1";
+	await driver.waitForRowState(linkName, "up");
+	const [from, to] = [await driver.positionOf("balancer"), await driver.positionOf("web-1")];
+	const linkMidpoint = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 };
 	const expectStateAfter = async (state: string, itemName: string, subitemName?: string): Promise<void> => {
-		await clickMenuItem(middle, itemName, subitemName);
+		await clickMenuItem(linkMidpoint, itemName, subitemName);
 		await driver.page.getByRole("tab", { name: "Nodes", exact: true }).click();
-		await driver.waitForRowState(name, state);
+		await driver.waitForRowState(linkName, state);
 	};
 	await expectStateAfter("holds messages", "Hold messages");
 	await expectStateAfter("up", "Heal link");
 	await expectStateAfter("cut", "Cut link");
 	await expectStateAfter("up", "Heal link");
 	await expectStateAfter("cut one way", "One way", "Cut balancer → web-1 only");
-	await clickMenuItem(middle, "Inspect");
+	await clickMenuItem(linkMidpoint, "Inspect");
 	expect(await fieldValue("balancer → web-1").textContent()).toBe("cut");
 	expect(await fieldValue("web-1 → balancer").textContent()).toBe("up");
 	await expectStateAfter("up", "One way", "Heal balancer → web-1 only");
 	await expectStateAfter("changed", "Loss", "Lose 50%");
-	await clickMenuItem(middle, "Latency", "At least 100 ms");
-	await driver.row(name).getByText("100 ms", { exact: true }).waitFor();
-	await clickMenuItem(middle, "Inspect");
-	const changed = driver.page.locator(".block", { hasText: "Changed during the run" });
-	await changed.getByText(/lossRatio/).waitFor();
-	await changed.getByText(/floorUs/).waitFor();
+	await clickMenuItem(linkMidpoint, "Latency", "At least 100 ms");
+	await driver.row(linkName).getByText("100 ms", { exact: true }).waitFor();
+	await clickMenuItem(linkMidpoint, "Inspect");
+	const changedSettings = driver.page.locator(".block", { hasText: "Changed during the run" });
+	await changedSettings.getByText(/lossRatio/).waitFor();
+	await changedSettings.getByText(/floorUs/).waitFor();
 	expect(await fieldValue("Lost so far").textContent()).toBe("0");
 	await driver.runUntil("1s");
 	await expect.poll(async () => Number(await fieldValue("Lost so far").textContent()), eventually).toBeGreaterThan(5);
@@ -101,27 +101,27 @@ test("the inspector shows that a crash clears memory but not the disk, and a wip
 	await driver.runUntil("1s");
 	await driver.keyboard.press("2");
 	await driver.row("server-1").getByRole("button", { name: "server-1", exact: true }).press("Enter");
-	const [ram, disk] = [driver.page.locator(".block.ram"), driver.page.locator(".block.disk")];
-	await ram.locator(".tree-row").first().waitFor();
-	await disk.locator("summary").first().waitFor();
-	const files = await disk.locator("summary .mono").allTextContents();
+	const [memorySection, diskSection] = [driver.page.locator(".block.ram"), driver.page.locator(".block.disk")];
+	await memorySection.locator(".tree-row").first().waitFor();
+	await diskSection.locator("summary").first().waitFor();
+	const files = await diskSection.locator("summary .mono").allTextContents();
 	const timers = driver.page.locator(".block", { hasText: "Timers" }).locator("li");
 	await timers
 		.filter({ hasText: /in [\d.]+ (ms|µs|s)$/ })
 		.first()
 		.waitFor();
 	await driver.command("crash server-1");
-	await ram.getByText("The node is down. Its memory is lost.").waitFor();
-	expect(await ram.locator(".tree-row").count()).toBe(0);
-	expect(await disk.locator("summary .mono").allTextContents()).toEqual(files);
+	await memorySection.getByText("The node is down. Its memory is lost.").waitFor();
+	expect(await memorySection.locator(".tree-row").count()).toBe(0);
+	expect(await diskSection.locator("summary .mono").allTextContents()).toEqual(files);
 	await driver.page.getByTitle("All actions for server-1").click();
-	await item("Disk").press("ArrowRight");
-	await item("Wipe disk").press("Enter");
+	await menuItem("Disk").press("ArrowRight");
+	await menuItem("Wipe disk").press("Enter");
 	await driver.page.getByText("wipe server-1", { exact: true }).waitFor();
-	await disk.locator("summary").first().waitFor({ state: "detached" });
+	await diskSection.locator("summary").first().waitFor({ state: "detached" });
 });
 
-test("Run until stops at a crash, a lost message or a failed check", async () => {
+test('"Run until" pauses at a crash, at a lost message and at a failed check', async () => {
 	await driver.selectLab("front-door");
 	await driver.page.getByLabel("Variant").selectOption("no-retries");
 	await driver.page.getByLabel("Visitors per second (mean)").fill("200");
@@ -129,7 +129,7 @@ test("Run until stops at a crash, a lost message or a failed check", async () =>
 	await driver.page.locator(".lab").waitFor();
 	const runUntil = async (condition: string): Promise<void> => {
 		await driver.button("Run until…").click();
-		await item(condition).click();
+		await menuItem(condition).click();
 	};
 	await runUntil("a node crashes");
 	await driver.waitForRowState("web-3", "down");

@@ -12,17 +12,17 @@ function isCurrentEventVisible(): boolean {
 		readonly className: string;
 		getBoundingClientRect(): { readonly top: number; readonly bottom: number };
 	}
-	interface Browser {
+	interface BrowserGlobals {
 		readonly document: { querySelector(selector: string): Element | null; querySelectorAll(selector: string): Iterable<Element> };
 	}
-	const { document } = globalThis as unknown as Browser;
-	const box = document.querySelector(".events .listbox")?.getBoundingClientRect();
-	if (box === undefined) return false;
+	const { document } = globalThis as unknown as BrowserGlobals;
+	const listBox = document.querySelector(".events .listbox")?.getBoundingClientRect();
+	if (listBox === undefined) return false;
 	const rows = [...document.querySelectorAll(".event-row")].sort((a, b) => a.getBoundingClientRect().top - b.getBoundingClientRect().top);
-	const past = rows.filter(({ className }) => !className.split(" ").includes("later"));
-	const last = past.at(-1)?.getBoundingClientRect();
-	if (last === undefined || last.bottom < box.top + 2 || last.top > box.bottom - 2) return false;
-	return past.length < rows.length || document.querySelector(".clock") !== null;
+	const pastRows = rows.filter(({ className }) => !className.split(" ").includes("later"));
+	const lastPastBox = pastRows.at(-1)?.getBoundingClientRect();
+	if (lastPastBox === undefined || lastPastBox.bottom < listBox.top + 2 || lastPastBox.top > listBox.bottom - 2) return false;
+	return pastRows.length < rows.length || document.querySelector(".clock") !== null;
 }
 
 test("the event list follows scrubbing and stepping, and shows the selected event", async () => {
@@ -32,8 +32,8 @@ test("the event list follows scrubbing and stepping, and shows the selected even
 	await driver.page.getByRole("tab", { name: "Events" }).click();
 	await driver.page.waitForFunction(isCurrentEventVisible);
 	const slider = driver.page.getByRole("slider", { name: "Time in the run" });
-	for (const us of ["1500000", "5200000", "800000"]) {
-		await slider.fill(us);
+	for (const timeUs of ["1500000", "5200000", "800000"]) {
+		await slider.fill(timeUs);
 		await driver.page.locator(".event-row.later").first().waitFor({ state: "attached" });
 		await driver.page.waitForFunction(isCurrentEventVisible);
 	}

@@ -5,8 +5,8 @@ import { setUpWindow } from "../e2e/window-fixture.ts";
 
 const { driver } = setUpWindow();
 
-/** Words and number-unit pairs that wrap, and fields that overflow their list. */
-function wrappedWords(): Promise<readonly string[]> {
+/** Finds words and number-unit pairs that are split across lines, and fields that overflow their list. */
+function findLayoutProblems(): Promise<readonly string[]> {
 	return driver.page.locator(".panel[data-state=active] dl").evaluateAll((lists) => {
 		interface Box {
 			readonly top: number;
@@ -27,23 +27,23 @@ function wrappedWords(): Promise<readonly string[]> {
 			getClientRects(): Iterable<Box>;
 		}
 		const { document } = globalThis as unknown as { readonly document: { createRange(): DomRange } };
-		const linesOf = (node: DomNode, from: number, to: number): number => {
+		const countLines = (node: DomNode, from: number, to: number): number => {
 			const range = document.createRange();
 			range.setStart(node, from);
 			range.setEnd(node, to);
 			return new Set([...range.getClientRects()].map(({ top }) => Math.round(top))).size;
 		};
-		const textsIn = (node: DomNode): readonly DomNode[] => (node.nodeType === 3 ? [node] : [...node.childNodes].flatMap(textsIn));
+		const collectTextNodes = (node: DomNode): readonly DomNode[] => (node.nodeType === 3 ? [node] : [...node.childNodes].flatMap(collectTextNodes));
 		return (lists as unknown as readonly DomNode[]).flatMap((list) =>
 			[...list.querySelectorAll("dt, dd")].flatMap((field) => {
-				const texts = textsIn(field);
-				const words = texts.flatMap((text) =>
-					[...text.textContent.matchAll(/\d[\d.,]* ?(?:µs|ms|s|%)(?=[\s,)]|$)|\S+/g)].flatMap(({ 0: word, index }) =>
-						linesOf(text, index, index + word.length) > 1 ? [word] : [],
+				const textNodes = collectTextNodes(field);
+				const splitWords = textNodes.flatMap((textNode) =>
+					[...textNode.textContent.matchAll(/\d[\d.,]* ?(?:µs|ms|s|%)(?=[\s,)]|$)|\S+/g)].flatMap(({ 0: word, index }) =>
+						countLines(textNode, index, index + word.length) > 1 ? [word] : [],
 					),
 				);
-				const [inner, outer] = [field.getBoundingClientRect(), list.getBoundingClientRect()];
-				return inner.left < outer.left - 1 || inner.right > outer.right + 1 ? [...words, `out of its list: ${field.textContent}`] : words;
+				const [fieldBox, listBox] = [field.getBoundingClientRect(), list.getBoundingClientRect()];
+				return fieldBox.left < listBox.left - 1 || fieldBox.right > listBox.right + 1 ? [...splitWords, `out of its list: ${field.textContent}`] : splitWords;
 			}),
 		);
 	});
@@ -51,7 +51,7 @@ function wrappedWords(): Promise<readonly string[]> {
 
 const fieldValue = (name: string) => driver.page.locator(".panel[data-state=active] dl div", { hasText: name }).locator("dd").first();
 
-test("the inspector of a message, a link and a node wraps no word or number-unit pair", async () => {
+test("the inspector never breaks a line inside a word or between a number and its unit, for a message, a link or a node", async () => {
 	await driver.start("front-door", "Start paused");
 	await driver.command("clock web-2 +2500ms");
 	await driver.command("set link balancer web-2 floorUs 20ms");
@@ -62,7 +62,7 @@ test("the inspector of a message, a link and a node wraps no word or number-unit
 		await driver.row(name).getByRole("button", { name, exact: true }).press("Enter");
 		await driver.page.locator(".inspect-head h2", { hasText: "web-2" }).waitFor();
 		await fieldValue(name === "web-2" ? "Node clock" : "Lost so far").waitFor();
-		expect(await wrappedWords()).toEqual([]);
+		expect(await findLayoutProblems()).toEqual([]);
 	}
 	expect(await fieldValue("Node clock").textContent()).toBe("00:02.800 (skew 2.5 s)");
 	await driver.page.getByRole("tab", { name: "Nodes", exact: true }).click();
@@ -73,7 +73,7 @@ test("the inspector of a message, a link and a node wraps no word or number-unit
 	// This link's minimum latency is 20 ms.
 	await expect.poll(() => fieldValue("On this link since").textContent(), eventually).toMatch(/^0\.(2[789]\d{4}|300000)s, [\d.]+ (ms|µs) ago$/);
 	expect(await fieldValue("Arrives").textContent()).toMatch(/^0\.3[012]\d{4}s, in [\d.]+ (ms|µs)$/);
-	expect(await wrappedWords()).toEqual([]);
+	expect(await findLayoutProblems()).toEqual([]);
 });
 
 test("the inspector lists a paused node's inbox, which empties on resume", async () => {
@@ -88,10 +88,10 @@ test("the inspector lists a paused node's inbox, which empties on resume", async
 	const rows = inbox.locator("li");
 	// The node gets about 100 visitors per second until the balancer considers it dead.
 	await expect.poll(() => rows.count(), eventually).toBeGreaterThan(5);
-	const listed = await rows.allTextContents();
-	expect(await inbox.locator("header .number").textContent()).toBe(`${listed.length}`);
-	for (const text of listed) expect(text).toMatch(/^http\.(request|health) #\d+balancer$/);
-	expect(new Set(listed).size).toBe(listed.length);
+	const rowTexts = await rows.allTextContents();
+	expect(await inbox.locator("header .number").textContent()).toBe(`${rowTexts.length}`);
+	for (const text of rowTexts) expect(text).toMatch(/^http\.(request|health) #\d+balancer$/);
+	expect(new Set(rowTexts).size).toBe(rowTexts.length);
 	await driver.command("resume web-1");
 	await driver.runUntil("601ms");
 	await inbox.getByText("None", { exact: true }).waitFor();

@@ -23,27 +23,27 @@ async function openAtEnd(session: string): Promise<void> {
 test("the inspected node stays selected across steps, and changed state is marked", async () => {
 	await openAtEnd("votes");
 	await driver.row("server-2").getByRole("button", { name: "server-2", exact: true }).dblclick();
-	const ram = driver.page.locator(".block.ram");
-	await ram.locator(".tree-row").first().waitFor();
+	const memorySection = driver.page.locator(".block.ram");
+	await memorySection.locator(".tree-row").first().waitFor();
 	expect(await driver.page.locator(".tree-mark").count()).toBe(0);
-	// Each step is an event of any node; eventually one is this node's.
+	// A step moves back by one event of any node, so repeat until it reaches an event of this node.
 	for (let steps = 0; steps < 60 && (await driver.page.locator(".tree-mark").count()) === 0; steps++) {
-		const before = await driver.clock.innerText();
+		const clockBefore = await driver.clock.innerText();
 		await driver.button("Step back").click();
-		await driver.page.waitForFunction(clockDiffersFrom, before);
+		await driver.page.waitForFunction(clockDiffersFrom, clockBefore);
 		await driver.page.locator(".inspect-head", { hasText: "server-2" }).waitFor();
 	}
 	await driver.page.locator(".tree-mark", { hasText: "changed" }).first().waitFor();
 	expect(await driver.axe()).toEqual([]);
 });
 
-/** Runs in the page. */
-function clockDiffersFrom(before: string): boolean {
+/** Runs in the page: whether the clock's text has changed. */
+function clockDiffersFrom(clockBefore: string): boolean {
 	const { document } = globalThis as unknown as { readonly document: { querySelector(selector: string): { readonly innerText: string } | null } };
-	return document.querySelector(".clock")?.innerText !== before;
+	return document.querySelector(".clock")?.innerText !== clockBefore;
 }
 
-test("a message's card shows its receipt, its processing and the messages sent in response", async () => {
+test("the inspector shows a message's receipt, its processing and the messages sent in response", async () => {
 	await openAtEnd("carts");
 	await driver.page.getByRole("tab", { name: "Events" }).click();
 	await driver.page.locator("#event-search").fill("kind=messageDelivered node=web-1");
@@ -54,8 +54,8 @@ test("a message's card shows its receipt, its processing and the messages sent i
 	await healthChecks.first().waitFor();
 	await healthChecks.nth(Math.floor((await healthChecks.count()) / 2)).click();
 	await driver.keyboard.press("i");
-	const blocks = driver.page.locator(".block > header h3");
-	for (const title of ["Received", "Sent", "Processed", "Sent"]) await blocks.filter({ hasText: title }).first().waitFor();
+	const sectionHeadings = driver.page.locator(".block > header h3");
+	for (const title of ["Received", "Sent", "Processed", "Sent"]) await sectionHeadings.filter({ hasText: title }).first().waitFor();
 	expect(await driver.axe()).toEqual([]);
 });
 
@@ -82,29 +82,29 @@ test("new effects of the selected event are highlighted as the run continues", a
 	await driver.button("Services").click();
 	await driver.runUntil("300ms");
 	const view = driver.page.locator(".service-view[data-state=active]");
-	// The view renders after the clock, and may replace the element about to be clicked.
+	// Wait for the view, which renders after the clock and may replace the element about to be clicked.
 	const renderedView = view.locator("[aria-busy=false]");
 	await renderedView.waitFor();
-	await (await newestOf(view.locator("[data-events]"))).click();
+	await (await findNewestLink(view.locator("[data-events]"))).click();
 	await view.locator(".view-cone", { hasText: "selected event" }).waitFor();
-	const newest = Math.max(...(await eventsIn(view)));
+	const newestEventIndex = Math.max(...(await readEventIndexes(view)));
 	await driver.runUntil("500ms");
 	await renderedView.waitFor();
-	await expect.poll(async () => Math.max(...(await eventsIn(view, ".cone-future"))), eventually).toBeGreaterThan(newest);
+	await expect.poll(async () => Math.max(...(await readEventIndexes(view, ".cone-future"))), eventually).toBeGreaterThan(newestEventIndex);
 });
 
-/** The fact link with the latest event. */
-async function newestOf(factLinks: Locator): Promise<Locator> {
-	const events = await factLinks.evaluateAll((elements) =>
+/** Finds the fact link that refers to the latest event. */
+async function findNewestLink(factLinks: Locator): Promise<Locator> {
+	const newestIndexes = await factLinks.evaluateAll((elements) =>
 		(elements as unknown as readonly { getAttribute(name: string): string | null }[]).map((element) =>
 			Math.max(...(element.getAttribute("data-events") ?? "").split(" ").map(Number)),
 		),
 	);
-	return factLinks.nth(events.indexOf(Math.max(...events)));
+	return factLinks.nth(newestIndexes.indexOf(Math.max(...newestIndexes)));
 }
 
 /** Event indexes of the view's fact links, optionally only those that match a highlight selector. */
-async function eventsIn(view: Locator, highlightSelector = ""): Promise<readonly number[]> {
+async function readEventIndexes(view: Locator, highlightSelector = ""): Promise<readonly number[]> {
 	const texts = await view
 		.locator(`${highlightSelector}[data-events]`)
 		.evaluateAll((elements) =>

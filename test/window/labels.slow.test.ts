@@ -24,10 +24,10 @@ afterEach(async () => {
 test("the menu, buttons, shortcut and palette explain why a crashed node cannot be paused", async () => {
 	const reason = "web-3 is down. Only a running node can be paused";
 	await driver.button("Actions for web-3").click();
-	const pause = driver.page.getByRole("menuitem", { name: `Pause ${reason}` });
-	expect(await pause.getAttribute("aria-disabled")).toBe("true");
-	await pause.click({ force: true });
-	await pause.waitFor();
+	const pauseItem = driver.page.getByRole("menuitem", { name: `Pause ${reason}` });
+	expect(await pauseItem.getAttribute("aria-disabled")).toBe("true");
+	await pauseItem.click({ force: true });
+	await pauseItem.waitFor();
 	expect(await driver.axe()).toEqual([]);
 	await driver.keyboard.press("Escape");
 	await driver.button("web-3").click();
@@ -45,7 +45,7 @@ test("the menu, buttons, shortcut and palette explain why a crashed node cannot 
 		.filter({ hasText: `${reason}.` })
 		.waitFor();
 	await driver.keyboard.press("Escape");
-	// None of this sent a command.
+	// None of these attempts sent a command.
 	expect(await driver.page.getByText(/had no effect/).count()).toBe(0);
 });
 
@@ -53,21 +53,21 @@ test("charts shrink with the window and extend to the current time", async () =>
 	await driver.keyboard.press("6");
 	const charts = driver.page.locator(".charts");
 	await charts.locator("canvas").nth(2).waitFor();
-	const widths = (): Promise<{ readonly needed: number; readonly available: number }> =>
+	const measureWidths = (): Promise<{ readonly needed: number; readonly available: number }> =>
 		charts.evaluate((element) => {
 			const { scrollWidth, clientWidth } = element as unknown as { readonly scrollWidth: number; readonly clientWidth: number };
 			return { needed: scrollWidth, available: clientWidth };
 		});
-	const wide = await widths();
+	const wide = await measureWidths();
 	expect(wide.needed).toBe(wide.available);
 	await driver.page.setViewportSize({ width: 1_180, height: 720 });
-	await expect.poll(async () => (await widths()).available, eventually).toBeLessThan(wide.available - 40);
-	const narrow = await widths();
+	await expect.poll(async () => (await measureWidths()).available, eventually).toBeLessThan(wide.available - 40);
+	const narrow = await measureWidths();
 	expect(narrow.available).toBeLessThan(wide.available);
 	expect(narrow.needed).toBe(narrow.available);
 	await driver.page.setViewportSize({ width: 1_280, height: 720 });
 
-	const ends = await charts
+	const chartLine = await charts
 		.locator("canvas")
 		.nth(2)
 		.evaluate((element) => {
@@ -80,21 +80,21 @@ test("charts shrink with the window and extend to the current time", async () =>
 			const { width, height } = canvas;
 			// Only the delivered-messages line is solid blue. Find its relative y in each column.
 			const { data } = canvas.getContext("2d").getImageData(0, 0, width, height);
-			const heights: number[] = [];
+			const relativeYs: number[] = [];
 			for (let x = 0; x < width; x++) {
 				for (let y = 0; y < height; y++) {
-					const at = 4 * (y * width + x);
-					const [r = 0, g = 0, b = 0, a = 0] = data.subarray(at, at + 4);
+					const offset = 4 * (y * width + x);
+					const [r = 0, g = 0, b = 0, a = 0] = data.subarray(offset, offset + 4);
 					if (a < 200 || b < r + 90 || b < g + 50) continue;
-					heights.push(y / height);
+					relativeYs.push(y / height);
 					break;
 				}
 			}
-			return { columns: heights.length / width, last: heights.slice(-6) };
+			return { columns: relativeYs.length / width, last: relativeYs.slice(-6) };
 		});
 	// The line spans nearly the whole width and ends above the axis, which is at four fifths of the height.
-	expect(ends.columns).toBeGreaterThan(0.8);
-	for (const height of ends.last) expect(height).toBeLessThan(0.6);
+	expect(chartLine.columns).toBeGreaterThan(0.8);
+	for (const relativeY of chartLine.last) expect(relativeY).toBeLessThan(0.6);
 });
 
 test("every branch has a unique name that is the same everywhere", async () => {
@@ -112,8 +112,8 @@ test("every branch has a unique name that is the same everywhere", async () => {
 	await rows.getByText("from main branch, at 3.92 s").waitFor();
 	await driver.button("Compare main branch with this").waitFor();
 	// A branch's end marker is not clipped, even if the branch starts at the end of its parent.
-	const rightEdgeOf = async (part: Locator): Promise<number> => {
-		const box = await part.boundingBox();
+	const rightEdgeOf = async (element: Locator): Promise<number> => {
+		const box = await element.boundingBox();
 		return (box?.x ?? 0) + (box?.width ?? Number.POSITIVE_INFINITY);
 	};
 	const stageEdge = await rightEdgeOf(driver.page.locator("main.stage"));
@@ -122,21 +122,21 @@ test("every branch has a unique name that is the same everywhere", async () => {
 	for (const row of await rows.all()) {
 		const labelBox = await row.locator(".branch-words").boundingBox();
 		expect(labelBox?.height).toBeLessThan(70);
-		for (const part of await row.locator(":scope > *").all()) {
-			expect(await rightEdgeOf(part)).toBeLessThanOrEqual(stageEdge);
+		for (const cell of await row.locator(":scope > *").all()) {
+			expect(await rightEdgeOf(cell)).toBeLessThanOrEqual(stageEdge);
 		}
 	}
 });
 
-test("a report carries the typed name, which is forgotten after leaving the run", async () => {
-	const name = driver.page.getByLabel("Your name, for the report");
+test("a report includes the typed name, and the name is cleared after leaving the run", async () => {
+	const nameField = driver.page.getByLabel("Your name, for the report");
 	const openDialog = async (): Promise<void> => {
 		await driver.button("Export…").click();
-		await name.waitFor();
+		await nameField.waitFor();
 	};
 	await openDialog();
-	expect(await name.getAttribute("autocomplete")).toBe("off");
-	await name.fill("Ada Lovelace");
+	expect(await nameField.getAttribute("autocomplete")).toBe("off");
+	await nameField.fill("Ada Lovelace");
 	expect(await driver.axe()).toEqual([]);
 	await driver.button("Export").click();
 	const job = driver.page.locator(".jobs .notice");
@@ -144,7 +144,7 @@ test("a report carries the typed name, which is forgotten after leaving the run"
 	expect(readFileSync(path, "utf8")).toMatch(/Handed in by <strong><bdi>Ada Lovelace/);
 	// The same student exports again.
 	await openDialog();
-	expect(await name.inputValue()).toBe("Ada Lovelace");
+	expect(await nameField.inputValue()).toBe("Ada Lovelace");
 	await driver.keyboard.press("Escape");
 	// The next student opens the session.
 	await driver.home();
@@ -152,6 +152,6 @@ test("a report carries the typed name, which is forgotten after leaving the run"
 	expect(await driver.page.evaluate(() => JSON.stringify((globalThis as unknown as { readonly localStorage: object }).localStorage))).not.toContain("Ada");
 	await driver.openSession();
 	await openDialog();
-	expect(await name.inputValue()).toBe("");
+	expect(await nameField.inputValue()).toBe("");
 	await driver.keyboard.press("Escape");
 });

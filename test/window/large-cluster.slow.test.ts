@@ -7,7 +7,7 @@ import { setUpWindow } from "../e2e/window-fixture.ts";
 import { lastCanvasFrame } from "../support/canvas-recorder.ts";
 import { record } from "../support/command-line.ts";
 
-const servers = 199;
+const serverCount = 199;
 const labText = `
 format: 1
 id: crowded
@@ -19,7 +19,7 @@ nodes:
     role: balancer
     services: [{ service: echo }]
   - name: web-{n}
-    count: ${servers}
+    count: ${serverCount}
     role: web
     services: [{ service: ping, config: { peer: hub, period: 100ms, timeout: 50ms } }]
 links:
@@ -56,8 +56,8 @@ function renderedLayout(): Promise<{ readonly nodes: readonly Point[]; readonly 
 		}
 		const { _cyreg, clientWidth: width, clientHeight: height } = element as unknown as GraphContainer;
 		const nodes: Point[] = [];
-		for (let node = 0; _cyreg.cy.getElementById(`n${node}`).nonempty(); node++) {
-			const { x, y } = _cyreg.cy.getElementById(`n${node}`).renderedPosition();
+		for (let nodeIndex = 0; _cyreg.cy.getElementById(`n${nodeIndex}`).nonempty(); nodeIndex++) {
+			const { x, y } = _cyreg.cy.getElementById(`n${nodeIndex}`).renderedPosition();
 			nodes.push({ x, y });
 		}
 		return { nodes, width, height };
@@ -69,23 +69,23 @@ async function visibleNodeCount(): Promise<number> {
 	return nodes.filter(({ x, y }) => x >= 0 && y >= 0 && x <= width && y <= height).length;
 }
 
-test("all nodes are visible, and the crashed one is labelled", async () => {
-	await expect.poll(visibleNodeCount, eventually).toBe(servers + 1);
+test("all 200 nodes are visible, and the crashed node is labelled", async () => {
+	await expect.poll(visibleNodeCount, eventually).toBe(serverCount + 1);
 	const paintedTexts = async () => (await lastCanvasFrame(driver.page, ".topology-canvas")).words;
 	await expect.poll(async () => (await paintedTexts()).map(({ text }) => text), eventually).toEqual(expect.arrayContaining(["web-150"]));
 });
 
-test("Fit shows all nodes again after zooming in", async () => {
+test("the Fit button shows all nodes again after zooming in", async () => {
 	const button = (name: string) => driver.page.locator(".topology").getByRole("button", { name, exact: true });
 	for (let presses = 0; presses < 6; presses++) await button("Zoom in").click();
-	await expect.poll(visibleNodeCount, eventually).toBeLessThan(servers / 2);
+	await expect.poll(visibleNodeCount, eventually).toBeLessThan(serverCount / 2);
 	await button("Fit").click();
-	await expect.poll(visibleNodeCount, eventually).toBe(servers + 1);
+	await expect.poll(visibleNodeCount, eventually).toBe(serverCount + 1);
 });
 
 test("the node list reports its row count, renders only visible rows, and filters by name", async () => {
 	const table = driver.page.getByRole("table", { name: "Nodes" });
-	expect(await table.getAttribute("aria-rowcount")).toBe(String(servers + 2));
+	expect(await table.getAttribute("aria-rowcount")).toBe(String(serverCount + 2));
 	expect(await table.locator("tbody tr .row-name").count()).toBeLessThan(80);
 	await driver.page.getByRole("searchbox", { name: "Filter nodes and links" }).fill("web-150");
 	await driver.waitForRowState("web-150", "down");

@@ -4,15 +4,15 @@ import { setUpWindow } from "../e2e/window-fixture.ts";
 
 const { driver } = setUpWindow();
 
-test("values set by the variant or the user are marked, used, and kept for another seed", async () => {
+test("parameters set by the variant or the user are marked as changed, apply to the run, and carry over to a run with another seed", async () => {
 	await driver.selectLab("front-door");
 	const dialog = driver.page.getByRole("dialog");
-	const rate = dialog.getByLabel("Visitors per second (mean)");
-	const servers = dialog.getByLabel("Web servers", { exact: true });
+	const rateField = dialog.getByLabel("Visitors per second (mean)");
+	const serversField = dialog.getByLabel("Web servers", { exact: true });
 	await dialog.getByLabel("Variant").selectOption("no-admission");
-	expect(await rate.inputValue()).toBe("1000");
+	expect(await rateField.inputValue()).toBe("1000");
 	await dialog.getByText("Set by the variant. In the lab: 500").waitFor();
-	await servers.fill("4");
+	await serversField.fill("4");
 	await dialog.getByText("Changed from 5").waitFor();
 	expect(await driver.axe()).toEqual([]);
 	await driver.button("Start paused").click();
@@ -22,5 +22,5 @@ test("values set by the variant or the user are marked, used, and kept for anoth
 
 	await driver.button("Run again with another seed…").click();
 	await dialog.getByText("Changed from 5").waitFor();
-	expect([await servers.inputValue(), await rate.inputValue(), await dialog.getByLabel("Seed").inputValue()]).toEqual(["4", "1000", "43"]);
+	expect([await serversField.inputValue(), await rateField.inputValue(), await dialog.getByLabel("Seed").inputValue()]).toEqual(["4", "1000", "43"]);
 });

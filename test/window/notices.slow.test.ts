@@ -7,43 +7,47 @@ const { driver } = setUpWindow();
 
 const invalidFile = { name: "milk.txt", bytes: new TextEncoder().encode("milk") };
 
-async function boxOf(element: Locator): Promise<{ readonly left: number; readonly right: number; readonly top: number; readonly bottom: number }> {
+async function measureBox(element: Locator): Promise<{ readonly left: number; readonly right: number; readonly top: number; readonly bottom: number }> {
 	const box = await element.boundingBox();
 	if (box === null) throw new Error("the element is not visible");
 	return { left: box.x, right: box.x + box.width, top: box.y, bottom: box.y + box.height };
 }
 
-/** The selectors that the element overlaps. Measures all in one evaluation, because a later update may move them. */
-async function coveredBy(element: Locator, others: readonly string[]): Promise<readonly string[]> {
-	return element.evaluate((over, selectors) => {
+/**
+ * Returns the selectors whose elements the given element overlaps. Measures them in one evaluation, because a later update may move
+ * them.
+ */
+async function findOverlapped(element: Locator, candidateSelectors: readonly string[]): Promise<readonly string[]> {
+	return element.evaluate((overlay, selectors) => {
 		interface Box {
 			readonly left: number;
 			readonly right: number;
 			readonly top: number;
 			readonly bottom: number;
 		}
-		interface Measured {
+		interface MeasurableElement {
 			getBoundingClientRect(): Box;
 		}
-		const { document } = globalThis as unknown as { readonly document: { querySelectorAll(selector: string): Iterable<Measured> } };
-		const box = (over as unknown as Measured).getBoundingClientRect();
-		const isUnder = (other: Box): boolean =>
+		const { document } = globalThis as unknown as { readonly document: { querySelectorAll(selector: string): Iterable<MeasurableElement> } };
+		const box = (overlay as unknown as MeasurableElement).getBoundingClientRect();
+		const overlaps = (other: Box): boolean =>
 			Math.min(box.right, other.right) - Math.max(box.left, other.left) > 1 && Math.min(box.bottom, other.bottom) - Math.max(box.top, other.top) > 1;
-		return selectors.filter((selector) => [...document.querySelectorAll(selector)].some((other) => isUnder(other.getBoundingClientRect())));
-	}, others);
+		return selectors.filter((selector) => [...document.querySelectorAll(selector)].some((other) => overlaps(other.getBoundingClientRect())));
+	}, candidateSelectors);
 }
 
+/** Parts of the run screen that a notice must never cover. */
 const protectedSelectors = [".topology .legend", ".stage-body", ".rail", ".transport", ".side", ".lab-head"];
 
-test("a note and a warning cover nothing on the run screen, and are dismissed by keyboard", async () => {
+test("an info notice and a warning cover nothing on the run screen, and can be dismissed by keyboard", async () => {
 	await driver.start("front-door", "Start paused");
 	await driver.command("crash web-3");
 	const note = driver.page.locator(".notice", { hasText: "crash web-3" });
-	expect(await coveredBy(note, protectedSelectors)).toEqual([]);
+	expect(await findOverlapped(note, protectedSelectors)).toEqual([]);
 	await driver.drop(invalidFile, ".stage");
 	const warning = driver.page.locator(".notice.warning", { hasText: "“milk.txt” is not a Quorate session file." });
 	await warning.waitFor();
-	expect(await coveredBy(warning, protectedSelectors)).toEqual([]);
+	expect(await findOverlapped(warning, protectedSelectors)).toEqual([]);
 	expect(await warning.locator("xpath=ancestor::*[@role='status']").count()).toBe(1);
 	expect(await driver.axe()).toEqual([]);
 	await driver.page.locator(".stage").focus();
@@ -63,17 +67,17 @@ test("an error from a dialog's action is shown inside the dialog", async () => {
 	const dialog = driver.page.getByRole("dialog", { name: "Load balancing" });
 	await dialog.getByLabel("Web servers", { exact: true }).fill("0");
 	await driver.button("Start").click();
-	const fault = dialog.locator("[role=status] .notice.fault");
-	await fault.waitFor();
-	expect(await coveredBy(fault, [".dialog-head", ".new-run"])).toEqual([]);
+	const errorNotice = dialog.locator("[role=status] .notice.fault");
+	await errorNotice.waitFor();
+	expect(await findOverlapped(errorNotice, [".dialog-head", ".new-run"])).toEqual([]);
 	expect(await driver.axe()).toEqual([]);
 	expect(await driver.page.locator(".notice").count()).toBe(1);
-	await fault.getByRole("button", { name: "Dismiss" }).press("Enter");
-	await fault.waitFor({ state: "detached" });
+	await errorNotice.getByRole("button", { name: "Dismiss" }).press("Enter");
+	await errorNotice.waitFor({ state: "detached" });
 	await dialog.waitFor();
 	// Correcting the input clears the error without dismissing it.
 	await driver.button("Start").click();
-	await fault.waitFor();
+	await errorNotice.waitFor();
 	await dialog.getByLabel("Web servers", { exact: true }).fill("5");
 	await driver.button("Start paused").click();
 	await driver.page.locator(".lab").waitFor();
@@ -86,7 +90,7 @@ test("a warning covers nothing on the start page", async () => {
 	await driver.drop(invalidFile, "main");
 	const warning = driver.page.locator(".notice.warning");
 	await warning.waitFor();
-	expect(await coveredBy(warning, [".top-bar", ".section-head", ".topic-head", ".input", ".card", ".drop"])).toEqual([]);
+	expect(await findOverlapped(warning, [".top-bar", ".section-head", ".topic-head", ".input", ".card", ".drop"])).toEqual([]);
 });
 
 test("a warning changes neither the stage's size nor its zoom", async () => {
@@ -94,7 +98,7 @@ test("a warning changes neither the stage's size nor its zoom", async () => {
 	await driver.button("Zoom in").first().click();
 	await driver.button("Zoom in").first().click();
 	const measureStage = async (): Promise<unknown> => [
-		await boxOf(driver.page.locator(".stage-body")),
+		await measureBox(driver.page.locator(".stage-body")),
 		await driver.positionOf("web-1"),
 		await driver.positionOf("crowd"),
 	];
@@ -108,42 +112,42 @@ test("a warning changes neither the stage's size nor its zoom", async () => {
 	expect(await measureStage()).toEqual(before);
 });
 
-test("a note replaced by a newer one stays available and is dismissed separately", async () => {
+test("a notice replaced by a newer one stays available and can be dismissed separately", async () => {
 	await driver.start("front-door", "Start paused");
 	await driver.command("crash web-3");
 	await driver.page.locator(".note-line .notice", { hasText: "crash web-3" }).waitFor();
 	expect(await driver.page.locator(".note-more").count()).toBe(0);
 	await driver.command("crash web-4");
 	await driver.page.locator(".note-line .notice", { hasText: "crash web-4" }).waitFor();
-	const more = driver.button("1 earlier message");
-	await more.click();
-	const earlier = driver.page.locator(".told-rows .notice");
-	await earlier.waitFor();
-	expect(await earlier.allInnerTexts()).toEqual(["crash web-3"]);
-	expect(await coveredBy(earlier, protectedSelectors)).toEqual([]);
+	const moreButton = driver.button("1 earlier message");
+	await moreButton.click();
+	const earlierNotice = driver.page.locator(".told-rows .notice");
+	await earlierNotice.waitFor();
+	expect(await earlierNotice.allInnerTexts()).toEqual(["crash web-3"]);
+	expect(await findOverlapped(earlierNotice, protectedSelectors)).toEqual([]);
 	expect(await driver.axe()).toEqual([]);
-	expect(await more.getAttribute("aria-expanded")).toBe("true");
+	expect(await moreButton.getAttribute("aria-expanded")).toBe("true");
 	expect(await driver.page.locator(".note-line .notice").innerText()).toBe("crash web-4");
-	await earlier.getByRole("button", { name: "Dismiss" }).click();
-	await earlier.waitFor({ state: "detached" });
-	await more.waitFor({ state: "detached" });
+	await earlierNotice.getByRole("button", { name: "Dismiss" }).click();
+	await earlierNotice.waitFor({ state: "detached" });
+	await moreButton.waitFor({ state: "detached" });
 });
 
-test("the run-ended notice disappears on continuing or on leaving the screen", async () => {
+test('the "Run ended" notice disappears when the run continues, and leaving the run screen clears all notices', async () => {
 	await driver.start("front-door", "Start paused");
-	const ended = driver.page.locator(".notice", { hasText: "Run ended." });
+	const endedNotice = driver.page.locator(".notice", { hasText: "Run ended." });
 	await driver.button("End run").click();
-	await ended.waitFor();
+	await endedNotice.waitFor();
 	await driver.button("Continue").click();
 	await driver.page.locator(".notice", { hasText: "The run continues." }).waitFor();
 	await driver.button("End run").waitFor();
-	await ended.waitFor({ state: "detached" });
+	await endedNotice.waitFor({ state: "detached" });
 	await driver.home();
 	await driver.page.locator(".labs-page").waitFor();
 	await driver.page.locator(".notice").first().waitFor({ state: "detached" });
 });
 
-test("Space plays after clicking a button, but activates a button focused by keyboard", async () => {
+test("Space toggles playback after a button was clicked, but activates a button that was focused by keyboard", async () => {
 	await driver.start("front-door", "Start paused");
 	for (const name of ["Topology", "Zoom in", "Timeline", "Next event"]) {
 		await driver.button(name).first().click();

@@ -4,8 +4,8 @@ import { eventually } from "../e2e/window-driver.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";
 
 const { driver } = setUpWindow();
-const large = { width: 1_280, height: 720 };
-const small = { width: 1_000, height: 560 };
+const largeWindow = { width: 1_280, height: 720 };
+const smallWindow = { width: 1_000, height: 560 };
 
 interface Viewport {
 	readonly size: string;
@@ -16,8 +16,8 @@ interface Viewport {
 	readonly isWhole: boolean;
 }
 
-/** The current viewport, rounded to thousandths of the zoom and whole pixels. */
-function viewport(): Promise<Viewport> {
+/** Reads the current viewport. The zoom is in thousandths, and the centre is rounded to whole pixels. */
+function readViewport(): Promise<Viewport> {
 	return driver.page.locator(".topology-graph").evaluate((element) => {
 		interface Point {
 			readonly x: number;
@@ -45,26 +45,26 @@ function viewport(): Promise<Viewport> {
 }
 
 /** Runs an action that resizes the stage. Returns a getter for the viewport, which gives null until the size has changed. */
-async function viewportAfterResize(action: () => Promise<void>): Promise<() => Promise<Viewport | null>> {
-	const { size } = await viewport();
+async function resizeAndWatch(action: () => Promise<void>): Promise<() => Promise<Viewport | null>> {
+	const { size } = await readViewport();
 	await action();
 	return async () => {
-		const current = await viewport();
+		const current = await readViewport();
 		return current.size === size ? null : current;
 	};
 }
 
 /** Zooms in and pans off centre. */
 async function zoomAndPan(): Promise<Viewport> {
-	const fitted = await viewport();
+	const fitted = await readViewport();
 	for (let times = 0; times < 2; times++) await driver.button("Zoom in").click();
 	const { x, y } = (await driver.page.locator(".topology-graph").boundingBox()) ?? { x: 0, y: 0 };
 	await driver.page.mouse.move(x + 30, y + 90);
 	await driver.page.mouse.down();
 	await driver.page.mouse.move(x + 140, y + 150, { steps: 6 });
 	await driver.page.mouse.up();
-	await expect.poll(async () => (await viewport()).middle, eventually).not.toEqual(fitted.middle);
-	const zoomed = await viewport();
+	await expect.poll(async () => (await readViewport()).middle, eventually).not.toEqual(fitted.middle);
+	const zoomed = await readViewport();
 	expect(zoomed.zoom).toBeGreaterThan(fitted.zoom * 1.5);
 	expect(zoomed.isWhole).toBe(false);
 	return zoomed;
@@ -77,43 +77,43 @@ beforeEach(async () => {
 	await driver.page.locator(".timeline-canvas").waitFor({ state: "detached" });
 });
 
-test("zoom and centre survive resizing the window", async () => {
+test("the topology keeps its zoom and centre when the window is resized", async () => {
 	const { zoom, middle } = await zoomAndPan();
-	const smaller = await viewportAfterResize(() => driver.page.setViewportSize(small));
-	await expect.poll(smaller, eventually).toMatchObject({ zoom, middle });
-	const larger = await viewportAfterResize(() => driver.page.setViewportSize(large));
-	await expect.poll(larger, eventually).toMatchObject({ zoom, middle });
+	const readSmallerViewport = await resizeAndWatch(() => driver.page.setViewportSize(smallWindow));
+	await expect.poll(readSmallerViewport, eventually).toMatchObject({ zoom, middle });
+	const readLargerViewport = await resizeAndWatch(() => driver.page.setViewportSize(largeWindow));
+	await expect.poll(readLargerViewport, eventually).toMatchObject({ zoom, middle });
 });
 
-test("zoom and centre survive switching views and opening the split view", async () => {
+test("the topology keeps its zoom and centre when the user switches views or opens the split view", async () => {
 	const { zoom, middle } = await zoomAndPan();
 	await driver.keyboard.press("3");
 	await driver.page.locator(".topology-graph").waitFor({ state: "detached" });
 	await driver.keyboard.press("2");
-	await expect.poll(viewport, eventually).toMatchObject({ zoom, middle });
-	const split = await viewportAfterResize(() => driver.keyboard.press("1"));
-	await expect.poll(split, eventually).toMatchObject({ zoom, middle });
+	await expect.poll(readViewport, eventually).toMatchObject({ zoom, middle });
+	const readSplitViewport = await resizeAndWatch(() => driver.keyboard.press("1"));
+	await expect.poll(readSplitViewport, eventually).toMatchObject({ zoom, middle });
 });
 
-test("zoom and centre survive branching", async () => {
+test("the topology keeps its zoom and centre when undo creates a branch", async () => {
 	await driver.runUntil("300ms");
 	const { zoom, middle } = await zoomAndPan();
 	await driver.command("crash web-1");
 	await driver.waitForRowState("web-1", "down");
 	await driver.keyboard.press("u");
 	await driver.waitForRowState("web-1", "up");
-	await expect.poll(viewport, eventually).toMatchObject({ zoom, middle });
+	await expect.poll(readViewport, eventually).toMatchObject({ zoom, middle });
 });
 
-test("an untouched topology fits any stage size, and Fit restores that behaviour", async () => {
-	const first = await viewport();
-	expect(first.isWhole).toBe(true);
-	const smaller = await viewportAfterResize(() => driver.page.setViewportSize(small));
-	await expect.poll(async () => (await smaller())?.zoom ?? first.zoom, eventually).toBeLessThan(first.zoom);
-	await expect.poll(async () => (await viewport()).isWhole, eventually).toBe(true);
+test("the topology fits itself to the stage until the user pans or zooms, and again after Fit is clicked", async () => {
+	const initial = await readViewport();
+	expect(initial.isWhole).toBe(true);
+	const readSmallerViewport = await resizeAndWatch(() => driver.page.setViewportSize(smallWindow));
+	await expect.poll(async () => (await readSmallerViewport())?.zoom ?? initial.zoom, eventually).toBeLessThan(initial.zoom);
+	await expect.poll(async () => (await readViewport()).isWhole, eventually).toBe(true);
 	await zoomAndPan();
 	await driver.button("Fit").click();
-	await expect.poll(async () => (await viewport()).isWhole, eventually).toBe(true);
-	const larger = await viewportAfterResize(() => driver.page.setViewportSize(large));
-	await expect.poll(larger, eventually).toMatchObject({ zoom: first.zoom, middle: first.middle, isWhole: true });
+	await expect.poll(async () => (await readViewport()).isWhole, eventually).toBe(true);
+	const readLargerViewport = await resizeAndWatch(() => driver.page.setViewportSize(largeWindow));
+	await expect.poll(readLargerViewport, eventually).toMatchObject({ zoom: initial.zoom, middle: initial.middle, isWhole: true });
 });

@@ -12,47 +12,47 @@ import { CliProcess, quorate } from "../support/command-line.ts";
 const fixture = setUpWindow({ perTest: "folder" });
 const { driver } = fixture;
 
-const sessionNamed = (name: string) => driver.page.locator(".session", { has: driver.page.locator(".session-name", { hasText: new RegExp(`^${name}$`) }) });
-const sessions = (): readonly string[] => readdirSync(fixture.library).filter((name) => name.endsWith(".quorate"));
+const sessionRow = (name: string) => driver.page.locator(".session", { has: driver.page.locator(".session-name", { hasText: new RegExp(`^${name}$`) }) });
+const listSessionFiles = (): readonly string[] => readdirSync(fixture.library).filter((name) => name.endsWith(".quorate"));
 
 /** A node's position in model coordinates, independent of pan and zoom. */
-const modelPositionOf = (node: number) =>
+const readModelPosition = (nodeIndex: number) =>
 	driver.page.locator(".topology-graph").evaluate((element, id) => {
 		interface GraphContainer {
 			readonly _cyreg: { readonly cy: { getElementById(id: string): { position(): { readonly x: number; readonly y: number } } } };
 		}
 		const { x, y } = (element as unknown as GraphContainer)._cyreg.cy.getElementById(id).position();
 		return { x: Math.round(x), y: Math.round(y) };
-	}, `n${node}`);
+	}, `n${nodeIndex}`);
 
 test("a dragged node and a hidden lane are restored when the session is reopened", async () => {
 	await driver.start("front-door", "Start paused");
 	await driver.keyboard.press("m");
 	await driver.keyboard.press("2");
-	const node = (await driver.nodeNames()).indexOf("web-3");
-	const [before, from] = [await modelPositionOf(node), await driver.positionOf("web-3")];
-	await driver.page.mouse.move(from.x, from.y);
+	const nodeIndex = (await driver.nodeNames()).indexOf("web-3");
+	const [initialPosition, dragStart] = [await readModelPosition(nodeIndex), await driver.positionOf("web-3")];
+	await driver.page.mouse.move(dragStart.x, dragStart.y);
 	await driver.page.mouse.down();
-	await driver.page.mouse.move(from.x + 30, from.y - 60, { steps: 5 });
-	await driver.page.mouse.move(from.x + 60, from.y - 120, { steps: 5 });
+	await driver.page.mouse.move(dragStart.x + 30, dragStart.y - 60, { steps: 5 });
+	await driver.page.mouse.move(dragStart.x + 60, dragStart.y - 120, { steps: 5 });
 	await driver.page.mouse.up();
-	const dragged = await modelPositionOf(node);
-	expect(Math.hypot(dragged.x - before.x, dragged.y - before.y)).toBeGreaterThan(40);
+	const draggedPosition = await readModelPosition(nodeIndex);
+	expect(Math.hypot(draggedPosition.x - initialPosition.x, draggedPosition.y - initialPosition.y)).toBeGreaterThan(40);
 	await driver.keyboard.press("3");
 	await driver.button(/^Lanes$/).click();
 	await driver.page.getByRole("checkbox", { name: "web-5", exact: true }).click();
 	await driver.keyboard.press("Escape");
 	await driver.button("1 hidden").waitFor();
-	const [session = ""] = sessions();
-	const layout = join(fixture.library, ".layouts", session.replace(".quorate", ".json"));
-	await expect.poll(() => existsSync(layout) && readFileSync(layout, "utf8"), eventually).toMatch(/"web-3".*"hidden":\["web-5"\]/);
+	const [sessionFile = ""] = listSessionFiles();
+	const layoutPath = join(fixture.library, ".layouts", sessionFile.replace(".quorate", ".json"));
+	await expect.poll(() => existsSync(layoutPath) && readFileSync(layoutPath, "utf8"), eventually).toMatch(/"web-3".*"hidden":\["web-5"\]/);
 
 	await driver.endRun();
 	await driver.home();
 	await driver.openSession();
 	await driver.keyboard.press("2");
 	await driver.page.locator(".topology-graph").waitFor();
-	await expect.poll(() => modelPositionOf(node), eventually).toEqual(dragged);
+	await expect.poll(() => readModelPosition(nodeIndex), eventually).toEqual(draggedPosition);
 	await driver.keyboard.press("3");
 	await driver.button("1 hidden").waitFor();
 });
@@ -85,16 +85,16 @@ test("a note is pinned to the selected event and links back to it after a reload
 	await title.waitFor();
 	const eventTitle = (await title.textContent()) ?? "nothing";
 	await driver.keyboard.press("o");
-	const add = driver.button(/^Add note · event \d+$/);
-	await add.waitFor();
-	const pinned = /event \d+/.exec((await add.textContent()) ?? "")?.[0] ?? "";
+	const addButton = driver.button(/^Add note · event \d+$/);
+	await addButton.waitFor();
+	const eventLabel = /event \d+/.exec((await addButton.textContent()) ?? "")?.[0] ?? "";
 	await driver.page.getByRole("textbox", { name: "Add note" }).fill("Here it began");
-	await add.click();
-	await driver.page.locator(".pinned-note", { hasText: "Here it began" }).getByText(pinned).waitFor();
+	await addButton.click();
+	await driver.page.locator(".pinned-note", { hasText: "Here it began" }).getByText(eventLabel).waitFor();
 	await fixture.lab.reload();
 	await driver.page.locator(".lab").waitFor();
 	await driver.keyboard.press("o");
-	await driver.page.locator(".pinned-note", { hasText: "Here it began" }).getByRole("button", { name: pinned }).click();
+	await driver.page.locator(".pinned-note", { hasText: "Here it began" }).getByRole("button", { name: eventLabel }).click();
 	await title.filter({ hasText: eventTitle }).waitFor();
 });
 
@@ -105,16 +105,16 @@ test("sessions are searched, renamed, duplicated and deleted by keyboard", async
 	await driver.page.locator(".session-open").first().press("F2");
 	await driver.page.getByRole("textbox", { name: "New name" }).fill("monday");
 	await driver.keyboard.press("Enter");
-	const monday = sessionNamed("monday").locator(".session-open");
-	await monday.press("Control+d");
-	await sessionNamed("monday copy").waitFor();
+	const mondayButton = sessionRow("monday").locator(".session-open");
+	await mondayButton.press("Control+d");
+	await sessionRow("monday copy").waitFor();
 	await driver.page.getByRole("searchbox", { name: "Search sessions" }).fill("copy");
-	await monday.waitFor({ state: "detached" });
-	expect(await sessionNamed("monday copy").count()).toBe(1);
+	await mondayButton.waitFor({ state: "detached" });
+	expect(await sessionRow("monday copy").count()).toBe(1);
 	await driver.page.getByRole("searchbox", { name: "Search sessions" }).fill("");
-	await sessionNamed("monday copy").locator(".session-open").press("Delete");
-	await sessionNamed("monday copy").waitFor({ state: "detached" });
-	expect(sessions()).toEqual(["monday.quorate"]);
+	await sessionRow("monday copy").locator(".session-open").press("Delete");
+	await sessionRow("monday copy").waitFor({ state: "detached" });
+	expect(listSessionFiles()).toEqual(["monday.quorate"]);
 	expect(readdirSync(join(fixture.library, ".trash"))).toEqual([expect.stringMatching(/^monday copy .*\.quorate$/)]);
 });
 
@@ -128,11 +128,11 @@ function cancelOnFirstProgress(): Promise<string> {
 			readonly ariaLabel: string;
 			click(): void;
 		}
-		interface Browser {
+		interface BrowserGlobals {
 			readonly document: { readonly body: unknown; querySelector(selector: string): Element | null };
 			readonly MutationObserver: new (callback: () => void) => { observe(target: unknown, options: object): void; disconnect(): void };
 		}
-		const { document, MutationObserver } = globalThis as unknown as Browser;
+		const { document, MutationObserver } = globalThis as unknown as BrowserGlobals;
 		return new Promise<string>((resolve) => {
 			const observer = new MutationObserver(() => {
 				const [progress, button] = [document.querySelector(".jobs progress"), document.querySelector(".jobs button[aria-label=Cancel]")];
@@ -164,16 +164,16 @@ test("a verification shows progress and can be cancelled", async () => {
 	await driver.page.getByText("Verified: all events match.").waitFor();
 });
 
-test("the window reports a killed server, and the next server continues its run", async () => {
+test("the window reports that its server was killed, and a new server continues the interrupted run", async () => {
 	const startServer = async (): Promise<{ readonly host: CliProcess; readonly driver: WindowDriver }> => {
 		const host = new CliProcess(["serve", "--no-open", "--library", fixture.library], { cwd: fixture.folder });
-		let out = "";
+		let stdout = "";
 		host.child.stdout?.on("data", (text: string) => {
-			out += text;
+			stdout += text;
 		});
 		await host.waitForOutput(/token=\S+\n/);
 		const page = await (await fixture.browser.newContext({ viewport: { width: 1280, height: 720 }, reducedMotion: "reduce" })).newPage();
-		await page.goto(out.trim());
+		await page.goto(stdout.trim());
 		return { host, driver: new WindowDriver(page) };
 	};
 	const first = await startServer();
@@ -190,9 +190,9 @@ test("the window reports a killed server, and the next server continues its run"
 	const next = await startServer();
 	const { page } = next.driver;
 	await next.driver.toLabs();
-	const unfinished = page.locator(".session").first();
-	await unfinished.getByText("not finished").waitFor();
-	await unfinished.getByRole("button", { name: /^Actions for/ }).click();
+	const unfinishedSession = page.locator(".session").first();
+	await unfinishedSession.getByText("not finished").waitFor();
+	await unfinishedSession.getByRole("button", { name: /^Actions for/ }).click();
 	await page.getByRole("menuitem", { name: "Continue run" }).click();
 	await page.locator(".lab").waitFor();
 	await next.driver.waitForRowState("web-1", "up");

@@ -24,7 +24,7 @@ beforeEach(async () => {
 	await driver.waitForRowState("web-1", "up");
 });
 
-test("a recording plays to its end, pauses, and shows the state at each time", async () => {
+test("a saved session can be replayed, paused and played to its end, showing the state at each time", async () => {
 	await driver.page.getByText("Replay", { exact: true }).waitFor();
 	await driver.keyboard.press("Home");
 	await driver.clock.filter({ hasText: /^00:00\.000000$/ }).waitFor();
@@ -65,7 +65,7 @@ async function compareWith(name: string): Promise<void> {
 	await driver.page.getByRole("region", { name: /^Other branch: main branch/ }).waitFor();
 }
 
-test("a compared session shows its end time only while the viewed time is past it", async () => {
+test("a compared session shows its end time only while the viewed time is past that end", async () => {
 	await compareWith("short");
 	await driver.keyboard.press("End");
 	await driver.clock.filter({ hasText: /^00:03\.000000$/ }).waitFor();
@@ -81,7 +81,7 @@ test("a compared session shows its end time only while the viewed time is past i
 	await endedLabel.waitFor({ state: "detached" });
 });
 
-test("comparison finds the first differing event, and none against a copy", async () => {
+test("comparing sessions finds the first differing event, and finds no difference from a copy", async () => {
 	await compareWith("second");
 	const comparisonResult = driver.page.locator(".beside-verdict");
 	await comparisonResult.getByText(/^The first [1-9][\d,]* events? are the same\. Then:$/).waitFor();
@@ -122,10 +122,10 @@ test("events are searched by node, kind and text; an invalid query shows an erro
 	await rows.first().waitFor();
 });
 
-test("chart tables are plausible: p50 at most p99, load from 0 to 1, losses only after the crash", async () => {
+test("the chart tables show p50 at most p99, a load between 0 and 1, and lost messages only after the crash", async () => {
 	await driver.keyboard.press("6");
 	const chart = (title: string) => driver.page.locator(".chart", { has: driver.page.getByRole("heading", { name: title }) });
-	const tableOf = async (title: string): Promise<readonly (readonly number[])[]> => {
+	const readChartTable = async (title: string): Promise<readonly (readonly number[])[]> => {
 		await chart(title).getByText("Show as table").click();
 		const rows = chart(title).locator("tbody tr");
 		await rows.first().waitFor();
@@ -134,27 +134,27 @@ test("chart tables are plausible: p50 at most p99, load from 0 to 1, losses only
 				[...(row as unknown as { readonly cells: Iterable<{ readonly textContent: string }> }).cells].map(({ textContent }) => textContent),
 			),
 		);
-		const scale: { readonly [unit: string]: number } = { µs: 1, ms: 1_000, s: 1_000_000, "%": 0.01, "": 1 };
+		const unitFactors: { readonly [unit: string]: number } = { µs: 1, ms: 1_000, s: 1_000_000, "%": 0.01, "": 1 };
 		return texts.map(([time = "", ...values]) => [
 			Number(time.split(":").at(-1)),
 			...values.map((text) => {
 				const [, number = "", unit = ""] = /^([\d.]+) ?(\S*)$/.exec(text) ?? [];
-				return number === "" ? Number.NaN : Number(number) * (scale[unit] ?? Number.NaN);
+				return number === "" ? Number.NaN : Number(number) * (unitFactors[unit] ?? Number.NaN);
 			}),
 		]);
 	};
-	const latency = (await tableOf("Duration of finished requests")).filter(([, p50]) => !Number.isNaN(p50));
-	expect(latency.length).toBeGreaterThan(10);
-	for (const [, p50 = 0, p99 = 0] of latency) expect(p50).toBeLessThanOrEqual(p99);
+	const durations = (await readChartTable("Duration of finished requests")).filter(([, p50]) => !Number.isNaN(p50));
+	expect(durations.length).toBeGreaterThan(10);
+	for (const [, p50 = 0, p99 = 0] of durations) expect(p50).toBeLessThanOrEqual(p99);
 	// Two 20 ms trips plus the service time.
-	const median = latency.map(([, p50 = 0]) => p50).sort((a, b) => a - b)[latency.length >> 1] ?? 0;
-	expect(median).toBeGreaterThan(1_000);
-	expect(median).toBeLessThan(200_000);
-	const load = await tableOf("Load of the busiest node");
-	expect(load.every(([, busy = 0]) => busy >= 0 && busy <= 1)).toBe(true);
-	expect(load.some(([, busy = 0]) => busy > 0.02)).toBe(true);
-	const flow = await tableOf("Messages per second");
-	expect(flow.some(([, delivered = 0]) => delivered > 5)).toBe(true);
-	expect(flow.filter(([seconds = 0, , lost = 0]) => lost > 0 && seconds < 0.9)).toEqual([]);
-	expect(flow.some(([seconds = 0, , lost = 0]) => lost > 0 && seconds > 1)).toBe(true);
+	const medianUs = durations.map(([, p50 = 0]) => p50).sort((a, b) => a - b)[durations.length >> 1] ?? 0;
+	expect(medianUs).toBeGreaterThan(1_000);
+	expect(medianUs).toBeLessThan(200_000);
+	const load = await readChartTable("Load of the busiest node");
+	expect(load.every(([, loadRatio = 0]) => loadRatio >= 0 && loadRatio <= 1)).toBe(true);
+	expect(load.some(([, loadRatio = 0]) => loadRatio > 0.02)).toBe(true);
+	const messageRates = await readChartTable("Messages per second");
+	expect(messageRates.some(([, delivered = 0]) => delivered > 5)).toBe(true);
+	expect(messageRates.filter(([seconds = 0, , lost = 0]) => lost > 0 && seconds < 0.9)).toEqual([]);
+	expect(messageRates.some(([seconds = 0, , lost = 0]) => lost > 0 && seconds > 1)).toBe(true);
 });

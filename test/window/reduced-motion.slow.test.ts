@@ -6,28 +6,28 @@ import { setUpWindow } from "../e2e/window-fixture.ts";
 const fixture = setUpWindow();
 const { driver } = fixture;
 
-test("the spinner shown while branching animates only without reduced motion", async () => {
+test("the spinner shown while branching is animated unless the user prefers reduced motion", async () => {
 	// Hold back the server's responses, so that the spinner stays visible.
-	let isHeld = false;
-	const heldFrames: (() => void)[] = [];
-	await driver.page.routeWebSocket(/./, (page) => {
-		const lab = page.connectToServer();
-		page.onMessage((frame) => lab.send(frame));
-		lab.onMessage((frame) => {
-			if (isHeld) heldFrames.push(() => page.send(frame));
-			else page.send(frame);
+	let isBuffering = false;
+	const pendingDeliveries: (() => void)[] = [];
+	await driver.page.routeWebSocket(/./, (pageSocket) => {
+		const serverSocket = pageSocket.connectToServer();
+		pageSocket.onMessage((frame) => serverSocket.send(frame));
+		serverSocket.onMessage((frame) => {
+			if (isBuffering) pendingDeliveries.push(() => pageSocket.send(frame));
+			else pageSocket.send(frame);
 		});
 	});
 	const release = (): void => {
-		isHeld = false;
-		for (const deliver of heldFrames.splice(0)) deliver();
+		isBuffering = false;
+		for (const deliver of pendingDeliveries.splice(0)) deliver();
 	};
 	// The window cannot close while responses are held back.
 	onTestFinished(release);
 	await fixture.lab.reload();
 	await driver.start("front-door", "Start paused");
 	await driver.runUntil("100ms");
-	isHeld = true;
+	isBuffering = true;
 	await driver.keyboard.press("f");
 	const spinner = driver.page.locator(".chip .turning");
 	await spinner.waitFor();

@@ -21,9 +21,9 @@ test("the latest requests are listed, and selecting one shows its waterfall", as
 	await summary()
 		.filter({ hasText: /^[\d,]{3,} requests started in the 2 s before this time\. The list shows 200\.$/ })
 		.waitFor();
-	const finished = rows().filter({ hasText: " ms" }).first();
-	const durationText = (await finished.locator(".number").textContent()) ?? "nothing";
-	await finished.click();
+	const finishedRow = rows().filter({ hasText: " ms" }).first();
+	const durationText = (await finishedRow.locator(".number").textContent()) ?? "nothing";
+	await finishedRow.click();
 	const waterfall = driver.page.locator(".waterfall");
 	await waterfall.locator(".span-time", { hasText: durationText }).first().waitFor();
 	for (const spanLabel of ["crowd \u2192 balancer", /^balancer \u2192 web-\d$/, /^web-\d$/, /^web-\d \u2192 balancer$/, "balancer \u2192 crowd"])
@@ -33,7 +33,7 @@ test("the latest requests are listed, and selecting one shows its waterfall", as
 	expect(await driver.axe()).toEqual([]);
 });
 
-test("requests are sorted by duration or filtered to failures", async () => {
+test("requests can be sorted by duration or filtered to show only failures", async () => {
 	await driver.command("crash web-*");
 	await driver.runUntil("2500ms");
 	await driver.button("Slowest").click();
@@ -46,7 +46,7 @@ test("requests are sorted by duration or filtered to failures", async () => {
 	await summary()
 		.filter({ hasText: /^\d+ failed requests? started in the 2 s before this time/ })
 		.waitFor();
-	const failed = driver.page.locator(".request svg[aria-label=error]");
-	await expect.poll(async () => [await rows().count(), await failed.count()], eventually).toEqual([await rows().count(), await rows().count()]);
-	expect(await failed.count()).toBeGreaterThan(0);
+	const errorIcons = driver.page.locator(".request svg[aria-label=error]");
+	await expect.poll(async () => [await rows().count(), await errorIcons.count()], eventually).toEqual([await rows().count(), await rows().count()]);
+	expect(await errorIcons.count()).toBeGreaterThan(0);
 });

@@ -7,7 +7,7 @@ import { setUpWindow } from "../e2e/window-fixture.ts";
 const fixture = setUpWindow({ perTest: "folder" });
 const { driver } = fixture;
 
-test("a run is ended by a shortcut and continues from where it ended", async () => {
+test("a run that was ended with the keyboard shortcut can be continued from where it ended", async () => {
 	await driver.start("front-door", "Start paused");
 	await driver.command("crash web-3");
 	await driver.waitForRowState("web-3", "down");
@@ -23,28 +23,28 @@ test("a run is ended by a shortcut and continues from where it ended", async () 
 test("the start page lists a live run, reopens it and ends it, keeping its session", async () => {
 	await driver.start("front-door", "Start paused");
 	await driver.home();
-	const running = driver.page.getByRole("region", { name: "Running" });
-	await running.getByText("paused", { exact: true }).waitFor();
+	const runningSection = driver.page.getByRole("region", { name: "Running" });
+	await runningSection.getByText("paused", { exact: true }).waitFor();
 	expect(await driver.axe()).toEqual([]);
-	await running.getByRole("button", { name: /^Show run of front-door/ }).click();
+	await runningSection.getByRole("button", { name: /^Show run of front-door/ }).click();
 	await driver.page.locator(".lab").waitFor();
 	await driver.home();
-	await running.getByRole("button", { name: /^End run of front-door.*Its session is kept/ }).click();
-	await running.waitFor({ state: "detached" });
+	await runningSection.getByRole("button", { name: /^End run of front-door.*Its session is kept/ }).click();
+	await runningSection.waitFor({ state: "detached" });
 	await driver.page.locator(".session", { hasText: "front-door" }).getByText("not finished").waitFor();
 });
 
 test("a session dropped on the run screen opens, and other files show an error", async () => {
 	await driver.start("front-door", "Start paused");
 	await driver.endRun();
-	const name = readdirSync(fixture.library).find((file) => file.endsWith(".quorate")) ?? "";
+	const sessionFile = readdirSync(fixture.library).find((file) => file.endsWith(".quorate")) ?? "";
 	await driver.home();
 	await driver.start("one-box-or-many", "Start paused");
 	await driver.drop({ name: "shopping list.txt", bytes: new TextEncoder().encode("milk") }, ".stage");
 	await driver.page.getByText("“shopping list.txt” is not a Quorate session file.").waitFor();
 	await driver.drop({ name: "torn.quorate", bytes: new TextEncoder().encode("milk") }, ".stage");
 	await driver.page.locator(".notice.fault").waitFor();
-	await driver.drop({ name: "given.quorate", bytes: readFileSync(join(fixture.library, name)) }, ".stage");
+	await driver.drop({ name: "given.quorate", bytes: readFileSync(join(fixture.library, sessionFile)) }, ".stage");
 	await driver.page.getByRole("heading", { name: "Load balancing", level: 1 }).waitFor();
 });
 
@@ -68,8 +68,8 @@ test("a rejected command is reported where it was issued: at the menu or in the 
 	await failDrive();
 	const notice = driver.page.locator(".said-here .notice");
 	await notice.getByText(/^“fail drive web-1 0” had no effect: /).waitFor();
-	const [box, row] = [await notice.boundingBox(), await driver.row("web-1").boundingBox()];
-	expect(Math.abs((box?.y ?? 0) - ((row?.y ?? 0) + (row?.height ?? 0)))).toBeLessThan(60);
+	const [noticeBox, rowBox] = [await notice.boundingBox(), await driver.row("web-1").boundingBox()];
+	expect(Math.abs((noticeBox?.y ?? 0) - ((rowBox?.y ?? 0) + (rowBox?.height ?? 0)))).toBeLessThan(60);
 });
 
 test("undo reverts only the last command, even among commands at the same time", async () => {
@@ -87,7 +87,7 @@ test("undo reverts only the last command, even among commands at the same time",
 	await driver.waitForRowState("web-3", "up");
 });
 
-test("the list offers actions for a region and for all nodes", async () => {
+test("the node list offers actions for a region and for all nodes", async () => {
 	await driver.start("movie-night", "Start paused");
 	await driver.keyboard.press("m");
 	await driver.keyboard.press("n");

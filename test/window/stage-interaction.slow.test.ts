@@ -10,7 +10,7 @@ beforeEach(async () => {
 	await driver.page.locator(".tool[aria-pressed=true]", { hasText: "Topology" }).waitFor();
 });
 
-test("Shift-drag selects the enclosed nodes, and Shift-click adds one", async () => {
+test("Shift-drag selects the enclosed nodes, and Shift-click adds another node to the selection", async () => {
 	const [web4, web5, web3] = [await driver.positionOf("web-4"), await driver.positionOf("web-5"), await driver.positionOf("web-3")];
 	const { mouse } = driver.page;
 	const [left, right] = [Math.min(web4.x, web5.x) - 34, Math.max(web4.x, web5.x) + 34];
@@ -29,7 +29,7 @@ test("Shift-drag selects the enclosed nodes, and Shift-click adds one", async ()
 	await driver.page.getByText("partition {web-3 web-4 web-5} {crowd balancer web-1 web-2}").first().waitFor();
 });
 
-test("a cut is a timeline bar with a text alternative, and clicking it selects the link", async () => {
+test("a cut link appears in the timeline as a bar with a text alternative, and clicking the bar selects the link", async () => {
 	await driver.command("cut balancer web-2");
 	await driver.keyboard.press("3");
 	const faultList = driver.page.getByRole("list", { name: "Lasting faults" });
@@ -76,14 +76,14 @@ test("two branches are shown side by side, with the first differing event marked
 	await driver.keyboard.press("m");
 	await driver.keyboard.press("5");
 	await driver.button(/^Compare .+ with this$/).click();
-	const other = driver.page.getByRole("region", { name: /^Other branch: main branch/ });
-	await other.locator(".beside-event", { hasText: "crash web-3" }).waitFor();
+	const otherBranch = driver.page.getByRole("region", { name: /^Other branch: main branch/ });
+	await otherBranch.locator(".beside-event", { hasText: "crash web-3" }).waitFor();
 	await driver.button("Go to first difference").click();
 	await driver.page.getByText("Viewing the past").waitFor();
 	await driver.button("Swap sides").click();
 	await driver.page.getByRole("region", { name: /^This branch: main branch/ }).waitFor();
 	await driver.button("Close comparison").click();
-	await other.waitFor({ state: "detached" });
+	await otherBranch.waitFor({ state: "detached" });
 });
 
 test("right-clicking a second row replaces the open context menu and moves the focus", async () => {

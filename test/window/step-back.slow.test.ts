@@ -7,37 +7,37 @@ const { driver } = setUpWindow();
 
 const timer = () => driver.page.getByRole("timer");
 /** The time on the window's clock. */
-const shownUs = async (): Promise<number> => {
+const readClockUs = async (): Promise<number> => {
 	const [, minutes = "0", seconds = "0"] = /^(\d+):([\d.]+)/.exec((await timer().textContent()) ?? "") ?? [];
 	return Number(minutes) * 60_000_000 + Math.round(Number(seconds) * 1_000_000);
 };
 
-test("step back works immediately after each step of a new run", async () => {
+test("stepping back works immediately after each forward step of a new run", async () => {
 	await driver.start("front-door", "Start paused");
-	let beforeUs = 0;
+	let previousUs = 0;
 	for (let round = 0; round < 4; round++) {
 		await driver.keyboard.press("m");
-		await expect.poll(shownUs, eventually).toBeGreaterThan(beforeUs);
-		const pausedUs = await shownUs();
+		await expect.poll(readClockUs, eventually).toBeGreaterThan(previousUs);
+		const pausedUs = await readClockUs();
 		await driver.keyboard.press(",");
 		await driver.page.getByText("Viewing the past").waitFor();
-		const viewedUs = await shownUs();
+		const viewedUs = await readClockUs();
 		// In this lab there is an event between any two deliveries.
 		expect(viewedUs).toBeGreaterThan(0);
 		expect(viewedUs).toBeLessThan(pausedUs);
-		expect(viewedUs).toBeGreaterThanOrEqual(beforeUs);
+		expect(viewedUs).toBeGreaterThanOrEqual(previousUs);
 		await driver.keyboard.press("End");
 		await driver.page.getByText("Viewing the past").waitFor({ state: "detached" });
-		beforeUs = pausedUs;
+		previousUs = pausedUs;
 	}
 });
 
-test("step back pauses a live run at the time of the key press", async () => {
+test("stepping back during a live run shows a time close to that of the key press", async () => {
 	await driver.keyboard.press(" ");
 	await driver.waitForRowRate("web-1", /^[1-9]/);
-	const requestedUs = await shownUs();
+	const keyPressUs = await readClockUs();
 	await driver.keyboard.press(",");
 	await driver.page.getByText("Viewing the past").waitFor();
 	// Events are a few milliseconds apart, and the run may not have advanced since the clock was read.
-	expect(await shownUs()).toBeGreaterThan(requestedUs - 50_000);
+	expect(await readClockUs()).toBeGreaterThan(keyPressUs - 50_000);
 });

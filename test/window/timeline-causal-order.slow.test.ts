@@ -1,4 +1,7 @@
-/** The timeline in causal order, for a run with too many events to draw: it shows those near the viewed time, and their count. */
+/**
+ * The timeline in causal order. When a run has too many events to draw, the timeline shows those near the viewed time and their
+ * count.
+ */
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { eventually } from "../e2e/window-driver.ts";
@@ -12,11 +15,11 @@ const { driver } = setUpWindow({
 });
 
 const statusText = () => driver.page.locator(".timeline-bar [role=status]");
-const zoom = (name: string) => driver.page.locator(".timeline-bar").getByRole("button", { name, exact: true }).click();
+const clickTimelineButton = (name: string) => driver.page.locator(".timeline-bar").getByRole("button", { name, exact: true }).click();
 const timeline = (): Promise<CanvasFrame> => lastCanvasFrame(driver.page, ".timeline-canvas");
 
 /** The largest Lamport timestamp on the axis. */
-async function newestStamp(): Promise<number> {
+async function largestTimestamp(): Promise<number> {
 	const { words } = await timeline();
 	return Math.max(...words.flatMap(({ text }) => (/^L\d+$/.test(text) ? [Number(text.slice(1))] : [])));
 }
@@ -27,7 +30,7 @@ async function canvasWidth(): Promise<number> {
 }
 
 /** Drags the timeline to the right, revealing earlier events. */
-async function drag(deltaPx: number): Promise<void> {
+async function dragTimeline(deltaPx: number): Promise<void> {
 	const box = await driver.page.locator(".timeline-canvas").boundingBox();
 	if (box === null) throw new Error("the timeline is not visible");
 	const { mouse } = driver.page;
@@ -51,34 +54,34 @@ test("a busy live run shows its newest events in causal order, with a count, and
 	await statusText()
 		.filter({ hasText: /^the last [\d,]+ of [\d,]+ events: pause to see the others$/ })
 		.waitFor();
-	await expect.poll(newestStamp, eventually).toBeGreaterThan(0);
-	const stamp = await newestStamp();
+	await expect.poll(largestTimestamp, eventually).toBeGreaterThan(0);
+	const initialTimestamp = await largestTimestamp();
 	// Messages are too dense for labels and are drawn as plain lines.
 	expect((await timeline()).lines.length).toBeGreaterThan(100);
 	// Newer events replace older ones.
-	await expect.poll(newestStamp, eventually).toBeGreaterThan(stamp + 500);
+	await expect.poll(largestTimestamp, eventually).toBeGreaterThan(initialTimestamp + 500);
 	await driver.button("Pause").waitFor();
 	await driver.orderBy("vector clocks");
 	await expect.poll(async () => (await timeline()).words.some(({ text }) => /^Σ\d+$/.test(text)), eventually).toBe(true);
 });
 
-test("a paused recording shows the events near the viewed time, and others by dragging or zooming", async () => {
+test("a paused session shows the events near the viewed time, and dragging or zooming reveals the others", async () => {
 	await driver.openSession("door");
 	await driver.keyboard.press("3");
 	await driver.orderBy("Lamport time");
 	await driver.page.getByRole("slider", { name: "Time in the run" }).fill("1500000");
 	await driver.clock.filter({ hasText: /^00:01\.5/ }).waitFor();
-	await zoom("Show all");
+	await clickTimelineButton("Show all");
 	await statusText()
 		.filter({ hasText: /^[\d,]+ of 1\d,\d{3} events: drag or zoom to see the others$/ })
 		.waitFor();
-	const cut = driver.page.getByText(/^Consistent cut at 00:01\.5\d\d: crowd after L\d+, balancer after L\d+, /);
-	await cut.waitFor({ state: "attached" });
-	const stamp = await newestStamp();
-	await drag(await canvasWidth());
+	const cutDescription = driver.page.getByText(/^Consistent cut at 00:01\.5\d\d: crowd after L\d+, balancer after L\d+, /);
+	await cutDescription.waitFor({ state: "attached" });
+	const initialTimestamp = await largestTimestamp();
+	await dragTimeline(await canvasWidth());
 	// The viewed time has left the drawn range.
-	await cut.waitFor({ state: "detached" });
-	await expect.poll(newestStamp, eventually).toBeLessThan(stamp);
+	await cutDescription.waitFor({ state: "detached" });
+	await expect.poll(largestTimestamp, eventually).toBeLessThan(initialTimestamp);
 	await driver.keyboard.press("End");
 	await driver.clock.filter({ hasText: /^00:03\.000000$/ }).waitFor();
 	await statusText()
@@ -89,7 +92,7 @@ test("a paused recording shows the events near the viewed time, and others by dr
 	await statusText()
 		.filter({ hasText: /^the first [\d,]+ of/ })
 		.waitFor();
-	await zoom("Zoom in");
+	await clickTimelineButton("Zoom in");
 	await statusText()
 		.filter({ hasText: /^[\d,]+ events$/ })
 		.waitFor();

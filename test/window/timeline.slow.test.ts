@@ -13,7 +13,7 @@ async function openLaneList(): Promise<readonly string[]> {
 	return (await laneLabels().allTextContents()).map((name) => name.trim());
 }
 
-test("lanes are moved and hidden by keyboard in a list that stays open, and moved by dragging", async () => {
+test("lanes can be moved and hidden by keyboard while the lane list stays open, and can be moved by dragging", async () => {
 	await driver.start("front-door", "Start paused");
 	await driver.keyboard.press("3");
 	expect((await openLaneList()).slice(0, 3)).toEqual(["crowd", "balancer", "web-1"]);
@@ -32,37 +32,36 @@ test("lanes are moved and hidden by keyboard in a list that stays open, and move
 	await driver.keyboard.press("Escape");
 	const box = await driver.page.locator(".timeline-canvas").boundingBox();
 	if (box === null) throw new Error("the timeline is not visible");
-	const laneAt = (row: number): number => box.y + 24 + ((box.height - 24) / 7) * (row + 0.5);
+	const laneCentreY = (row: number): number => box.y + 24 + ((box.height - 24) / 7) * (row + 0.5);
 	const { mouse } = driver.page;
-	await mouse.move(box.x + 50, laneAt(0));
+	await mouse.move(box.x + 50, laneCentreY(0));
 	await mouse.down();
-	await mouse.move(box.x + 50, laneAt(1), { steps: 4 });
-	await mouse.move(box.x + 50, laneAt(3), { steps: 6 });
+	await mouse.move(box.x + 50, laneCentreY(1), { steps: 4 });
+	await mouse.move(box.x + 50, laneCentreY(3), { steps: 6 });
 	await mouse.up();
 	await driver.page.getByText("balancer is lane 4 of 7").waitFor();
 	expect((await openLaneList()).slice(0, 4)).toEqual(["web-1", "crowd", "web-2", "balancer"]);
 });
 
-test("lanes below the fold are counted, and reached by keys, wheel and a button", async () => {
+test("lanes that are scrolled out of view are counted, and can be reached by keyboard, mouse wheel or button", async () => {
 	await driver.start("gossip", "Start paused");
 	await driver.keyboard.press("3");
-	const [above, below] = ["above", "below"].map((side) => driver.page.getByRole("button", { name: new RegExp(`^\\d+ more lanes ${side}$`) })) as [
-		Locator,
-		Locator,
-	];
-	await below.waitFor();
+	const [moreAboveButton, moreBelowButton] = ["above", "below"].map((side) =>
+		driver.page.getByRole("button", { name: new RegExp(`^\\d+ more lanes ${side}$`) }),
+	) as [Locator, Locator];
+	await moreBelowButton.waitFor();
 	await driver.page.locator(".timeline-canvas").focus();
 	await driver.keyboard.press("PageDown");
-	await above.waitFor();
-	await above.click();
-	await below.waitFor();
+	await moreAboveButton.waitFor();
+	await moreAboveButton.click();
+	await moreBelowButton.waitFor();
 	await driver.page.locator(".timeline-canvas").hover({ position: { x: 40, y: 120 } });
 	await driver.page.mouse.wheel(0, 2_000);
-	await above.waitFor();
-	expect(await below.count()).toBe(0);
+	await moreAboveButton.waitFor();
+	expect(await moreBelowButton.count()).toBe(0);
 });
 
-test("the viewed time is described per node clock, or as a consistent cut in causal order", async () => {
+test("the viewed time is described by each node's clock, or as a consistent cut in causal order", async () => {
 	await driver.start("which-came-first", "Start paused");
 	await driver.keyboard.press("3");
 	for (let step = 0; step < 40; step++) await driver.keyboard.press(".");

@@ -10,7 +10,7 @@ async function openTopology(lab: string): Promise<void> {
 	await driver.start(lab, "Start paused");
 	await driver.button("Topology").click();
 	await driver.page.locator(".timeline-canvas").waitFor({ state: "detached" });
-	// Booting nodes have dashed outlines.
+	// Run until all nodes are up, because booting nodes have dashed outlines.
 	await driver.runUntil("200ms");
 }
 
@@ -26,7 +26,7 @@ async function canvasPositionsOf(...nodes: readonly string[]): Promise<readonly 
 const contains = ({ left, right, top, bottom }: PaintedOutline, { x, y }: { readonly x: number; readonly y: number }): boolean =>
 	x > left && x < right && y > top && y < bottom;
 
-test("a region is a labelled frame around exactly its nodes", async () => {
+test("a region is drawn as a labelled frame that contains exactly its nodes", async () => {
 	const regions = {
 		chicago: ["laptop", "viewers-chicago", "chicago-door", "chicago-edge-1", "chicago-edge-2"],
 		ohio: ["viewers-ohio", "ohio-door", "ohio-edge-1", "ohio-edge-2", "names-ohio"],
@@ -37,11 +37,13 @@ test("a region is a labelled frame around exactly its nodes", async () => {
 	const positions = await canvasPositionsOf(...allNodes);
 	const { outlines, words } = await staticLayer();
 	for (const [region, members] of Object.entries(regions)) {
-		const isMember = (node: number): boolean => members.includes(allNodes[node] ?? "");
-		const frames = outlines.filter((outline) => outline.form === "R" && positions.every((position, node) => !isMember(node) || contains(outline, position)));
+		const isMember = (nodeIndex: number): boolean => members.includes(allNodes[nodeIndex] ?? "");
+		const frames = outlines.filter(
+			(outline) => outline.form === "R" && positions.every((position, nodeIndex) => !isMember(nodeIndex) || contains(outline, position)),
+		);
 		expect(frames).toHaveLength(1);
 		const [frame] = frames as [PaintedOutline];
-		expect(allNodes.filter((_, node) => contains(frame, positions[node] as { x: number; y: number }))).toEqual(members);
+		expect(allNodes.filter((_, nodeIndex) => contains(frame, positions[nodeIndex] as { x: number; y: number }))).toEqual(members);
 		const titles = words.filter(({ text }) => text === region);
 		expect(titles).toHaveLength(1);
 		expect(titles.every((title) => contains(frame, title))).toBe(true);
@@ -49,29 +51,29 @@ test("a region is a labelled frame around exactly its nodes", async () => {
 });
 
 /** Shape names by their sequence of canvas path operations. */
-const shapes: { readonly [form: string]: string } = { A: "circle", MLLLZ: "diamond", LLLLLLZ: "hexagon", ELEZ: "cylinder", R: "square" };
+const shapeNames: { readonly [form: string]: string } = { A: "circle", MLLLZ: "diamond", LLLLLLZ: "hexagon", ELEZ: "cylinder", R: "square" };
 
 /** For each node, the shape of the smallest outline around its centre. */
-async function shapesOf(...nodes: readonly string[]): Promise<readonly (string | undefined)[]> {
+async function readNodeShapes(...nodes: readonly string[]): Promise<readonly (string | undefined)[]> {
 	const positions = await canvasPositionsOf(...nodes);
 	const { outlines } = await staticLayer();
-	const size = ({ left, right }: PaintedOutline): number => right - left;
+	const widthOf = ({ left, right }: PaintedOutline): number => right - left;
 	return positions.map((position) => {
 		// Skip the icon and the load bar, which are smaller than a node.
-		const [first] = outlines
-			.filter((outline) => size(outline) > 20 && outline.bottom - outline.top > 20 && contains(outline, position))
-			.sort((a, b) => size(a) - size(b));
-		return first && (shapes[first.form] ?? first.form);
+		const [smallest] = outlines
+			.filter((outline) => widthOf(outline) > 20 && outline.bottom - outline.top > 20 && contains(outline, position))
+			.sort((a, b) => widthOf(a) - widthOf(b));
+		return smallest && (shapeNames[smallest.form] ?? smallest.form);
 	});
 }
 
 test("a node's shape shows its role", async () => {
 	await openTopology("front-door");
-	await expect.poll(() => shapesOf("crowd", "balancer", "web-1", "web-5"), eventually).toEqual(["circle", "diamond", "square", "square"]);
+	await expect.poll(() => readNodeShapes("crowd", "balancer", "web-1", "web-5"), eventually).toEqual(["circle", "diamond", "square", "square"]);
 	await driver.home();
 	await openTopology("movie-night");
-	await expect.poll(() => shapesOf("viewers-ohio", "laptop", "names-ohio"), eventually).toEqual(["circle", "square", "hexagon"]);
+	await expect.poll(() => readNodeShapes("viewers-ohio", "laptop", "names-ohio"), eventually).toEqual(["circle", "square", "hexagon"]);
 	await driver.home();
 	await openTopology("leaderless");
-	await expect.poll(() => shapesOf("store-1", "ann"), eventually).toEqual(["cylinder", "circle"]);
+	await expect.poll(() => readNodeShapes("store-1", "ann"), eventually).toEqual(["cylinder", "circle"]);
 });

@@ -10,11 +10,11 @@ import { rootDirectory } from "../architecture/files.ts";
 import { viewCases } from "../support/view-cases.ts";
 import { causality, createViewHost, loadViewFixture, type ViewFixture } from "../support/view-element.ts";
 
-const folder = join(rootDirectory, "src/renderer/views");
-const files = globSync("*/*.view.tsx", { cwd: folder }).map((path) => basename(path));
+const viewsFolder = join(rootDirectory, "src/renderer/views");
+const viewFileNames = globSync("*/*.view.tsx", { cwd: viewsFolder }).map((path) => basename(path));
 
 /** Facts that are superseded before the viewed time, or drawn only after a loss. */
-const notDrawn: { readonly [view: string]: readonly string[] } = {
+const undrawnFacts: { readonly [view: string]: readonly string[] } = {
 	coupling: ["coupling.begun"],
 	raft: ["raft.recovered", "raft.waiting", "raft.installed"],
 	"quorum-store": ["quorum.added"],
@@ -24,7 +24,7 @@ const render = async (fixture: ViewFixture, highlight: ReturnType<typeof causali
 	renderToStaticMarkup((await createViewHost(fixture, highlight)).element(fixture));
 
 /** Opening tags of the fact links, with their event indexes. */
-function factLinksIn(markup: string): readonly { readonly tag: string; readonly events: readonly number[] }[] {
+function parseFactLinks(markup: string): readonly { readonly tag: string; readonly events: readonly number[] }[] {
 	return [...markup.matchAll(/<[^>]*\bdata-events="([\d ]+)"[^>]*>/g)].map(([tag, events = ""]) => ({ tag, events: events.split(" ").map(Number) }));
 }
 
@@ -34,10 +34,10 @@ beforeAll(() => {
 });
 
 test("every view has a test case", () => {
-	expect(viewCases.map(({ view }) => `${view}.view.tsx`).sort()).toEqual(files.sort());
+	expect(viewCases.map(({ view }) => `${view}.view.tsx`).sort()).toEqual(viewFileNames.sort());
 });
 
-describe.each(viewCases.map((viewCase) => [viewCase.view, viewCase] as const))("the view of %s", (name, viewCase) => {
+describe.each(viewCases.map((viewCase) => [viewCase.view, viewCase] as const))("the view of %s", (viewName, viewCase) => {
 	let fixture: ViewFixture;
 	beforeAll(async () => {
 		fixture = await loadViewFixture(viewCase);
@@ -45,12 +45,14 @@ describe.each(viewCases.map((viewCase) => [viewCase.view, viewCase] as const))("
 
 	test("links every kind of drawn fact to the event that published it", async () => {
 		const { plan, facts, view } = fixture;
-		const linked = new Set(factLinksIn(await render(fixture, null)).flatMap(({ events }) => events));
-		const known = new Set(facts.map(({ index }) => index));
-		expect([...linked].filter((index) => !known.has(index))).toEqual([]);
-		const published = view.factNames.filter((fact) => facts.some((entry) => plan.names[entry.name] === fact) && !notDrawn[name]?.includes(fact));
-		expect(published.length).toBeGreaterThan(0);
-		expect(published.filter((fact) => !facts.some((entry) => plan.names[entry.name] === fact && linked.has(entry.index)))).toEqual([]);
+		const linkedIndexes = new Set(parseFactLinks(await render(fixture, null)).flatMap(({ events }) => events));
+		const factIndexes = new Set(facts.map(({ index }) => index));
+		expect([...linkedIndexes].filter((index) => !factIndexes.has(index))).toEqual([]);
+		const publishedFactNames = view.factNames.filter(
+			(fact) => facts.some((entry) => plan.names[entry.name] === fact) && !undrawnFacts[viewName]?.includes(fact),
+		);
+		expect(publishedFactNames.length).toBeGreaterThan(0);
+		expect(publishedFactNames.filter((fact) => !facts.some((entry) => plan.names[entry.name] === fact && linkedIndexes.has(entry.index)))).toEqual([]);
 	});
 
 	test("highlights causes and effects of the selected event, with a symbol and a label", async () => {
@@ -61,7 +63,7 @@ describe.each(viewCases.map((viewCase) => [viewCase.view, viewCase] as const))("
 			["future", "▶", "an effect of the selected event", causality(-1, [], indexes)],
 		] as const) {
 			const markup = await render(fixture, highlight);
-			const links = factLinksIn(markup);
+			const links = parseFactLinks(markup);
 			expect(links.length).toBeGreaterThan(0);
 			expect(links.filter(({ tag }) => !tag.includes(`cone-${side}`)).map(({ tag }) => tag)).toEqual([]);
 			expect(markup).toContain(symbol);
@@ -69,11 +71,11 @@ describe.each(viewCases.map((viewCase) => [viewCase.view, viewCase] as const))("
 		}
 	});
 
-	test("highlights the selected event's own fact and no concurrent one", async () => {
-		const [{ events } = { events: [] }] = factLinksIn(await render(fixture, null));
+	test("highlights the fact published by the selected event, and no facts of concurrent events", async () => {
+		const [{ events } = { events: [] }] = parseFactLinks(await render(fixture, null));
 		const markup = await render(fixture, causality(events[0] as number, [], []));
 		expect(markup).toContain("the selected event");
-		for (const { tag, events: linkEvents } of factLinksIn(markup)) expect(tag.includes("cone-"), tag).toBe(linkEvents.includes(events[0] as number));
+		for (const { tag, events: linkEvents } of parseFactLinks(markup)) expect(tag.includes("cone-"), tag).toBe(linkEvents.includes(events[0] as number));
 		expect(markup).not.toMatch(/cone-(past|future|both)/);
 	});
 });

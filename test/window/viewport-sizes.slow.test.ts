@@ -9,7 +9,7 @@ import { findClipped } from "../support/clipping.ts";
 const fixture = setUpWindow();
 const { driver } = fixture;
 
-const sizes = {
+const viewportSizes = {
 	"an old projector": { width: 1024, height: 768 },
 	"a laptop": { width: 1280, height: 720 },
 	"a new projector": { width: 1920, height: 1080 },
@@ -22,12 +22,12 @@ const colourRules = ["color-contrast", "link-in-text-block"];
 /** Checks the current screen for clipping at every size, and for axe violations in both themes. */
 async function expectFits(screen: string): Promise<void> {
 	const problems: string[] = [];
-	for (const [name, size] of Object.entries(sizes)) {
+	for (const [name, size] of Object.entries(viewportSizes)) {
 		await driver.page.setViewportSize(size);
 		await driver.waitForFrames(2);
-		for (const line of await findClipped(driver.page)) problems.push(`${screen}, ${name}: ${line}`);
+		for (const clipped of await findClipped(driver.page)) problems.push(`${screen}, ${name}: ${clipped}`);
 	}
-	await driver.page.setViewportSize(sizes["a laptop"]);
+	await driver.page.setViewportSize(viewportSizes["a laptop"]);
 	for (const colorScheme of ["light", "dark"] as const) {
 		await driver.page.emulateMedia({ colorScheme });
 		for (const { rule, html } of await driver.axe(colorScheme === "dark" ? colourRules : undefined))
@@ -37,7 +37,7 @@ async function expectFits(screen: string): Promise<void> {
 	expect.soft(problems).toEqual([]);
 }
 
-test("the start page, its dialogs, the lab list and the teacher's page fit", async () => {
+test("the start page, its dialogs, the lab list and the teacher's page fit every viewport", async () => {
 	await driver.page.locator(".stop").first().waitFor();
 	await expectFits("start page");
 	await driver.button("Who is working?").click();
@@ -65,17 +65,17 @@ test("the start page, its dialogs, the lab list and the teacher's page fit", asy
 	await driver.page.locator(".home").click();
 });
 
-test("every panel, view and dialog of a run fits", async () => {
+test("the panels, views and dialogs of a run fit every viewport", async () => {
 	await driver.start("Load balancing", "Start paused");
 	await driver.runUntil("100ms");
 	await driver.button("web-3").click();
-	for (const panel of ["n", "e", "i", "c", "o", "g"]) {
-		await driver.keyboard.press(panel);
-		await expectFits(`panel ${panel}`);
+	for (const panelKey of ["n", "e", "i", "c", "o", "g"]) {
+		await driver.keyboard.press(panelKey);
+		await expectFits(`panel ${panelKey}`);
 	}
-	for (const view of ["2", "3", "5", "6", "7", "1"]) {
-		await driver.keyboard.press(view);
-		await expectFits(`view ${view}`);
+	for (const viewKey of ["2", "3", "5", "6", "7", "1"]) {
+		await driver.keyboard.press(viewKey);
+		await expectFits(`view ${viewKey}`);
 	}
 	for (const [dialog, key] of [
 		["shortcuts", "?"],
@@ -90,7 +90,7 @@ test("every panel, view and dialog of a run fits", async () => {
 	}
 });
 
-test("the first step of a lesson fits", async () => {
+test("the first step of a lesson fits every viewport", async () => {
 	await driver.home();
 	await driver.page.locator(".home").click();
 	await driver.openLesson("Split-brain");
@@ -98,21 +98,21 @@ test("the first step of a lesson fits", async () => {
 	await expectFits("lesson");
 });
 
-test("the screens for making, handing in and marking an assignment fit", async () => {
+test("the screens for creating, handing in and marking an assignment fit every viewport", async () => {
 	const key = await makeTestAssignment();
-	const file = (name: string): string => join(fixture.folder, name);
-	writeFileSync(file("a.key.json"), JSON.stringify(key));
-	writeFileSync(file("a.assignment.json"), JSON.stringify(key.assignment));
+	const pathInFolder = (name: string): string => join(fixture.folder, name);
+	writeFileSync(pathInFolder("a.key.json"), JSON.stringify(key));
+	writeFileSync(pathInFolder("a.assignment.json"), JSON.stringify(key.assignment));
 	const students = [
 		{ name: "Ada Lovelace", number: "" },
 		{ name: "Bartholomew Featherstonehaugh-Cholmondeley", number: "123456" },
 	];
-	const handIns = students.map((student) => createHandIn({ folder: fixture.folder, key, student }));
+	const handInPaths = students.map((student) => createHandIn({ folder: fixture.folder, key, student }));
 	const { page } = driver;
 
 	await page.locator(".home, .stop").first().waitFor();
-	for (const back = page.locator(".home"); (await back.count()) > 0; ) await back.click();
-	await page.locator(".shelf input[type=file]").setInputFiles(file("a.assignment.json"));
+	for (const backButton = page.locator(".home"); (await backButton.count()) > 0; ) await backButton.click();
+	await page.locator(".shelf input[type=file]").setInputFiles(pathInFolder("a.assignment.json"));
 	await page.getByLabel("Your name").waitFor();
 	await expectFits("who works on it");
 	await page.getByLabel("Your name").fill("Ada Lovelace");
@@ -127,8 +127,8 @@ test("the screens for making, handing in and marking an assignment fit", async (
 	await driver.keyboard.press("Escape");
 	await driver.button("Mark hand-ins").click();
 	await expectFits("open the key");
-	await page.getByLabel("Open the key…").last().setInputFiles(file("a.key.json"));
-	await page.getByLabel("Open files…").last().setInputFiles(handIns);
+	await page.getByLabel("Open the key…").last().setInputFiles(pathInFolder("a.key.json"));
+	await page.getByLabel("Open files…").last().setInputFiles(handInPaths);
 	await page.locator(".marking-answer").waitFor();
 	await expectFits("marking");
 });
