@@ -27,9 +27,12 @@ const sharedWorker = { ...nativeLoader, isolate: false };
 /** Only Vite can load these: they render React components or mock `electron`. */
 const viteOnly = ["test/hosts/fuzz-hosts", "test/window/view-highlighting"];
 /** Files that replace modules, globals or timers get a process of their own. */
-const mocking = globSync("test/**/*.test.ts", { cwd: root })
-	.filter((path) => /\bvi\.(mock|spyOn|stub\w+|useFakeTimers)\(/.test(readFileSync(join(root, path), "utf8")))
-	.map((path) => path.replaceAll("\\", "/").replace(/(\.slow)?\.test\.ts$/, ""));
+const findMocking = (folder: string): string[] =>
+	globSync(`${folder}/**/*.test.{ts,tsx}`, { cwd: root })
+		.filter((path) => /\bvi\.(mock|spyOn|stub\w+|useFakeTimers)\(/.test(readFileSync(join(root, path), "utf8")))
+		.map((path) => path.replaceAll("\\", "/").replace(/(\.slow)?\.test\.tsx?$/, ""));
+const mocking = findMocking("test");
+const webMocking = findMocking("src/renderer");
 
 /** `include` and `exclude` are globs without the file suffix. */
 function project(
@@ -70,7 +73,8 @@ export default defineConfig({
 			project("node", { ...sharedWorker, ...needsBuild, include: ["src/{main,preload}/**/*"] }),
 			project("project", { ...sharedWorker, ...needsBuild, include: ["test/architecture/*"] }),
 			project("pure", { ...sharedWorker, include: ["src/{shared,core,os}/**/*"] }),
-			project("web", { include: ["src/renderer/**/*"] }),
+			project("web", { isolate: false, include: ["src/renderer/**/*"], exclude: webMocking }),
+			project("web-isolated", { include: webMocking }),
 		],
 	},
 });

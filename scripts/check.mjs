@@ -12,7 +12,7 @@ import { formatSummary, readReport } from "./test-report.mjs";
 import { exitWithNpm } from "./under-npm.mjs";
 
 /** Vitest projects that can run without out/. */
-const unbuiltProjects = ["pure", "web"];
+const unbuiltProjects = ["pure", "web", "web-isolated"];
 
 /** @type {{ readonly [name: string]: { tier: string, projects: readonly string[], hasStaticChecks: boolean } }} */
 const modes = {
