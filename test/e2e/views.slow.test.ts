@@ -9,7 +9,7 @@ import type { Locator } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { rootDirectory } from "../architecture/files.ts";
 import { record } from "../support/command-line.ts";
-import { viewCases as told, type ViewCase } from "../support/view-cases.ts";
+import { viewCases, type ViewCase } from "../support/view-cases.ts";
 import { targets } from "./targets.ts";
 import { setUpWindow } from "./window-fixture.ts";
 
@@ -27,7 +27,7 @@ function overflowPx(element: unknown): number {
 const recordingsFolder = mkdtempSync(join(tmpdir(), "quorate-recorded-"));
 
 beforeAll(async () => {
-	for (const viewCase of told) {
+	for (const viewCase of viewCases) {
 		const variantArgs = viewCase.variant === undefined ? [] : ["--variant", viewCase.variant];
 		await record(join(recordingsFolder, `${sessionNameOf(viewCase)}.quorate`), [viewCase.lab, ...variantArgs, "--until", viewCase.until]);
 	}
@@ -36,8 +36,8 @@ afterAll(() => rmSync(recordingsFolder, { recursive: true, force: true }));
 
 test("every view has a test case whose lab runs its service", () => {
 	const viewFileNames = globSync("*/*.view.tsx", { cwd: viewsFolder }).map((path) => basename(path));
-	expect(told.map(({ view }) => `${view}.view.tsx`).sort()).toEqual(viewFileNames.sort());
-	for (const { view, lab } of told) {
+	expect(viewCases.map(({ view }) => `${view}.view.tsx`).sort()).toEqual(viewFileNames.sort());
+	for (const { view, lab } of viewCases) {
 		const viewSource = readFileSync(join(viewsFolder, view, `${view}.view.tsx`), "utf8");
 		const [, serviceList = ""] = /\bservices:\s*\[([^\]]*)\]/.exec(viewSource) ?? [];
 		const services = serviceList.match(/[\w-]+/g) ?? [];
@@ -60,7 +60,7 @@ describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 				throw new Error(`the view does not show ${pattern}:\n${await view.innerText()}`);
 			});
 
-	test.skipIf(skipReason).each(told.map((viewCase) => [viewCase.view, viewCase] as const))("the view of %s shows the published facts", async (_, viewCase) => {
+	test.skipIf(skipReason).each(viewCases.map((viewCase) => [viewCase.view, viewCase] as const))("the view of %s shows the published facts", async (_, viewCase) => {
 		const { page } = driver;
 		if ((await page.locator(".lab").count()) > 0) await driver.home();
 		await driver.openSession(sessionNameOf(viewCase));
