@@ -60,39 +60,42 @@ describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 				throw new Error(`the view does not show ${pattern}:\n${await view.innerText()}`);
 			});
 
-	test.skipIf(skipReason).each(viewCases.map((viewCase) => [viewCase.view, viewCase] as const))("the view of %s shows the published facts", async (_, viewCase) => {
-		const { page } = driver;
-		if ((await page.locator(".lab").count()) > 0) await driver.home();
-		await driver.openSession(sessionNameOf(viewCase));
-		await driver.button("Services").click();
-		// Press End before a tab has the focus, because in a tab list End selects the last tab.
-		await driver.keyboard.press("End");
-		await page.locator(".service-bar").getByRole("tab", { name: viewCase.tab, exact: true }).click();
-		const view = page.locator(".service-view[data-state=active]");
-		for (const pattern of viewCase.expectedText) await waitForText(view, pattern);
-		const [selector, countMin] = viewCase.expectedElements;
-		await view
-			.locator(selector)
-			.nth(countMin - 1)
-			.waitFor({ state: "attached" });
-		expect(await view.evaluate(overflowPx), "horizontal overflow").toBe(0);
-		await page.emulateMedia({ colorScheme: "dark" });
-		expect(await driver.axe(["color-contrast"]), "dark").toEqual([]);
-		// Activating a fact selects its event and highlights the event's causes and effects.
-		await view.locator("[data-events]").last().focus();
-		// Query the focused link, because a re-render may have added links after it.
-		const eventIndexes = (await view.locator("[data-events]:focus").getAttribute("data-events"))?.split(" ");
-		await driver.keyboard.press("Enter");
-		await view.locator(".view-cone", { hasText: "selected event" }).waitFor();
-		await view.locator(".cone-self").first().waitFor();
-		const selectedEventIndex = (await page.locator(".inspect-event").innerText()).match(/#(\d+)/)?.[1] ?? "none";
-		expect(eventIndexes).toContain(selectedEventIndex);
-		expect(await driver.axe(["color-contrast"]), "highlighted, dark").toEqual([]);
-		await page.emulateMedia({ colorScheme: "light" });
-		expect(await driver.axe(), "highlighted, light").toEqual([]);
-		expect(await view.evaluate(overflowPx), "horizontal overflow when highlighted").toBe(0);
-		expect(driver.pageErrors).toEqual([]);
-	});
+	test.skipIf(skipReason).each(viewCases.map((viewCase) => [viewCase.view, viewCase] as const))(
+		"the view of %s shows the published facts",
+		async (_, viewCase) => {
+			const { page } = driver;
+			if ((await page.locator(".lab").count()) > 0) await driver.home();
+			await driver.openSession(sessionNameOf(viewCase));
+			await driver.button("Services").click();
+			// Press End before a tab has the focus, because in a tab list End selects the last tab.
+			await driver.keyboard.press("End");
+			await page.locator(".service-bar").getByRole("tab", { name: viewCase.tab, exact: true }).click();
+			const view = page.locator(".service-view[data-state=active]");
+			for (const pattern of viewCase.expectedText) await waitForText(view, pattern);
+			const [selector, countMin] = viewCase.expectedElements;
+			await view
+				.locator(selector)
+				.nth(countMin - 1)
+				.waitFor({ state: "attached" });
+			expect(await view.evaluate(overflowPx), "horizontal overflow").toBe(0);
+			await page.emulateMedia({ colorScheme: "dark" });
+			expect(await driver.axe(["color-contrast"]), "dark").toEqual([]);
+			// Activating a fact selects its event and highlights the event's causes and effects.
+			await view.locator("[data-events]").last().focus();
+			// Query the focused link, because a re-render may have added links after it.
+			const eventIndexes = (await view.locator("[data-events]:focus").getAttribute("data-events"))?.split(" ");
+			await driver.keyboard.press("Enter");
+			await view.locator(".view-cone", { hasText: "selected event" }).waitFor();
+			await view.locator(".cone-self").first().waitFor();
+			const selectedEventIndex = (await page.locator(".inspect-event").innerText()).match(/#(\d+)/)?.[1] ?? "none";
+			expect(eventIndexes).toContain(selectedEventIndex);
+			expect(await driver.axe(["color-contrast"]), "highlighted, dark").toEqual([]);
+			await page.emulateMedia({ colorScheme: "light" });
+			expect(await driver.axe(), "highlighted, light").toEqual([]);
+			expect(await view.evaluate(overflowPx), "horizontal overflow when highlighted").toBe(0);
+			expect(driver.pageErrors).toEqual([]);
+		},
+	);
 
 	test.skipIf(skipReason)("a service view updates during a live run, and benchmarks the user's computer on request", async () => {
 		const { page } = driver;
