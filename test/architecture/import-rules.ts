@@ -159,10 +159,6 @@ export const entryPoints = [
 export const bundledPackages = new Set([
 	"@fontsource-variable/ibm-plex-sans",
 	"@fontsource/ibm-plex-mono",
-	"electron",
-	"fflate",
-	"@fontsource-variable/ibm-plex-sans",
-	"@fontsource/ibm-plex-mono",
 	"@noble/hashes",
 	"@radix-ui/react-dialog",
 	"@radix-ui/react-dropdown-menu",
@@ -173,6 +169,7 @@ export const bundledPackages = new Set([
 	"csv-parse",
 	"cytoscape",
 	"cytoscape-fcose",
+	"electron",
 	"fflate",
 	"lru-cache",
 	"lucide-react",

@@ -9,7 +9,7 @@ import type { Locator } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { rootDirectory } from "../architecture/files.ts";
 import { record } from "../support/command-line.ts";
-import { viewCases, type ViewCase } from "../support/view-cases.ts";
+import { type ViewCase, viewCases } from "../support/view-cases.ts";
 import { targets } from "./targets.ts";
 import { setUpWindow } from "./window-fixture.ts";
 
