@@ -220,7 +220,7 @@ export interface NodeContext {
 /** A snapshot of a service's state for the inspector. Not part of the digest. */
 export type Inspection = { readonly [field: string]: PlainValue };
 
-/** One instance of a service on one node. Created anew at every boot. */
+/** One instance of a service on one node. Recreated at every boot. */
 export interface Service {
 	/** Runs once per boot, after all services of the node have been created. */
 	boot?(): Handled;
