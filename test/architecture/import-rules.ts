@@ -157,8 +157,16 @@ export const entryPoints = [
  * build bundles the others into out/.
  */
 export const bundledPackages = new Set([
+	"@codemirror/autocomplete",
+	"@codemirror/commands",
+	"@codemirror/lang-yaml",
+	"@codemirror/language",
+	"@codemirror/lint",
+	"@codemirror/state",
+	"@codemirror/view",
 	"@fontsource-variable/ibm-plex-sans",
 	"@fontsource/ibm-plex-mono",
+	"@lezer/highlight",
 	"@noble/hashes",
 	"@radix-ui/react-dialog",
 	"@radix-ui/react-dropdown-menu",
