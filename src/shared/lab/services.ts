@@ -9,6 +9,7 @@ import { globMatches } from "../plan-index.ts";
 import { type LabContext, SettingError } from "./lab-context.ts";
 import type { Path } from "./problems.ts";
 import type { VariantFile } from "./schema.ts";
+import type { Setting } from "./settings.ts";
 import type { Entry } from "./shape.ts";
 import type { LabSource } from "./source.ts";
 import { type DraftNode, substituteNumber, type Topology } from "./topology.ts";
@@ -18,6 +19,7 @@ export interface ServiceInfo {
 	readonly name: string;
 	/** The message, timer, span, measurement and fact names that the service may use; they go into `Plan.names`. */
 	readonly names: readonly string[];
+	readonly settings?: readonly Setting[];
 	/** Validates a config. Throws an Error that says what was expected; a SettingError also gives the location. */
 	configure(config: PlainValue, lab?: LabContext): unknown;
 }

@@ -1,0 +1,34 @@
+/**
+ * The declaration of a service's settings, as plain data. Validation, the lab's JSON schema, the editor's forms and the tables in
+ * docs/os all derive from it. Pure.
+ */
+import type { PlainValue } from "../codec.ts";
+
+export type SettingType =
+	| { readonly kind: "duration"; readonly from: string; readonly to?: string }
+	/** `unit` is a plural noun for forms and tables, such as "bytes". */
+	| { readonly kind: "integer"; readonly from: number; readonly to: number; readonly unit?: string }
+	/** A number of at most 1 may be written as a percentage. With `allowsOff`, the word `off` is valid too. */
+	| { readonly kind: "number"; readonly from: number; readonly to: number; readonly unit?: string; readonly allowsOff?: boolean }
+	/** `labels` describes choices in forms, by choice. */
+	| { readonly kind: "choice"; readonly choices: readonly string[]; readonly labels?: { readonly [choice: string]: string } }
+	/** `texts` is one text or a list of them. */
+	| { readonly kind: "text" | "texts" }
+	/** `node` is another node's name, `nodes` a list of names, and `servers` a list of names, patterns (`web-*`) or roles (`role:web`). */
+	| { readonly kind: "node" | "nodes" | "servers" }
+	/** A mapping of names to positive numbers. The names of `serverWeights` are nodes. */
+	| { readonly kind: "weights" | "serverWeights" };
+
+export interface Setting {
+	readonly key: string;
+	/** The field's label in forms, such as "Time between health checks". */
+	readonly label: string;
+	/** One or two sentences for students. */
+	readonly help: string;
+	readonly type: SettingType;
+	/** As it would be written in a lab. Absent if the setting is required or its default is computed. */
+	readonly default?: PlainValue;
+	readonly isRequired?: boolean;
+	/** Forms show the basic settings first, and the others on request. */
+	readonly isBasic?: boolean;
+}
