@@ -24,6 +24,7 @@ const mainLevels = [
 	["simulation"],
 	["run"],
 	["export", "progress"],
+	["batch"],
 	["assignment", "lesson-export"],
 	["log-queries", "marking"],
 	["lab-service"],
@@ -41,7 +42,7 @@ const rendererLevels = [
 	["actions"],
 	["timeline", "topology"],
 	["export", "panels"],
-	["dialogs", "lesson", "screens"],
+	["dialogs", "editor", "lesson", "screens"],
 ];
 
 /** Packages that do pure computation: no clock, no I/O, no runtime code generation. */
