@@ -11,6 +11,7 @@
 import type { MessageShapes } from "../shared/body-shape.ts";
 import type { PlainValue } from "../shared/codec.ts";
 import type { FactValue } from "../shared/fact.ts";
+import type { Setting } from "../shared/lab/settings.ts";
 import type { LocalUs } from "../shared/units.ts";
 
 export type { PlainValue } from "../shared/codec.ts";
@@ -297,6 +298,11 @@ export interface ServiceDefinition {
 	readonly stopsNode?: RegExp;
 	/** Set if the service may deliberately hang or exhaust memory. Every node of the lab then runs on its own thread. */
 	readonly needsOwnThread?: boolean;
+	/**
+	 * The keys of the service's `config`. The editor's forms, the lab's JSON schema and the table in docs/os derive from them. Without
+	 * a declaration, only `configure` knows the keys.
+	 */
+	readonly settings?: readonly Setting[];
 	/**
 	 * Validates the lab's configuration and fills in defaults. The result is passed to `start`.
 	 * @throws Error with a message that says what was expected

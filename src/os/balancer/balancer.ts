@@ -16,7 +16,7 @@ import { mixHash, textHash } from "../common/hash.ts";
 import { type HttpRequest, type HttpResponse, healthMessage, isHttpRequest, isIdempotent, requestMessage } from "../common/http/contract.ts";
 import { Attempt, type Outcome } from "./attempt.ts";
 import { Backend, selectServers } from "./backend.ts";
-import { type BalancerConfig, readBalancerConfig } from "./config.ts";
+import { type BalancerConfig, balancerSettings, readBalancerConfig } from "./config.ts";
 import { Dispatcher, type Lease, type Routing, releaseTimer } from "./dispatcher.ts";
 import type { HealthState } from "./health.ts";
 import { HealthChecks, healthTimer } from "./health-checks.ts";
@@ -196,6 +196,7 @@ export const balancerDefinition: ServiceDefinition = {
 	version: 1,
 	summary: "Distributes requests among servers, avoids servers that do not answer, and limits the utilisation of each server.",
 	names: [requestMessage, healthMessage, releaseTimer, healthTimer, reportTimer, warmUpTimer, waitSpan, retrySpan, waitingMeasure, refusedMeasure],
+	settings: balancerSettings,
 	configure: readBalancerConfig,
 	start(ctx, config: BalancerConfig): Service {
 		const balancer = new Balancer(ctx, config);

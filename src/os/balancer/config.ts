@@ -1,7 +1,8 @@
-/** Settings of `balancer`. Durations: text with a unit, or microseconds. */
+/** Settings of `balancer`. */
 import type { PlainValue } from "../../shared/codec.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
-import { ConfigReader } from "../common/config/reader.ts";
+import type { Setting, SettingValues } from "../../shared/lab/settings.ts";
+import { readSettings } from "../common/config/read-settings.ts";
 import type { CpuBudgetOptions } from "./cpu-budget.ts";
 import type { HealthRule } from "./health.ts";
 import { type Algorithm, algorithms } from "./strategies/index.ts";
@@ -37,41 +38,194 @@ export interface BalancerConfig {
 	readonly slowStartFromRatio: number;
 }
 
+export const balancerSettings = [
+	{
+		key: "servers",
+		label: "Servers",
+		help: "The servers that get the requests: node names, patterns such as web-* or roles such as role:web.",
+		type: { kind: "servers" },
+		default: "role:web",
+		isBasic: true,
+	},
+	{
+		key: "algorithm",
+		label: "Algorithm",
+		help: "How a server is chosen.",
+		type: { kind: "choice", choices: algorithms },
+		default: "round-robin",
+		isBasic: true,
+	},
+	{
+		key: "weights",
+		label: "Weights",
+		help: "Relative capacities by server name, such as { web-1: 2 }.",
+		type: { kind: "serverWeights" },
+		default: {},
+		defaultText: "1 each",
+	},
+	{
+		key: "sticky",
+		label: "Sticky sessions",
+		help: "Whether a visitor keeps one server.",
+		type: { kind: "choice", choices: ["off", "cookie"], labels: { cookie: "a visitor stays with the server that answered first" } },
+		default: "off",
+	},
+	{
+		key: "hashBy",
+		label: "Hash by",
+		help: "What consistent hashing assigns to one server.",
+		type: { kind: "choice", choices: ["visitor", "path"] },
+		default: "visitor",
+	},
+	{
+		key: "loadFactor",
+		label: "Load factor",
+		help: "The highest load of a server with consistent hashing, as a multiple of the mean load.",
+		type: { kind: "number", from: 1.01, to: 1_000, allowsOff: true },
+		default: 1.25,
+	},
+	{
+		key: "healthPeriod",
+		label: "Health check every",
+		help: "The time between two health checks.",
+		type: { kind: "duration", from: "1ms", to: "1h" },
+		default: "500ms",
+		isBasic: true,
+	},
+	{
+		key: "healthTimeout",
+		label: "Health check timeout",
+		help: "The longest wait for the answer to a health check.",
+		type: { kind: "duration", from: "1us", to: "1h" },
+		default: "200ms",
+	},
+	{
+		key: "healthFailures",
+		label: "Failed checks until down",
+		help: 'Failed checks in a row until a server is "down".',
+		type: { kind: "integer", from: 1, to: 1_000, unit: "checks" },
+		default: 3,
+	},
+	{
+		key: "healthSuccesses",
+		label: "Good checks until up",
+		help: 'Successful checks in a row until a server is "up" again.',
+		type: { kind: "integer", from: 1, to: 1_000, unit: "checks" },
+		default: 2,
+	},
+	{
+		key: "tryTimeout",
+		label: "Timeout of a try",
+		help: "How long one server can take to answer a request.",
+		type: { kind: "duration", from: "1us", to: "1h" },
+		default: "500ms",
+	},
+	{ key: "retries", label: "Retries", help: "Further tries, on other servers.", type: { kind: "integer", from: 0, to: 100 }, default: 2, isBasic: true },
+	{
+		key: "retryRatio",
+		label: "Retry budget",
+		help: "The highest ratio of retries to requests, over 10 s. 100 retries are always allowed.",
+		type: { kind: "number", from: 0, to: 100 },
+		default: 0.2,
+	},
+	{
+		key: "maxUtilisation",
+		label: "Highest utilisation",
+		help: "The highest utilisation of a server in any second.",
+		type: { kind: "number", from: 0.05, to: 1, allowsOff: true },
+		default: 0.8,
+	},
+	{
+		key: "burst",
+		label: "Burst",
+		help: "CPU time per core that can be sent at once.",
+		type: { kind: "duration", from: "100us", to: "500ms" },
+		default: "20ms",
+	},
+	{
+		key: "jitterAllowance",
+		label: "Jitter allowance",
+		help: "The expected variation of the latency to the servers.",
+		type: { kind: "duration", from: "0us", to: "1min" },
+		default: "10ms",
+	},
+	{
+		key: "outstandingWork",
+		label: "Outstanding work",
+		help: "CPU time per core that can be sent before an answer arrives.",
+		type: { kind: "duration", from: "1ms", to: "1h" },
+		default: "250ms",
+	},
+	{
+		key: "expectedWork",
+		label: "Expected work",
+		help: "The estimated CPU time of a request before the first answer.",
+		type: { kind: "duration", from: "1us", to: "1h" },
+		default: "5ms",
+	},
+	{
+		key: "queueLimit",
+		label: "Queue limit",
+		help: "How many requests can wait for a server.",
+		type: { kind: "integer", from: 0, to: 1_000_000, unit: "requests" },
+		default: 1_000,
+	},
+	{
+		key: "queueTimeout",
+		label: "Queue timeout",
+		help: "How long a request can wait for a server.",
+		type: { kind: "duration", from: "1us", to: "1h" },
+		default: "500ms",
+	},
+	{
+		key: "slowStart",
+		label: "Slow start",
+		help: "The time until a server that is up again gets its full share.",
+		type: { kind: "duration", from: "0us", to: "1d" },
+		default: "5s",
+	},
+	{
+		key: "slowStartFrom",
+		label: "Slow start from",
+		help: "The share that such a server gets at the beginning.",
+		type: { kind: "number", from: 0.01, to: 1 },
+		default: 0.1,
+	},
+] as const satisfies readonly Setting[];
+
 /** @throws QuorateError `lab-invalid` with the key and what was expected */
 export function readBalancerConfig(config: PlainValue, lab?: LabContext): BalancerConfig {
-	const read = new ConfigReader("balancer", config, lab);
-	const balancer: BalancerConfig = {
-		servers: read.servers("servers", ["role:web"]),
-		algorithm: read.oneOf("algorithm", algorithms, "round-robin"),
-		weights: read.serverWeights("weights"),
-		sticky: read.oneOf("sticky", ["off", "cookie"], "off"),
-		hashBy: read.oneOf("hashBy", ["visitor", "path"], "visitor"),
-		loadFactor: read.numberOrOff("loadFactor", { from: 1.01, to: 1_000 }, 1.25),
-		healthPeriodUs: read.durationUs("healthPeriod", { from: "1ms", to: "1h" }, "500ms"),
-		healthTimeoutUs: read.durationUs("healthTimeout", { from: "1us", to: "1h" }, "200ms"),
+	const { values } = readSettings("balancer", balancerSettings, config, lab);
+	return {
+		servers: values.servers,
+		algorithm: values.algorithm,
+		weights: values.weights,
+		sticky: values.sticky,
+		hashBy: values.hashBy,
+		loadFactor: values.loadFactor,
+		healthPeriodUs: values.healthPeriod,
+		healthTimeoutUs: values.healthTimeout,
 		healthRule: {
-			failures: read.integer("healthFailures", { from: 1, to: 1_000 }, 3),
-			successes: read.integer("healthSuccesses", { from: 1, to: 1_000 }, 2),
+			failures: values.healthFailures,
+			successes: values.healthSuccesses,
 		},
-		tryTimeoutUs: read.durationUs("tryTimeout", { from: "1us", to: "1h" }, "500ms"),
-		retries: read.integer("retries", { from: 0, to: 100 }, 2),
-		retryRatio: read.number("retryRatio", { from: 0, to: 100 }, 0.2),
-		budget: readBudget(read),
-		queueLimit: read.integer("queueLimit", { from: 0, to: 1_000_000 }, 1_000),
-		queueTimeoutUs: read.durationUs("queueTimeout", { from: "1us", to: "1h" }, "500ms"),
-		slowStartUs: read.durationUs("slowStart", { from: "0us", to: "1d" }, "5s"),
-		slowStartFromRatio: read.number("slowStartFrom", { from: 0.01, to: 1 }, 0.1),
+		tryTimeoutUs: values.tryTimeout,
+		retries: values.retries,
+		retryRatio: values.retryRatio,
+		budget: readBudget(values),
+		queueLimit: values.queueLimit,
+		queueTimeoutUs: values.queueTimeout,
+		slowStartUs: values.slowStart,
+		slowStartFromRatio: values.slowStartFrom,
 	};
-	read.end();
-	return balancer;
 }
 
-function readBudget(read: ConfigReader): CpuBudgetOptions {
+function readBudget(values: SettingValues<typeof balancerSettings>): CpuBudgetOptions {
 	return {
-		maxUtilisation: read.numberOrOff("maxUtilisation", { from: 0.05, to: 1 }, 0.8),
-		burstUs: read.durationUs("burst", { from: "100us", to: "500ms" }, "20ms"),
-		jitterUs: read.durationUs("jitterAllowance", { from: "0us", to: "1min" }, "10ms"),
-		inFlightUs: read.durationUs("outstandingWork", { from: "1ms", to: "1h" }, "250ms"),
-		expectedWorkUs: read.durationUs("expectedWork", { from: "1us", to: "1h" }, "5ms"),
+		maxUtilisation: values.maxUtilisation,
+		burstUs: values.burst,
+		jitterUs: values.jitterAllowance,
+		inFlightUs: values.outstandingWork,
+		expectedWorkUs: values.expectedWork,
 	};
 }

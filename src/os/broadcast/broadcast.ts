@@ -8,7 +8,7 @@ import type { Inspection, Message, NodeContext, PlainValue, Service, ServiceDefi
 import type { MessageShapes } from "../../shared/body-shape.ts";
 import { formatThousands } from "../../shared/units.ts";
 import { type Group, groupOf } from "../common/group/group.ts";
-import { type BroadcastConfig, readBroadcastConfig } from "./config.ts";
+import { type BroadcastConfig, broadcastSettings, readBroadcastConfig } from "./config.ts";
 import { type Broadcast, DeliveryQueue, messagesPerBroadcast, numberOf } from "./delivery.ts";
 import { messageDelivered, messagePosted } from "./fact-names.ts";
 import { broadcastInvariants, keyOf } from "./invariants.ts";
@@ -134,6 +134,7 @@ export const broadcastDefinition: ServiceDefinition = {
 	names: [message, startTimer, periodTimer, heldBackMeasure, messagePosted, messageDelivered, ...broadcastInvariants.map(({ name }) => name)],
 	invariants: broadcastInvariants,
 	bodies,
+	settings: broadcastSettings,
 	configure: readBroadcastConfig,
 	start(ctx, config: BroadcastConfig): Service {
 		const talker = new Talker(ctx, config);

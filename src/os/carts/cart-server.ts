@@ -5,7 +5,8 @@
  * Must not know: that there is a balancer, or that there are other servers.
  */
 import type { Inspection, Message, NodeContext, PlainValue, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
-import { ConfigReader } from "../common/config/reader.ts";
+import type { Setting } from "../../shared/lab/settings.ts";
+import { readSettings } from "../common/config/read-settings.ts";
 import { type HealthReport, type HttpRequest, type HttpResponse, healthMessage, isHttpRequest, requestMessage } from "../common/http/contract.ts";
 import { storeClientNames } from "../store/client.ts";
 import { type CartResult, type CartStorage, type Change, DatabaseCarts, MemoryCarts } from "./cart-storage.ts";
@@ -25,18 +26,61 @@ interface CartServerConfig {
 	readonly cartsMax: number;
 }
 
+const settings = [
+	{
+		key: "carts",
+		label: "Carts in",
+		help: "Where carts are kept.",
+		type: {
+			kind: "choice",
+			choices: ["memory", "database"],
+			labels: { memory: "in the memory of this server", database: "in the store, which the lab must run" },
+		},
+		default: "database",
+		isBasic: true,
+	},
+	{
+		key: "write",
+		label: "Writes",
+		help: "How a cart is written to the database.",
+		type: { kind: "choice", choices: ["compare-and-set", "last-writer-wins"] },
+		default: "compare-and-set",
+		isBasic: true,
+	},
+	{ key: "work", label: "CPU time", help: "The CPU time of one request.", type: { kind: "duration", from: "1us", to: "1min" }, default: "3ms" },
+	{
+		key: "patience",
+		label: "Database timeout",
+		help: "The longest wait for an answer of the database.",
+		type: { kind: "duration", from: "1ms", to: "1min" },
+		default: "1500ms",
+	},
+	{
+		key: "requestsMax",
+		label: "Requests at a time",
+		help: "Requests processed at a time; others are answered with 503.",
+		type: { kind: "integer", from: 1, to: 100_000, unit: "requests" },
+		default: 1_000,
+	},
+	{
+		key: "cartsMax",
+		label: "Carts in memory",
+		help: "Carts in memory; further ones are answered with 507.",
+		type: { kind: "integer", from: 1, to: 100_000, unit: "carts" },
+		default: 10_000,
+	},
+] as const satisfies readonly Setting[];
+
 function configure(config: PlainValue): CartServerConfig {
-	const read = new ConfigReader("cart-server", config);
-	const server: CartServerConfig = {
-		carts: read.oneOf("carts", ["memory", "database"], "database"),
-		write: read.oneOf("write", ["compare-and-set", "last-writer-wins"], "compare-and-set"),
-		workUs: read.durationUs("work", { from: "1us", to: "1min" }, "3ms"),
-		patienceUs: read.durationUs("patience", { from: "1ms", to: "1min" }, "1500ms"),
-		requestsMax: read.integer("requestsMax", { from: 1, to: 100_000 }, 1_000),
-		cartsMax: read.integer("cartsMax", { from: 1, to: 100_000 }, 10_000),
+	const { values } = readSettings("cart-server", settings, config);
+	return {
+		carts: values.carts,
+		write: values.write,
+		workUs: values.work,
+		patienceUs: values.patience,
+		requestsMax: values.requestsMax,
+		cartsMax: values.cartsMax,
 	};
-	read.end();
-	return server;
 }
 
 const healthWorkUs = 50;
@@ -129,6 +173,7 @@ export const cartServerDefinition: ServiceDefinition = {
 	version: 1,
 	summary: "A shop's web server that stores carts in its own memory or in the shared database.",
 	names: [requestMessage, healthMessage, ...storeClientNames, cartKept, cartShelf],
+	settings,
 	configure,
 	start(ctx, config: CartServerConfig): Service {
 		const server = new CartServer(ctx, config);

@@ -6,7 +6,8 @@
  */
 import type { Inspection, NodeContext, PlainValue, Service, ServiceDefinition, Signal, Task } from "../../core/node-api.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
-import { ConfigReader } from "../common/config/reader.ts";
+import type { Setting } from "../../shared/lab/settings.ts";
+import { readSettings } from "../common/config/read-settings.ts";
 import { type CartAnswer, CartClient, cartClientNames } from "./client.ts";
 import { cartAnswered } from "./fact-names.ts";
 import { cartInvariants } from "./invariants.ts";
@@ -40,24 +41,54 @@ interface ShoppersConfig {
 	readonly tries: number;
 }
 
+const settings = [
+	{ key: "target", label: "Target", help: "The node that receives the requests of the shop.", type: { kind: "node" }, isRequired: true, isBasic: true },
+	{
+		key: "shoppers",
+		label: "Shoppers",
+		help: "The number of shoppers.",
+		type: { kind: "integer", from: 1, to: 1_000, unit: "shoppers" },
+		default: 12,
+		isBasic: true,
+	},
+	{
+		key: "things",
+		label: "Items",
+		help: "The items that each shopper buys.",
+		type: { kind: "integer", from: 1, to: catalogue.length, unit: "items" },
+		default: 8,
+		isBasic: true,
+	},
+	{
+		key: "tabs",
+		label: "Tabs",
+		help: "The browser tabs that each shopper uses at a time.",
+		type: { kind: "integer", from: 1, to: 4, unit: "tabs" },
+		default: 1,
+	},
+	{ key: "arrive", label: "Arrive within", help: "All shoppers begin within this time.", type: { kind: "duration", from: "0us", to: "1h" }, default: "3s" },
+	{ key: "think", label: "Pause", help: "The mean pause before each item.", type: { kind: "duration", from: "0us", to: "1h" }, default: "1s" },
+	{ key: "timeout", label: "Timeout", help: "The longest wait for one answer.", type: { kind: "duration", from: "1ms", to: "1h" }, default: "2s" },
+	{ key: "tries", label: "Tries", help: "The number of tries for one request.", type: { kind: "integer", from: 1, to: 100, unit: "tries" }, default: 8 },
+] as const satisfies readonly Setting[];
+
 function configure(config: PlainValue, lab?: LabContext): ShoppersConfig {
-	const read = new ConfigReader("shoppers", config, lab);
+	const { values, remarkUnless } = readSettings("shoppers", settings, config, lab);
 	const shoppers: ShoppersConfig = {
-		target: read.node("target"),
-		shoppers: read.integer("shoppers", { from: 1, to: 1_000 }, 12),
-		things: read.integer("things", { from: 1, to: catalogue.length }, 8),
-		tabs: read.integer("tabs", { from: 1, to: 4 }, 1),
-		arriveUs: read.durationUs("arrive", { from: "0us", to: "1h" }, "3s"),
-		thinkUs: read.durationUs("think", { from: "0us", to: "1h" }, "1s"),
-		timeoutUs: read.durationUs("timeout", { from: "1ms", to: "1h" }, "2s"),
-		tries: read.integer("tries", { from: 1, to: 100 }, 8),
+		target: values.target,
+		shoppers: values.shoppers,
+		things: values.things,
+		tabs: values.tabs,
+		arriveUs: values.arrive,
+		thinkUs: values.think,
+		timeoutUs: values.timeout,
+		tries: values.tries,
 	};
-	read.remarkUnless(
+	remarkUnless(
 		"arrive",
 		(untilUs) => shoppers.arriveUs <= untilUs,
 		(until) => `the run ends (${until}) before all shoppers have arrived`,
 	);
-	read.end();
 	return shoppers;
 }
 
@@ -164,6 +195,7 @@ export const shoppersDefinition: ServiceDefinition = {
 	summary: "Simulates many shoppers. Each one fills a cart and then checks that all items are still in it.",
 	names: [...cartClientNames, startTimer, thinkTimer, addSpan, lookSpan, lostMeasure, paidMeasure, cartAnswered, ...cartInvariants.map(({ name }) => name)],
 	invariants: cartInvariants,
+	settings,
 	configure,
 	start(ctx, config: ShoppersConfig): Service {
 		const shoppers = new Shoppers(ctx, config);

@@ -4,7 +4,8 @@
  */
 
 import type { DiskResult, Drive, Message, NodeContext, PlainValue, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
-import { ConfigReader } from "../common/config/reader.ts";
+import type { Setting } from "../../shared/lab/settings.ts";
+import { readSettings } from "../common/config/read-settings.ts";
 
 export interface ChatterConfig {
 	/** Mean time between actions, on the node's own clock. */
@@ -19,16 +20,41 @@ export interface ChatterConfig {
 
 const names = ["chatter.tell", "chatter.ask", "chatter.self", "chatter.act", "chatter.nap", "chatter.alarm", "chatter.heard"] as const;
 
+const settings = [
+	{
+		key: "period",
+		label: "Time between actions",
+		help: "The mean time between actions, on the node's own clock.",
+		type: { kind: "duration", from: "1us" },
+		default: "5ms",
+		isBasic: true,
+	},
+	{
+		key: "bytesMax",
+		label: "Largest message",
+		help: "The maximum size of a message body.",
+		type: { kind: "integer", from: 0, to: 2_000_000, unit: "bytes" },
+		default: 2_000,
+		isBasic: true,
+	},
+	{ key: "workMax", label: "Longest computation", help: "The maximum CPU time of a computation.", type: { kind: "duration", from: "0us" }, default: "3ms" },
+	{
+		key: "bugRatio",
+		label: "Share of bugs",
+		help: "The probability that an action throws an error, which crashes the node.",
+		type: { kind: "number", from: 0, to: 1 },
+		default: 0,
+	},
+] as const satisfies readonly Setting[];
+
 function configure(config: PlainValue): ChatterConfig {
-	const reader = new ConfigReader("chatter", config);
-	const read: ChatterConfig = {
-		periodUs: reader.durationUs("period", { from: "1us" }, "5ms"),
-		bytesMax: reader.integer("bytesMax", { from: 0, to: 2_000_000 }, 2_000),
-		workUsMax: reader.durationUs("workMax", { from: "0us" }, "3ms"),
-		bugRatio: reader.number("bugRatio", { from: 0, to: 1 }, 0),
+	const { values } = readSettings("chatter", settings, config);
+	return {
+		periodUs: values.period,
+		bytesMax: values.bytesMax,
+		workUsMax: values.workMax,
+		bugRatio: values.bugRatio,
 	};
-	reader.end();
-	return read;
 }
 
 function start(ctx: NodeContext, config: ChatterConfig): Service {
@@ -125,6 +151,7 @@ export const chatter: ServiceDefinition = {
 	version: 3,
 	summary: "Uses all functions of a node at random, to test that a run can be repeated.",
 	names,
+	settings,
 	configure,
 	start,
 };

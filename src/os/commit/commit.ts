@@ -6,7 +6,7 @@
 import type { Handled, Inspection, Message, NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import type { MessageShapes } from "../../shared/body-shape.ts";
 import { type Group, groupOf } from "../common/group/group.ts";
-import { type CommitConfig, readCommitConfig } from "./config.ts";
+import { type CommitConfig, commitSettings, readCommitConfig } from "./config.ts";
 import {
 	Coordinator,
 	decideMessage,
@@ -143,6 +143,7 @@ export const commitDefinition: ServiceDefinition = {
 	],
 	invariants: commitInvariants,
 	bodies,
+	settings: commitSettings,
 	configure: readCommitConfig,
 	start(ctx, config: CommitConfig): Service {
 		const member = new CommitMember(ctx, config);

@@ -1,8 +1,9 @@
-/** Settings of `commit`. Durations: text with a unit, or microseconds. */
+/** Settings of `commit`. */
 import type { PlainValue } from "../../shared/codec.ts";
 import { type LabContext, SettingError } from "../../shared/lab/lab-context.ts";
+import type { Setting } from "../../shared/lab/settings.ts";
 import { refuseTogether, settingsOfOthers } from "../common/config/agreement.ts";
-import { ConfigReader } from "../common/config/reader.ts";
+import { readSettings } from "../common/config/read-settings.ts";
 import { type CommitProtocol, commitProtocols } from "./protocol.ts";
 
 /**
@@ -31,19 +32,81 @@ export interface CommitConfig {
 	readonly mistake: CommitMistake;
 }
 
+export const commitSettings = [
+	{
+		key: "protocol",
+		label: "Protocol",
+		help: "The commit protocol. All members must use the same one.",
+		type: { kind: "choice", choices: commitProtocols },
+		default: "two-phase",
+		isBasic: true,
+	},
+	{
+		key: "transactions",
+		label: "Transactions",
+		help: "The number of transactions.",
+		type: { kind: "integer", from: 0, to: transactionsMax, unit: "transactions" },
+		default: 20,
+		isBasic: true,
+	},
+	{
+		key: "period",
+		label: "Time between transactions",
+		help: "The time between two transactions.",
+		type: { kind: "duration", from: "1ms", to: "1h" },
+		default: "250ms",
+	},
+	{
+		key: "yesRatio",
+		label: "Share of yes votes",
+		help: "The probability that a participant votes yes.",
+		type: { kind: "number", from: 0, to: 1 },
+		default: 0.9,
+		isBasic: true,
+	},
+	{
+		key: "timeout",
+		label: "Timeout",
+		help: "The longest wait for the next step; also the time between two tries.",
+		type: { kind: "duration", from: "1ms", to: "1h" },
+		default: "300ms",
+	},
+	{
+		key: "faults",
+		label: "Tolerated faults",
+		help: "For paxos: F, the number of acceptors that may fail. The first 2F + 1 participants are the acceptors.",
+		type: { kind: "integer", from: 0, to: 100, unit: "acceptors" },
+		default: 1,
+	},
+	{
+		key: "mistake",
+		label: "Mistake",
+		help: "A deliberate error.",
+		type: {
+			kind: "choice",
+			choices: commitMistakes,
+			labels: {
+				"unsynced-vote": "a participant votes before its vote is on disk",
+				"ignore-votes": "the coordinator commits although a participant voted no",
+				"hasty-leader": "the leader of a ballot does not ask what was accepted before",
+			},
+		},
+		default: "none",
+	},
+] as const satisfies readonly Setting[];
+
 /** @throws QuorateError `lab-invalid` with the key and what was expected */
 export function readCommitConfig(config: PlainValue, lab?: LabContext): CommitConfig {
-	const read = new ConfigReader("commit", config, lab);
+	const { values } = readSettings("commit", commitSettings, config, lab);
 	const commit: CommitConfig = {
-		protocol: read.oneOf("protocol", commitProtocols, "two-phase"),
-		transactions: read.integer("transactions", { from: 0, to: transactionsMax }, 20),
-		periodUs: read.durationUs("period", { from: "1ms", to: "1h" }, "250ms"),
-		yesRatio: read.number("yesRatio", { from: 0, to: 1 }, 0.9),
-		timeoutUs: read.durationUs("timeout", { from: "1ms", to: "1h" }, "300ms"),
-		faults: read.integer("faults", { from: 0, to: 100 }, 1),
-		mistake: read.oneOf("mistake", commitMistakes, "none"),
+		protocol: values.protocol,
+		transactions: values.transactions,
+		periodUs: values.period,
+		yesRatio: values.yesRatio,
+		timeoutUs: values.timeout,
+		faults: values.faults,
+		mistake: values.mistake,
 	};
-	read.end();
 	if (lab !== undefined) checkAgreement(commit, lab);
 	return commit;
 }

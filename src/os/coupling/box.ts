@@ -4,7 +4,7 @@
  * all results are lost.
  */
 import type { Inspection, NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
-import { type BoxConfig, readBoxConfig } from "./config.ts";
+import { type BoxConfig, boxSettings, readBoxConfig } from "./config.ts";
 import { partDone, partUnanswered, workBegun, workDone } from "./fact-names.ts";
 import { couplingInvariants, names } from "./invariants.ts";
 import { boxService, spans } from "./protocol.ts";
@@ -96,6 +96,7 @@ export const boxDefinition: ServiceDefinition = {
 	summary: "One node whose threads share memory. They compute a counter, a sum and a matrix product, with or without atomic operations.",
 	names: [...Object.values(spans), workBegun, partDone, partUnanswered, workDone, ...Object.values(names)],
 	invariants: couplingInvariants,
+	settings: boxSettings,
 	configure: readBoxConfig,
 	start(ctx, config: BoxConfig): Service {
 		const box = new Box(ctx, config);

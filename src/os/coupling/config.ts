@@ -1,7 +1,8 @@
-/** Settings of `coupling-box`, `coupling-lead` and `coupling-worker`. Durations: text with a unit, or microseconds. */
+/** Settings of `coupling-box`, `coupling-lead` and `coupling-worker`. */
 import type { PlainValue } from "../../core/node-api.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
-import { ConfigReader } from "../common/config/reader.ts";
+import type { Setting, SettingValues } from "../../shared/lab/settings.ts";
+import { readSettings } from "../common/config/read-settings.ts";
 import { boxService, leadService, workerService } from "./protocol.ts";
 import type { Sizes } from "./works.ts";
 
@@ -36,49 +37,130 @@ export interface WorkerConfig {
 	readonly patienceUs: number;
 }
 
-function readWork(read: ConfigReader): WorkConfig {
+const workSettings = [
+	{
+		key: "increments",
+		label: "Increments",
+		help: "The size of the counter.",
+		type: { kind: "integer", from: 1, to: 100_000, unit: "increments" },
+		default: 400,
+	},
+	{ key: "items", label: "Items", help: "The size of the sum.", type: { kind: "integer", from: 1, to: 100_000, unit: "items" }, default: 1_600 },
+	{ key: "order", label: "Matrix order", help: "The size of the matrices.", type: { kind: "integer", from: 1, to: 128, unit: "rows" }, default: 16 },
+	{
+		key: "parts",
+		label: "Parts",
+		help: "The number of parts of the sum and the product.",
+		type: { kind: "integer", from: 1, to: 1_000, unit: "parts" },
+		default: 16,
+		isBasic: true,
+	},
+	{ key: "partWork", label: "CPU time of a part", help: "The CPU time of one part.", type: { kind: "duration", from: "1us", to: "1h" }, default: "100ms" },
+] as const satisfies readonly Setting[];
+
+function readWork(values: SettingValues<typeof workSettings>): WorkConfig {
 	return {
 		sizes: {
-			increments: read.integer("increments", { from: 1, to: 100_000 }, 400),
-			items: read.integer("items", { from: 1, to: 100_000 }, 1_600),
-			order: read.integer("order", { from: 1, to: 128 }, 16),
-			parts: read.integer("parts", { from: 1, to: 1_000 }, 16),
+			increments: values.increments,
+			items: values.items,
+			order: values.order,
+			parts: values.parts,
 		},
-		partUs: read.durationUs("partWork", { from: "1us", to: "1h" }, "100ms"),
+		partUs: values.partWork,
 	};
 }
+
+export const boxSettings = [
+	...workSettings,
+	{ key: "threads", label: "Threads", help: "The number of threads.", type: { kind: "integer", from: 1, to: 64, unit: "threads" }, default: 4, isBasic: true },
+	{
+		key: "access",
+		label: "Access time",
+		help: "The time from reading the shared number to writing it.",
+		type: { kind: "duration", from: "1us", to: "1s" },
+		default: "1us",
+	},
+	{
+		key: "atomics",
+		label: "Atomic operations",
+		help: "Whether reading and writing the shared number is one atomic operation.",
+		type: { kind: "choice", choices: ["on", "off"] },
+		default: "on",
+		isBasic: true,
+	},
+	{
+		key: "atomic",
+		label: "Cost of an atomic operation",
+		help: "The additional time of an atomic operation.",
+		type: { kind: "duration", from: "0us", to: "1s" },
+		default: "1us",
+	},
+] as const satisfies readonly Setting[];
 
 /** @throws QuorateError `lab-invalid` with the key and what was expected */
 export function readBoxConfig(config: PlainValue): BoxConfig {
-	const read = new ConfigReader(boxService, config);
-	const box: BoxConfig = {
-		...readWork(read),
-		threads: read.integer("threads", { from: 1, to: 64 }, 4),
-		accessUs: read.durationUs("access", { from: "1us", to: "1s" }, "1us"),
-		atomics: read.oneOf("atomics", ["on", "off"], "on") === "on",
-		atomicUs: read.durationUs("atomic", { from: "0us", to: "1s" }, "1us"),
+	const { values } = readSettings(boxService, boxSettings, config);
+	return {
+		...readWork(values),
+		threads: values.threads,
+		accessUs: values.access,
+		atomics: values.atomics === "on",
+		atomicUs: values.atomic,
 	};
-	read.end();
-	return box;
 }
+
+export const leadSettings = [
+	...workSettings,
+	{
+		key: "patience",
+		label: "Patience",
+		help: "How long the lead waits for a worker. It asks once more, then it considers the worker dead.",
+		type: { kind: "duration", from: "1ms", to: "1h" },
+		default: "400ms",
+		isBasic: true,
+	},
+	{
+		key: "onSilence",
+		label: "On silence",
+		help: "What the lead does then.",
+		type: { kind: "choice", choices: ["give-again", "start-over", "wait"], labels: { "give-again": "to another worker" } },
+		default: "give-again",
+		isBasic: true,
+	},
+	{
+		key: "steps",
+		label: "Repeated requests",
+		help: "How repeated requests count.",
+		type: { kind: "choice", choices: ["counted-once", "counted-each-time"] },
+		default: "counted-once",
+	},
+] as const satisfies readonly Setting[];
 
 /** @throws QuorateError `lab-invalid` with the key and what was expected */
 export function readLeadConfig(config: PlainValue): LeadConfig {
-	const read = new ConfigReader(leadService, config);
-	const lead: LeadConfig = {
-		...readWork(read),
-		patienceUs: read.durationUs("patience", { from: "1ms", to: "1h" }, "400ms"),
-		onSilence: read.oneOf("onSilence", ["give-again", "start-over", "wait"], "give-again"),
-		steps: read.oneOf("steps", ["counted-once", "counted-each-time"], "counted-once"),
+	const { values } = readSettings(leadService, leadSettings, config);
+	return {
+		...readWork(values),
+		patienceUs: values.patience,
+		onSilence: values.onSilence,
+		steps: values.steps,
 	};
-	read.end();
-	return lead;
 }
+
+export const workerSettings = [
+	{ key: "lead", label: "Lead", help: "The node that runs coupling-lead.", type: { kind: "node" }, isRequired: true, isBasic: true },
+	{
+		key: "patience",
+		label: "Patience",
+		help: "The time until it repeats a request for an increment.",
+		type: { kind: "duration", from: "1ms", to: "1h" },
+		default: "50ms",
+		isBasic: true,
+	},
+] as const satisfies readonly Setting[];
 
 /** @throws QuorateError `lab-invalid` with the key and what was expected */
 export function readWorkerConfig(config: PlainValue, lab?: LabContext): WorkerConfig {
-	const read = new ConfigReader(workerService, config, lab);
-	const worker: WorkerConfig = { lead: read.node("lead"), patienceUs: read.durationUs("patience", { from: "1ms", to: "1h" }, "50ms") };
-	read.end();
-	return worker;
+	const { values } = readSettings(workerService, workerSettings, config, lab);
+	return { lead: values.lead, patienceUs: values.patience };
 }

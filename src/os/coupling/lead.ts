@@ -4,7 +4,7 @@
  * and an answer. If a worker crashes, only the parts that it was computing are lost.
  */
 import type { Inspection, Message, NodeContext, Service, ServiceDefinition, Signal, Task } from "../../core/node-api.ts";
-import { type LeadConfig, readLeadConfig } from "./config.ts";
+import { type LeadConfig, leadSettings, readLeadConfig } from "./config.ts";
 import { partDone, partUnanswered, workBegun, workDone } from "./fact-names.ts";
 import { couplingInvariants, names } from "./invariants.ts";
 import { type AddBody, type CountBody, leadService, messages, type PartBody, type PartReply, spans, timers, workerService } from "./protocol.ts";
@@ -155,6 +155,7 @@ export const leadDefinition: ServiceDefinition = {
 	summary: "Distributes a computation to nodes without shared memory. If a worker crashes, other workers do its parts.",
 	names: [messages.part, messages.count, timers.again, ...Object.values(spans), workBegun, partDone, partUnanswered, workDone, ...Object.values(names)],
 	invariants: couplingInvariants,
+	settings: leadSettings,
 	configure: readLeadConfig,
 	start(ctx, config: LeadConfig): Service {
 		const lead = new Lead(ctx, config);

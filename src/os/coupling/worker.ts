@@ -3,7 +3,7 @@
  * crashes.
  */
 import type { Inspection, Message, NodeContext, Service, ServiceDefinition, Signal, Task } from "../../core/node-api.ts";
-import { readWorkerConfig, type WorkerConfig } from "./config.ts";
+import { readWorkerConfig, type WorkerConfig, workerSettings } from "./config.ts";
 import { partDone } from "./fact-names.ts";
 import { type AddBody, type CountBody, messages, type PartBody, type PartReply, workBodies, workerService } from "./protocol.ts";
 import { workOn } from "./works.ts";
@@ -76,6 +76,7 @@ export const workerDefinition: ServiceDefinition = {
 	summary: "A worker without shared memory. It receives parts of a computation and returns the results.",
 	names: [messages.add, partDone],
 	bodies: workBodies,
+	settings: workerSettings,
 	configure: readWorkerConfig,
 	start(ctx, config: WorkerConfig): Service {
 		const worker = new Worker(ctx, config);

@@ -98,7 +98,7 @@ test("the transformation does not change the ends of periods and the order of ar
 });
 
 test.each([
-	[{}, "crowd: target is missing; expected a text"],
+	[{}, "crowd: target is missing; expected the name of another node"],
 	[{ target: "b", visitors: 1_000_001 }, "crowd: visitors must be a whole number from 1 to 1000000; got 1000001"],
 	[{ target: "b", burstLength: "10s" }, "crowd: burstLength must be shorter than burstPeriod"],
 	[{ target: "b", workShape: "heavy" }, "crowd: workShape must be given together with meanWork"],

@@ -11,7 +11,7 @@ import type { NodeContext, Service, ServiceDefinition, Task } from "../../core/n
 import { type HttpRequest, type HttpResponse, isHttpResponse, isIdempotent, requestMessage } from "../common/http/contract.ts";
 import { drawWorkUs } from "../common/http/work.ts";
 import { Arrivals } from "./arrivals.ts";
-import { type CrowdConfig, readCrowdConfig } from "./config.ts";
+import { type CrowdConfig, crowdSettings, readCrowdConfig } from "./config.ts";
 
 const arrivalTimer = "crowd.arrival";
 const retryTimer = "crowd.retry";
@@ -146,6 +146,7 @@ export const crowdDefinition: ServiceDefinition = {
 	version: 1,
 	summary: "Simulates up to a million visitors. Each one sends a request and waits for the answer.",
 	names: [requestMessage, arrivalTimer, retryTimer, reportTimer, visitSpan, waitingMeasure],
+	settings: crowdSettings,
 	configure: readCrowdConfig,
 	start(ctx, config: CrowdConfig): Service {
 		const crowd = new Crowd(ctx, config);

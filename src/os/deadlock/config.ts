@@ -1,6 +1,7 @@
-/** Settings of `deadlock`. Durations: text with a unit, or microseconds. */
+/** Settings of `deadlock`. */
 import type { PlainValue } from "../../shared/codec.ts";
-import { ConfigReader } from "../common/config/reader.ts";
+import type { Setting } from "../../shared/lab/settings.ts";
+import { readSettings } from "../common/config/read-settings.ts";
 
 /** - `probes`: edge chasing. - `timeout`: a long wait counts as a deadlock. - `off`: no detection. */
 const detectors = ["probes", "timeout", "off"] as const;
@@ -22,18 +23,53 @@ export interface DeadlockConfig {
 	readonly patienceUs: number;
 }
 
+export const deadlockSettings = [
+	{
+		key: "detector",
+		label: "Detector",
+		help: "How deadlocks are detected.",
+		type: { kind: "choice", choices: detectors, labels: { probes: "edge chasing", timeout: "a long wait counts as a deadlock" } },
+		default: "probes",
+		isBasic: true,
+	},
+	{
+		key: "lockOrder",
+		label: "Lock order",
+		help: "The order in which a node locks its resources.",
+		type: { kind: "choice", choices: ["random", "ascending"], labels: { ascending: "prevents deadlocks, Havender 1968" } },
+		default: "random",
+		isBasic: true,
+	},
+	{ key: "rounds", label: "Tasks", help: "The tasks of each node.", type: { kind: "integer", from: 0, to: 1_000_000, unit: "tasks" }, default: 20 },
+	{
+		key: "resources",
+		label: "Resources per task",
+		help: "The resources that each task needs.",
+		type: { kind: "integer", from: 1, to: 100, unit: "resources" },
+		default: 2,
+		isBasic: true,
+	},
+	{ key: "think", label: "Time between tasks", help: "The mean time between tasks.", type: { kind: "duration", from: "0us", to: "1h" }, default: "20ms" },
+	{ key: "hold", label: "Hold time", help: "The time with each resource.", type: { kind: "duration", from: "0us", to: "1h" }, default: "30ms" },
+	{
+		key: "patience",
+		label: "Patience",
+		help: "How long a node waits before it searches for a deadlock, and before it searches again.",
+		type: { kind: "duration", from: "1ms", to: "1h" },
+		default: "200ms",
+	},
+] as const satisfies readonly Setting[];
+
 /** @throws QuorateError `lab-invalid` with the key and what was expected */
 export function readDeadlockConfig(config: PlainValue): DeadlockConfig {
-	const read = new ConfigReader("deadlock", config);
-	const deadlock: DeadlockConfig = {
-		detector: read.oneOf("detector", detectors, "probes"),
-		lockOrder: read.oneOf("lockOrder", ["random", "ascending"], "random"),
-		rounds: read.integer("rounds", { from: 0, to: 1_000_000 }, 20),
-		resources: read.integer("resources", { from: 1, to: 100 }, 2),
-		thinkUs: read.durationUs("think", { from: "0us", to: "1h" }, "20ms"),
-		holdUs: read.durationUs("hold", { from: "0us", to: "1h" }, "30ms"),
-		patienceUs: read.durationUs("patience", { from: "1ms", to: "1h" }, "200ms"),
+	const { values } = readSettings("deadlock", deadlockSettings, config);
+	return {
+		detector: values.detector,
+		lockOrder: values.lockOrder,
+		rounds: values.rounds,
+		resources: values.resources,
+		thinkUs: values.think,
+		holdUs: values.hold,
+		patienceUs: values.patience,
 	};
-	read.end();
-	return deadlock;
 }

@@ -7,7 +7,7 @@
 import type { Alarm, Inspection, Message, NodeContext, PlainValue, Service, ServiceDefinition, Signal, Task } from "../../core/node-api.ts";
 import type { MessageShapes } from "../../shared/body-shape.ts";
 import { type Group, groupOf } from "../common/group/group.ts";
-import { type DeadlockConfig, readDeadlockConfig } from "./config.ts";
+import { type DeadlockConfig, deadlockSettings, readDeadlockConfig } from "./config.ts";
 import { EdgeChaser, type Probe, probesPerRing, type Waiting } from "./edge-chasing.ts";
 import { deadlockFound, resourceHeld, resourceWanted } from "./fact-names.ts";
 import { deadlockInvariants } from "./invariants.ts";
@@ -251,6 +251,7 @@ export const deadlockDefinition: ServiceDefinition = {
 	],
 	invariants: deadlockInvariants,
 	bodies,
+	settings: deadlockSettings,
 	configure: readDeadlockConfig,
 	start(ctx, config: DeadlockConfig): Service {
 		const worker = new Worker(ctx, config);

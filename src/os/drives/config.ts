@@ -1,8 +1,8 @@
-/** Settings of `drives` and `drives-coordinator`. Durations: text with a unit, or microseconds. */
+/** Settings of `drives` and `drives-coordinator`. */
 import type { PlainValue } from "../../core/node-api.ts";
-import { QuorateError } from "../../shared/errors.ts";
-import type { LabContext } from "../../shared/lab/lab-context.ts";
-import { ConfigReader } from "../common/config/reader.ts";
+import { type LabContext, SettingError } from "../../shared/lab/lab-context.ts";
+import type { Setting } from "../../shared/lab/settings.ts";
+import { readSettings } from "../common/config/read-settings.ts";
 import { pieceBytes, pieceBytesMax } from "./piece.ts";
 import { coordinatorService, nodeService } from "./protocol.ts";
 import { codeNames, codes, type RedundancyScheme } from "./redundancy.ts";
@@ -49,46 +49,165 @@ export interface CoordinatorConfig {
 	readonly sampleUs: number;
 }
 
+export const driveNodeSettings = [
+	{ key: "coordinator", label: "Coordinator", help: "The node that runs drives-coordinator.", type: { kind: "node" }, isRequired: true, isBasic: true },
+	{
+		key: "rack",
+		label: "Rack",
+		help: "Nodes of a region that fail together, as in a fire or a power failure.",
+		type: { kind: "text" },
+		defaultText: "the node alone",
+		isBasic: true,
+	},
+	{ key: "heartbeat", label: "Heartbeat every", help: "The time between two heartbeats.", type: { kind: "duration", from: "1s", to: "100d" }, default: "12h" },
+	{
+		key: "report",
+		label: "Report every",
+		help: "The time between two complete reports of all units.",
+		type: { kind: "duration", from: "1min", to: "1000d" },
+		default: "90d",
+	},
+	{ key: "unitGigabytes", label: "Unit size", help: "The size of a unit.", type: { kind: "number", from: 0.001, to: 10_000, unit: "gigabytes" }, default: 20 },
+	{
+		key: "pieces",
+		label: "Pieces",
+		help: "The number of messages that transfer a unit.",
+		type: { kind: "integer", from: 1, to: 1_000, unit: "messages" },
+		default: 4,
+	},
+	{
+		key: "megabytesPerByte",
+		label: "Scale",
+		help: "The real size that one byte of such a message stands for.",
+		type: { kind: "number", from: 0.01, to: 1_000_000, unit: "megabytes" },
+		default: 50,
+	},
+	{
+		key: "spares",
+		label: "Spare drives",
+		help: "The number of spare drives: the last ones of the node.",
+		type: { kind: "integer", from: 0, to: 1_000, unit: "drives" },
+		default: 0,
+		isBasic: true,
+	},
+	{
+		key: "replaceAfter",
+		label: "Replace after",
+		help: "The time from the failure of a drive until a spare replaces it.",
+		type: { kind: "duration", from: "1s", to: "1000d" },
+		default: "7d",
+	},
+	{
+		key: "repairMegabytesPerSecond",
+		label: "Repair bandwidth",
+		help: "The bandwidth of a node for repairs, in each direction.",
+		type: { kind: "number", from: 0.001, to: 100_000, unit: "megabytes per second" },
+		default: 50,
+		isBasic: true,
+	},
+	{ key: "streams", label: "Streams", help: "Units restored at a time.", type: { kind: "integer", from: 1, to: 64, unit: "units" }, default: 4 },
+] as const satisfies readonly Setting[];
+
 /** @throws QuorateError `lab-invalid` with the key and what was expected */
 export function readDriveNodeConfig(config: PlainValue, lab?: LabContext): DriveNodeConfig {
-	const read = new ConfigReader(nodeService, config, lab);
+	const { values } = readSettings(nodeService, driveNodeSettings, config, lab);
 	const node: DriveNodeConfig = {
-		coordinator: read.node("coordinator"),
-		rack: read.has("rack") ? read.text("rack") : "",
-		heartbeatUs: read.durationUs("heartbeat", { from: "1s", to: "100d" }, "12h"),
-		reportUs: read.durationUs("report", { from: "1min", to: "1000d" }, "90d"),
-		repairMegabytesPerSecond: read.number("repairMegabytesPerSecond", { from: 0.001, to: 100_000 }, 50),
-		unitGigabytes: read.number("unitGigabytes", { from: 0.001, to: 10_000 }, 20),
-		pieces: read.integer("pieces", { from: 1, to: 1_000 }, 4),
-		megabytesPerByte: read.number("megabytesPerByte", { from: 0.01, to: 1_000_000 }, 50),
-		spares: read.integer("spares", { from: 0, to: 1_000 }, 0),
-		replaceAfterUs: read.durationUs("replaceAfter", { from: "1s", to: "1000d" }, "7d"),
-		streams: read.integer("streams", { from: 1, to: 64 }, 4),
+		coordinator: values.coordinator,
+		rack: values.rack ?? "",
+		heartbeatUs: values.heartbeat,
+		reportUs: values.report,
+		repairMegabytesPerSecond: values.repairMegabytesPerSecond,
+		unitGigabytes: values.unitGigabytes,
+		pieces: values.pieces,
+		megabytesPerByte: values.megabytesPerByte,
+		spares: values.spares,
+		replaceAfterUs: values.replaceAfter,
+		streams: values.streams,
 	};
 	if (pieceBytes(node) > pieceBytesMax)
-		throw new QuorateError(
-			"lab-invalid",
+		throw new SettingError(
 			`${nodeService}: a piece of a unit has ${pieceBytes(node)} bytes, the maximum is ${pieceBytesMax}; set more pieces or more megabytesPerByte`,
+			["pieces"],
 		);
-	read.end();
 	return node;
 }
 
+export const coordinatorSettings = [
+	{
+		key: "copies",
+		label: "Copies",
+		help: "The number of copies, or an erasure code.",
+		type: { kind: "choice", choices: codeNames, labels: { "6+3": "nine units, any six of them restore the data" } },
+		default: "3",
+		isBasic: true,
+	},
+	{
+		key: "unitsPerDrive",
+		label: "Units per drive",
+		help: "The mean number of units on a drive at the start.",
+		type: { kind: "number", from: 0.1, to: 500, unit: "units" },
+		default: 10,
+	},
+	{
+		key: "placement",
+		label: "Placement",
+		help: "How the drives of a stripe are chosen.",
+		type: { kind: "choice", choices: ["random", "copysets"] },
+		default: "random",
+		isBasic: true,
+	},
+	{
+		key: "permutations",
+		label: "Sets per drive",
+		help: "With copysets: the number of sets that a drive is in.",
+		type: { kind: "integer", from: 1, to: 100, unit: "sets" },
+		default: 2,
+	},
+	{
+		key: "spread",
+		label: "Spread",
+		help: "What two units of a stripe must not share.",
+		type: { kind: "choice", choices: spreads, labels: { region: "then racks, then nodes" } },
+		default: "region",
+	},
+	{ key: "repair", label: "Repair", help: "Whether lost units are restored.", type: { kind: "choice", choices: ["on", "off"] }, default: "on", isBasic: true },
+	{
+		key: "patience",
+		label: "Dead after",
+		help: "The time without a heartbeat until a node is considered dead.",
+		type: { kind: "duration", from: "1s", to: "365d" },
+		default: "36h",
+	},
+	{
+		key: "repairTimeout",
+		label: "Repair timeout",
+		help: "The time until a repair is ordered again, if its node no longer reports it.",
+		type: { kind: "duration", from: "1s", to: "365d" },
+		default: "7d",
+	},
+	{
+		key: "streams",
+		label: "Streams",
+		help: "Repairs ordered at a time, per working node.",
+		type: { kind: "integer", from: 1, to: 64, unit: "repairs" },
+		default: 4,
+	},
+	{ key: "sample", label: "Status every", help: "The time between two status facts.", type: { kind: "duration", from: "1s", to: "365d" }, default: "1d" },
+] as const satisfies readonly Setting[];
+
 /** @throws QuorateError `lab-invalid` with the key and what was expected */
 export function readCoordinatorConfig(config: PlainValue): CoordinatorConfig {
-	const read = new ConfigReader(coordinatorService, config);
-	const coordinator: CoordinatorConfig = {
-		code: codes[read.oneOf("copies", codeNames, "3")],
-		unitsPerDrive: read.number("unitsPerDrive", { from: 0.1, to: 500 }, 10),
-		placement: read.oneOf("placement", ["random", "copysets"], "random"),
-		permutations: read.integer("permutations", { from: 1, to: 100 }, 2),
-		spread: read.oneOf("spread", spreads, "region"),
-		repair: read.oneOf("repair", ["on", "off"], "on") === "on",
-		patienceUs: read.durationUs("patience", { from: "1s", to: "365d" }, "36h"),
-		repairTimeoutUs: read.durationUs("repairTimeout", { from: "1s", to: "365d" }, "7d"),
-		streams: read.integer("streams", { from: 1, to: 64 }, 4),
-		sampleUs: read.durationUs("sample", { from: "1s", to: "365d" }, "1d"),
+	const { values } = readSettings(coordinatorService, coordinatorSettings, config);
+	return {
+		code: codes[values.copies],
+		unitsPerDrive: values.unitsPerDrive,
+		placement: values.placement,
+		permutations: values.permutations,
+		spread: values.spread,
+		repair: values.repair === "on",
+		patienceUs: values.patience,
+		repairTimeoutUs: values.repairTimeout,
+		streams: values.streams,
+		sampleUs: values.sample,
 	};
-	read.end();
-	return coordinator;
 }

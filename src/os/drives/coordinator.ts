@@ -7,7 +7,7 @@
  * of who has what, asks at startup, and copies first what is nearest to its loss
  */
 import type { Drive, Inspection, Message, NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
-import { type CoordinatorConfig, readCoordinatorConfig } from "./config.ts";
+import { type CoordinatorConfig, coordinatorSettings, readCoordinatorConfig } from "./config.ts";
 import { type CoordinatorState, createState, type StoredState } from "./coordinator-state.ts";
 import { stateSampled, stripesFound, stripesLost, stripesPlaced } from "./fact-names.ts";
 import { placeInitialUnits } from "./initial-placement.ts";
@@ -187,6 +187,7 @@ export const coordinatorDefinition: ServiceDefinition = {
 		noDataLost,
 	],
 	invariants: driveInvariants,
+	settings: coordinatorSettings,
 	configure: readCoordinatorConfig,
 	start(ctx, config: CoordinatorConfig): Service {
 		const coordinator = new Coordinator(ctx, config);

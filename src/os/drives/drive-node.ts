@@ -8,7 +8,7 @@
 import type { Drive, Inspection, Message, NodeContext, PlainValue, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import type { BodyShape, MessageShapes } from "../../shared/body-shape.ts";
 import { Fifo } from "../common/fifo.ts";
-import { type DriveNodeConfig, readDriveNodeConfig } from "./config.ts";
+import { type DriveNodeConfig, driveNodeSettings, readDriveNodeConfig } from "./config.ts";
 import { pieceData } from "./piece.ts";
 import {
 	type DescribeReply,
@@ -299,6 +299,7 @@ export const driveNodeDefinition: ServiceDefinition = {
 	summary: "A node with many drives that store units of data. It reports failed drives and restores units when the coordinator asks for them.",
 	names: [messages.rebuilt, messages.heartbeat, messages.report, messages.fetch, timers.heartbeat, timers.report, timers.lane, timers.replace],
 	bodies,
+	settings: driveNodeSettings,
 	configure: readDriveNodeConfig,
 	// A unit is reported after its own drive is synced. Messages about it do not wait for the other drives.
 	outputCommit: false,

@@ -5,10 +5,11 @@
 import type { Inspection, NodeContext, PlainValue, Service, ServiceDefinition } from "../../core/node-api.ts";
 import type { FactValue } from "../../shared/fact.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
-import { ConfigReader } from "../common/config/reader.ts";
+import type { Setting } from "../../shared/lab/settings.ts";
+import { readSettings } from "../common/config/read-settings.ts";
 import { audienceStated } from "./fact-names.ts";
 import { Playback, playbackNames } from "./playback.ts";
-import { checkFilms, readViewing, type Viewing } from "./playback-config.ts";
+import { checkFilms, readViewing, type Viewing, viewingSettings } from "./playback-config.ts";
 import { Resolver } from "./resolver.ts";
 
 const arriveTimer = "audience.arrive";
@@ -27,28 +28,51 @@ interface AudienceConfig extends Viewing {
 	readonly arriveUs: number;
 }
 
+const settings = [
+	{
+		key: "viewers",
+		label: "Viewers",
+		help: "The number of viewers.",
+		type: { kind: "integer", from: 0, to: 1_000, unit: "viewers" },
+		default: 10,
+		isBasic: true,
+	},
+	{
+		key: "films",
+		label: "Films",
+		help: "Films by popularity, such as { movie: 4, news: 1 }.",
+		type: { kind: "weights" },
+		default: {},
+		defaultText: "only movie",
+	},
+	{ key: "start", label: "Start after", help: "The time until the first viewer can begin.", type: { kind: "duration", from: "0us", to: "1h" }, default: "0us" },
+	{
+		key: "arrive",
+		label: "Arrive within",
+		help: "All viewers begin within this time after the start.",
+		type: { kind: "duration", from: "0us", to: "1h" },
+		default: "10s",
+		isBasic: true,
+	},
+	...viewingSettings,
+] as const satisfies readonly Setting[];
+
 function configure(config: PlainValue, lab?: LabContext): AudienceConfig {
-	const read = new ConfigReader("audience", config, lab);
-	const films = read.weights("films");
-	checkFilms(
-		read,
-		"films",
-		films.map(([film]) => film),
-		lab,
-	);
+	const read = readSettings("audience", settings, config, lab);
+	const { values } = read;
+	checkFilms(read, "films", lab);
 	const audience: AudienceConfig = {
 		...readViewing(read, lab),
-		viewers: read.integer("viewers", { from: 0, to: 1_000 }, 10),
-		films: films.length === 0 ? [["movie", 1]] : films,
-		startUs: read.durationUs("start", { from: "0us", to: "1h" }, "0us"),
-		arriveUs: read.durationUs("arrive", { from: "0us", to: "1h" }, "10s"),
+		viewers: values.viewers,
+		films: values.films.length === 0 ? [["movie", 1]] : values.films,
+		startUs: values.start,
+		arriveUs: values.arrive,
 	};
 	read.remarkUnless(
 		"arrive",
 		(untilUs) => audience.startUs + audience.arriveUs <= untilUs,
 		(until) => `the run ends (${until}) before all viewers have arrived`,
 	);
-	read.end();
 	return audience;
 }
 
@@ -142,6 +166,7 @@ export const audienceDefinition: ServiceDefinition = {
 	version: 1,
 	summary: "Simulates many viewers. Each one watches a film to its end.",
 	names: [...playbackNames, arriveTimer, reportTimer, audienceStated, stalledMeasure, finishedMeasure],
+	settings,
 	configure,
 	start(ctx, config: AudienceConfig): Service {
 		const audience = new Audience(ctx, config);

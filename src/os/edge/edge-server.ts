@@ -4,7 +4,8 @@
  */
 import type { Inspection, Message, NodeContext, PlainValue, Service, ServiceDefinition, Signal, Task } from "../../core/node-api.ts";
 import type { FactValue } from "../../shared/fact.ts";
-import { ConfigReader } from "../common/config/reader.ts";
+import type { Setting } from "../../shared/lab/settings.ts";
+import { readSettings } from "../common/config/read-settings.ts";
 import {
 	type HealthReport,
 	type HttpRequest,
@@ -37,22 +38,81 @@ interface EdgeConfig {
 	readonly requestsMax: number;
 }
 
+const ttlFreshUs = 30_000_000;
+
+const settings = [
+	{
+		key: "cache",
+		label: "Cache policy",
+		help: "What is removed first when the cache is full.",
+		type: {
+			kind: "choice",
+			choices: ["lru", "lfu", "ttl", "off"],
+			labels: { lru: "the least recently used", lfu: "the least frequently used", ttl: "what expires first", off: "no cache" },
+		},
+		default: "lru",
+		isBasic: true,
+	},
+	{
+		key: "capacityBytes",
+		label: "Cache size",
+		help: "The size of the cache.",
+		type: { kind: "integer", from: 1, to: 100_000_000, unit: "bytes" },
+		default: 262_144,
+		isBasic: true,
+	},
+	{
+		key: "freshFor",
+		label: "Fresh for",
+		help: "How long cached data is valid.",
+		type: { kind: "duration", from: "1ms", to: "1000h" },
+		defaultText: "no limit; 30 s with ttl",
+	},
+	{
+		key: "coalesce",
+		label: "Coalesce requests",
+		help: "Whether viewers share a request to the origin.",
+		type: { kind: "choice", choices: ["on", "off"], labels: { off: "each viewer causes a request, even for a segment that is already being loaded" } },
+		default: "on",
+		isBasic: true,
+	},
+	{ key: "work", label: "CPU time", help: "The CPU time of one request.", type: { kind: "duration", from: "1us", to: "1min" }, default: "300us" },
+	{
+		key: "originTimeout",
+		label: "Origin timeout",
+		help: "The longest wait for the origin.",
+		type: { kind: "duration", from: "1ms", to: "1min" },
+		default: "600ms",
+	},
+	{
+		key: "originTries",
+		label: "Origin tries",
+		help: "The number of tries for one request to the origin.",
+		type: { kind: "integer", from: 1, to: 100, unit: "tries" },
+		default: 2,
+	},
+	{
+		key: "requestsMax",
+		label: "Requests at a time",
+		help: "Requests processed at a time; others are answered with 503.",
+		type: { kind: "integer", from: 1, to: 100_000, unit: "requests" },
+		default: 1_000,
+	},
+] as const satisfies readonly Setting[];
+
 function configure(config: PlainValue): EdgeConfig {
-	const read = new ConfigReader("edge", config);
-	const policy = read.oneOf("cache", ["lru", "lfu", "ttl", "off"], "lru");
-	const freshUs = read.durationUs("freshFor", { from: "1ms", to: "1000h" }, "30s");
-	const edge: EdgeConfig = {
+	const { values } = readSettings("edge", settings, config);
+	const policy = values.cache;
+	return {
 		policy: policy === "off" ? undefined : policy,
-		capacityBytes: read.integer("capacityBytes", { from: 1, to: 100_000_000 }, 262_144),
-		freshUs: policy === "ttl" || read.has("freshFor") ? freshUs : undefined,
-		coalesce: read.oneOf("coalesce", ["on", "off"], "on") === "on",
-		workUs: read.durationUs("work", { from: "1us", to: "1min" }, "300us"),
-		originTimeoutUs: read.durationUs("originTimeout", { from: "1ms", to: "1min" }, "600ms"),
-		originTries: read.integer("originTries", { from: 1, to: 100 }, 2),
-		requestsMax: read.integer("requestsMax", { from: 1, to: 100_000 }, 1_000),
+		capacityBytes: values.capacityBytes,
+		freshUs: values.freshFor ?? (policy === "ttl" ? ttlFreshUs : undefined),
+		coalesce: values.coalesce === "on",
+		workUs: values.work,
+		originTimeoutUs: values.originTimeout,
+		originTries: values.originTries,
+		requestsMax: values.requestsMax,
 	};
-	read.end();
-	return edge;
 }
 
 type Fetched = { readonly status: number; readonly content: FilmContent | null };
@@ -190,6 +250,7 @@ export const edgeDefinition: ServiceDefinition = {
 	version: 1,
 	summary: "Caches what viewers request. If something is missing, it sends one request to the origin for all waiting viewers.",
 	names: [requestMessage, healthMessage, fetchTimer, reportTimer, serveSpan, fetchSpan, cacheStated],
+	settings,
 	configure,
 	start(ctx, config: EdgeConfig): Service {
 		const edge = new Edge(ctx, config);

@@ -7,9 +7,10 @@
  */
 import type { Inspection, Message, NodeContext, PeerInfo, PlainValue, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
+import type { Setting } from "../../shared/lab/settings.ts";
 import { selectServers } from "../balancer/backend.ts";
 import { Health, type HealthRule } from "../balancer/health.ts";
-import { ConfigReader } from "../common/config/reader.ts";
+import { readSettings } from "../common/config/read-settings.ts";
 import { type HttpRequest, type HttpResponse, isHttpResponse, requestMessage } from "../common/http/contract.ts";
 import { healthPath, nameServiceName, nameUsual, type Resolution, resolveMessage } from "./contract.ts";
 import { serverChecked } from "./fact-names.ts";
@@ -33,25 +34,84 @@ interface NameServiceConfig {
 	readonly healthRule: HealthRule;
 }
 
+const settings = [
+	{ key: "name", label: "Name", help: "The name that it resolves.", type: { kind: "text" }, default: nameUsual },
+	{
+		key: "servers",
+		label: "Servers",
+		help: "The servers of this name: node names, patterns or roles.",
+		type: { kind: "servers" },
+		default: "role:door",
+		isBasic: true,
+	},
+	{
+		key: "choose",
+		label: "Order of servers",
+		help: "Which servers come first in an answer.",
+		type: { kind: "choice", choices: ["nearest", "any"], labels: { nearest: "the servers nearest to the client", any: "in the order of the lab" } },
+		default: "nearest",
+		isBasic: true,
+	},
+	{
+		key: "answers",
+		label: "Addresses",
+		help: "The number of addresses in an answer.",
+		type: { kind: "integer", from: 1, to: 100, unit: "addresses" },
+		default: 1,
+	},
+	{ key: "ttl", label: "Time to live", help: "How long an answer is valid.", type: { kind: "duration", from: "0us", to: "1d" }, default: "2s", isBasic: true },
+	{
+		key: "healthChecks",
+		label: "Health checks",
+		help: "Whether it checks the servers.",
+		type: { kind: "choice", choices: ["on", "off"], labels: { off: "all servers are considered available" } },
+		default: "on",
+	},
+	{
+		key: "healthPeriod",
+		label: "Health check every",
+		help: "The time between two health checks.",
+		type: { kind: "duration", from: "1ms", to: "1h" },
+		default: "300ms",
+	},
+	{
+		key: "healthTimeout",
+		label: "Health check timeout",
+		help: "The longest wait for the answer to a health check.",
+		type: { kind: "duration", from: "1us", to: "1h" },
+		default: "200ms",
+	},
+	{
+		key: "healthFailures",
+		label: "Failed checks until down",
+		help: "Failed checks in a row until a server is left out.",
+		type: { kind: "integer", from: 1, to: 1_000, unit: "checks" },
+		default: 2,
+	},
+	{
+		key: "healthSuccesses",
+		label: "Good checks until up",
+		help: "Successful checks in a row until a server is used again.",
+		type: { kind: "integer", from: 1, to: 1_000, unit: "checks" },
+		default: 2,
+	},
+] as const satisfies readonly Setting[];
+
 function configure(config: PlainValue, lab?: LabContext): NameServiceConfig {
-	const read = new ConfigReader(nameServiceName, config, lab);
-	const checks = read.oneOf("healthChecks", ["on", "off"], "on");
-	const healthPeriodUs = read.durationUs("healthPeriod", { from: "1ms", to: "1h" }, "300ms");
-	const names: NameServiceConfig = {
-		name: read.text("name", nameUsual),
-		servers: read.servers("servers", ["role:door"]),
-		choose: read.oneOf("choose", ["nearest", "any"], "nearest"),
-		answers: read.integer("answers", { from: 1, to: 100 }, 1),
-		ttlUs: read.durationUs("ttl", { from: "0us", to: "1d" }, "2s"),
-		healthPeriodUs: checks === "on" ? healthPeriodUs : undefined,
-		healthTimeoutUs: read.durationUs("healthTimeout", { from: "1us", to: "1h" }, "200ms"),
+	const { values } = readSettings(nameServiceName, settings, config, lab);
+	return {
+		name: values.name,
+		servers: values.servers,
+		choose: values.choose,
+		answers: values.answers,
+		ttlUs: values.ttl,
+		healthPeriodUs: values.healthChecks === "on" ? values.healthPeriod : undefined,
+		healthTimeoutUs: values.healthTimeout,
 		healthRule: {
-			failures: read.integer("healthFailures", { from: 1, to: 1_000 }, 2),
-			successes: read.integer("healthSuccesses", { from: 1, to: 1_000 }, 2),
+			failures: values.healthFailures,
+			successes: values.healthSuccesses,
 		},
 	};
-	read.end();
-	return names;
 }
 
 interface NamedServer {
@@ -146,6 +206,7 @@ export const nameServiceDefinition: ServiceDefinition = {
 	version: 2,
 	summary: "Resolves a name to the nearest available servers. Each answer says how long it is valid.",
 	names: [resolveMessage, requestMessage, healthTimer, serverChecked],
+	settings,
 	configure,
 	start(ctx, config: NameServiceConfig): Service {
 		const names = new NameService(ctx, config);

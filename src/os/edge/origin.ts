@@ -6,7 +6,8 @@
  */
 import type { Inspection, Message, NodeContext, PlainValue, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import { encode } from "../../shared/codec.ts";
-import { ConfigReader } from "../common/config/reader.ts";
+import type { Setting } from "../../shared/lab/settings.ts";
+import { readSettings } from "../common/config/read-settings.ts";
 import { contentFor, contentSum } from "../common/content.ts";
 import { type HttpRequest, type HttpResponse, isHttpRequest, requestMessage } from "../common/http/contract.ts";
 import { type FilmContent, type FilmPath, filmsUsual, healthPath, originServiceName, parseFilmPath, segmentPath } from "./contract.ts";
@@ -25,26 +26,59 @@ interface OriginConfig {
 	readonly requestsMax: number;
 }
 
+const settings = [
+	{ key: "films", label: "Films", help: "The names of the films.", type: { kind: "texts" }, default: filmsUsual, isBasic: true },
+	{
+		key: "filmSeconds",
+		label: "Film length",
+		help: "The length of each film.",
+		type: { kind: "integer", from: 1, to: 36_000, unit: "seconds" },
+		default: 60,
+		isBasic: true,
+	},
+	{ key: "segment", label: "Segment length", help: "The length of a segment.", type: { kind: "duration", from: "100ms", to: "1min" }, default: "1s" },
+	{
+		key: "kilobitsPerSecond",
+		label: "Bit rate",
+		help: "The bit rate, which decides the size of a segment.",
+		type: { kind: "integer", from: 1, to: 100_000, unit: "kilobits per second" },
+		default: 32,
+		isBasic: true,
+	},
+	{
+		key: "renditions",
+		label: "Renditions",
+		help: "Versions of each film, each with half the bit rate of the one before.",
+		type: { kind: "integer", from: 1, to: renditionsMax },
+		default: 1,
+	},
+	{ key: "work", label: "CPU time", help: "The CPU time of one request.", type: { kind: "duration", from: "1us", to: "1min" }, default: "10ms" },
+	{
+		key: "requestsMax",
+		label: "Requests at a time",
+		help: "Requests processed at a time; others are answered with 503.",
+		type: { kind: "integer", from: 1, to: 100_000, unit: "requests" },
+		default: 500,
+	},
+] as const satisfies readonly Setting[];
+
 function configure(config: PlainValue): OriginConfig {
-	const read = new ConfigReader(originServiceName, config);
-	const films = read.texts("films", filmsUsual);
-	const lengthUs = read.integer("filmSeconds", { from: 1, to: 36_000 }, 60) * 1_000_000;
-	const segmentUs = read.durationUs("segment", { from: "100ms", to: "1min" }, "1s");
-	const bitsPerSecond = read.integer("kilobitsPerSecond", { from: 1, to: 100_000 }, 32) * 1_000;
+	const { values, refuse } = readSettings(originServiceName, settings, config);
+	const films = values.films;
+	const lengthUs = values.filmSeconds * 1_000_000;
+	const segmentUs = values.segment;
+	const bitsPerSecond = values.kilobitsPerSecond * 1_000;
 	const shape = shapeOf({ lengthUs, segmentUs, bitsPerSecond });
-	if (shape.segments > segmentsMax) read.refuse("filmSeconds", `a film of at most ${segmentsMax} segments`);
-	if (shape.segmentBytes > segmentBytesMax) read.refuse("kilobitsPerSecond", `segments of at most ${segmentBytesMax} bytes`);
-	if (films.length > 100 || !films.every((film) => parseFilmPath(`/${film}/0`) !== undefined))
-		read.refuse("films", "at most 100 names of letters, digits, - and _");
-	const origin: OriginConfig = {
+	if (shape.segments > segmentsMax) refuse("filmSeconds", `a film of at most ${segmentsMax} segments`);
+	if (shape.segmentBytes > segmentBytesMax) refuse("kilobitsPerSecond", `segments of at most ${segmentBytesMax} bytes`);
+	if (films.length > 100 || !films.every((film) => parseFilmPath(`/${film}/0`) !== undefined)) refuse("films", "at most 100 names of letters, digits, - and _");
+	return {
 		films,
 		shape,
-		renditions: read.integer("renditions", { from: 1, to: renditionsMax }, 1),
-		workUs: read.durationUs("work", { from: "1us", to: "1min" }, "10ms"),
-		requestsMax: read.integer("requestsMax", { from: 1, to: 100_000 }, 500),
+		renditions: values.renditions,
+		workUs: values.work,
+		requestsMax: values.requestsMax,
 	};
-	read.end();
-	return origin;
 }
 
 const fileOf = (film: string, segment: number, rendition: number): string => `film${segmentPath(film, segment, rendition)}`;
@@ -157,6 +191,7 @@ export const originDefinition: ServiceDefinition = {
 	version: 1,
 	summary: "Stores all films on its drive and sends them segment by segment.",
 	names: [requestMessage, readSpan],
+	settings,
 	configure,
 	// If a crash removes a film from the disk, it is computed again at the next start.
 	outputCommit: false,

@@ -1,7 +1,8 @@
 /** Settings that `player` and `audience` have in common. */
 import type { PlainValue } from "../../shared/codec.ts";
 import { type LabContext, settingsOf } from "../../shared/lab/lab-context.ts";
-import type { ConfigReader } from "../common/config/reader.ts";
+import type { Setting } from "../../shared/lab/settings.ts";
+import type { ReadSettings, SettingChecks } from "../common/config/read-settings.ts";
 import { filmsUsual, nameServiceName, nameUsual, originServiceName } from "./contract.ts";
 import type { PlaybackOptions } from "./playback.ts";
 import type { ResolverOptions } from "./resolver.ts";
@@ -21,27 +22,88 @@ function given(lab: LabContext | undefined, service: string, key: string, usual:
 }
 
 /** Refuses films that are on no origin. */
-export function checkFilms(read: ConfigReader, key: string, films: readonly string[], lab: LabContext | undefined): void {
-	read.known(key, films, "a film that the origin has", given(lab, originServiceName, "films", filmsUsual));
+export function checkFilms<Key extends string>(read: SettingChecks<Key>, key: NoInfer<Key>, lab: LabContext | undefined): void {
+	read.refuseUnknown(key, "a film that the origin has", given(lab, originServiceName, "films", filmsUsual));
 }
 
+export const viewingSettings = [
+	{ key: "name", label: "Name", help: "The name that it resolves.", type: { kind: "text" }, default: nameUsual },
+	{
+		key: "nameTimeout",
+		label: "Name timeout",
+		help: "The longest wait for one name server.",
+		type: { kind: "duration", from: "1ms", to: "1min" },
+		default: "300ms",
+	},
+	{
+		key: "buffer",
+		label: "Buffer",
+		help: "How much of the film is loaded ahead.",
+		type: { kind: "duration", from: "100ms", to: "10min" },
+		default: "6s",
+		isBasic: true,
+	},
+	{
+		key: "startAfter",
+		label: "Start after",
+		help: "How much is loaded before the film starts, at most the buffer.",
+		type: { kind: "duration", from: "0us", to: "1min" },
+		default: "2s",
+	},
+	{
+		key: "parallel",
+		label: "Parallel downloads",
+		help: "Segments loaded at a time.",
+		type: { kind: "integer", from: 1, to: 16, unit: "segments" },
+		default: 2,
+	},
+	{
+		key: "tryTimeout",
+		label: "Timeout of a try",
+		help: "The longest wait for one server, unless it is known to be slow.",
+		type: { kind: "duration", from: "1ms", to: "1min" },
+		default: "700ms",
+	},
+	{
+		key: "failover",
+		label: "Failover",
+		help: "Whether the player changes to another server.",
+		type: { kind: "choice", choices: ["on", "off"], labels: { off: "the player always uses its first server" } },
+		default: "on",
+		isBasic: true,
+	},
+	{
+		key: "adapt",
+		label: "Adapt the bit rate",
+		help: "Whether the player chooses a rendition that fits its link.",
+		type: { kind: "choice", choices: ["on", "off"], labels: { off: "the player always loads the best rendition" } },
+		default: "on",
+	},
+	{
+		key: "patience",
+		label: "Patience",
+		help: "How long it tries to load one segment before it gives up.",
+		type: { kind: "duration", from: "1s", to: "1h" },
+		default: "1min",
+	},
+] as const satisfies readonly Setting[];
+
 /** @param lab what settings can name, while a lab is read */
-export function readViewing(read: ConfigReader, lab: LabContext | undefined): Viewing {
-	const name = read.text("name", nameUsual);
-	read.known("name", [name], "a name that a name-service knows", given(lab, nameServiceName, "name", [nameUsual]));
+export function readViewing({ values, refuseUnknown }: ReadSettings<typeof viewingSettings>, lab: LabContext | undefined): Viewing {
+	refuseUnknown("name", "a name that a name-service knows", given(lab, nameServiceName, "name", [nameUsual]));
 	return {
 		playback: {
-			bufferUs: read.durationUs("buffer", { from: "100ms", to: "10min" }, "6s"),
-			startUs: read.durationUs("startAfter", { from: "0us", to: "1min" }, "2s"),
-			parallel: read.integer("parallel", { from: 1, to: 16 }, 2),
-			tryTimeoutUs: read.durationUs("tryTimeout", { from: "1ms", to: "1min" }, "700ms"),
-			failover: read.oneOf("failover", ["on", "off"], "on") === "on",
-			adapts: read.oneOf("adapt", ["on", "off"], "on") === "on",
-			patienceUs: read.durationUs("patience", { from: "1s", to: "1h" }, "1min"),
+			bufferUs: values.buffer,
+			startUs: values.startAfter,
+			parallel: values.parallel,
+			tryTimeoutUs: values.tryTimeout,
+			failover: values.failover === "on",
+			adapts: values.adapt === "on",
+			patienceUs: values.patience,
 		},
 		resolver: {
-			name,
-			timeoutUs: read.durationUs("nameTimeout", { from: "1ms", to: "1min" }, "300ms"),
+			name: values.name,
+			timeoutUs: values.nameTimeout,
 		},
 	};
 }

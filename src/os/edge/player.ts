@@ -4,15 +4,16 @@
  */
 import type { Inspection, Message, NodeContext, PlainValue, Service, ServiceDefinition, Task, Timer } from "../../core/node-api.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
+import type { Setting } from "../../shared/lab/settings.ts";
 import { formatCount } from "../../shared/units.ts";
-import { ConfigReader } from "../common/config/reader.ts";
+import { readSettings } from "../common/config/read-settings.ts";
 import { contentSum } from "../common/content.ts";
 import { parseFilmPath } from "./contract.ts";
 import { filmStalled, playerStated, segmentLoaded, segmentPlayed } from "./fact-names.ts";
 import { kilobitsPerSecond } from "./film.ts";
 import { playerInvariants } from "./invariants.ts";
 import { type Arrival, Playback, type PlaybackListener, playbackNames } from "./playback.ts";
-import { checkFilms, readViewing, type Viewing } from "./playback-config.ts";
+import { checkFilms, readViewing, type Viewing, viewingSettings } from "./playback-config.ts";
 import { type PlayerAnswer, playMessage, stopMessage } from "./player-client.ts";
 import { Resolver } from "./resolver.ts";
 
@@ -34,20 +35,26 @@ interface PlayerConfig extends Viewing {
 	readonly autoplayAfterUs: number;
 }
 
+const settings = [
+	{ key: "autoplay", label: "Autoplay", help: "A film that starts automatically.", type: { kind: "text" }, defaultText: "none", isBasic: true },
+	{ key: "autoplayAfter", label: "Autoplay after", help: "When that film starts.", type: { kind: "duration", from: "1us", to: "1h" }, default: "1s" },
+	...viewingSettings,
+] as const satisfies readonly Setting[];
+
 function configure(config: PlainValue, lab?: LabContext): PlayerConfig {
-	const read = new ConfigReader("player", config, lab);
+	const read = readSettings("player", settings, config, lab);
+	const { values } = read;
 	const player: PlayerConfig = {
 		...readViewing(read, lab),
-		autoplay: read.has("autoplay") ? read.text("autoplay") : "",
-		autoplayAfterUs: read.durationUs("autoplayAfter", { from: "1us", to: "1h" }, "1s"),
+		autoplay: values.autoplay ?? "",
+		autoplayAfterUs: values.autoplayAfter,
 	};
-	if (player.autoplay !== "") checkFilms(read, "autoplay", [player.autoplay], lab);
+	checkFilms(read, "autoplay", lab);
 	read.remarkUnless(
 		"autoplayAfter",
 		(untilUs) => player.autoplay === "" || player.autoplayAfterUs < untilUs,
 		(until) => `the run ends (${until}) before the film starts`,
 	);
-	read.end();
 	return player;
 }
 
@@ -240,6 +247,7 @@ export const playerDefinition: ServiceDefinition = {
 		...playerInvariants.map(({ name }) => name),
 	],
 	invariants: playerInvariants,
+	settings,
 	configure,
 	start(ctx, config: PlayerConfig): Service {
 		const player = new Player(ctx, config);

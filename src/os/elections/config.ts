@@ -1,6 +1,7 @@
-/** Settings of `elections`. Durations: text with a unit, or microseconds. */
+/** Settings of `elections`. */
 import type { PlainValue } from "../../shared/codec.ts";
-import { ConfigReader } from "../common/config/reader.ts";
+import type { Setting } from "../../shared/lab/settings.ts";
+import { readSettings } from "../common/config/read-settings.ts";
 import { type ElectionAlgorithm, type ElectionMistake, electionAlgorithms, electionMistakes } from "./election.ts";
 
 export interface ElectionConfig {
@@ -16,17 +17,67 @@ export interface ElectionConfig {
 	readonly mistake: ElectionMistake;
 }
 
+export const electionSettings = [
+	{
+		key: "algorithm",
+		label: "Algorithm",
+		help: "How the leader is elected.",
+		type: { kind: "choice", choices: electionAlgorithms, labels: { bully: "Garcia-Molina 1982", ring: "Chang and Roberts 1979" } },
+		default: "bully",
+		isBasic: true,
+	},
+	{
+		key: "identities",
+		label: "Identities",
+		help: "For ring: the identities of the members.",
+		type: { kind: "choice", choices: ["order", "drawn"], labels: { order: "numbered as in the lab", drawn: "random" } },
+		default: "order",
+	},
+	{
+		key: "checkPeriod",
+		label: "Check the leader every",
+		help: "The time between two checks whether the leader answers.",
+		type: { kind: "duration", from: "1ms", to: "1h" },
+		default: "500ms",
+		isBasic: true,
+	},
+	{
+		key: "answerTimeout",
+		label: "Answer timeout",
+		help: "The longest time for a message and its answer, including disks.",
+		type: { kind: "duration", from: "1us", to: "1h" },
+		default: "100ms",
+		isBasic: true,
+	},
+	{
+		key: "coordinatorTimeout",
+		label: "Election timeout",
+		help: "The longest time until the winner is known.",
+		type: { kind: "duration", from: "1us", to: "1h" },
+		default: "1s",
+	},
+	{
+		key: "mistake",
+		label: "Mistake",
+		help: "A deliberate error.",
+		type: {
+			kind: "choice",
+			choices: electionMistakes,
+			labels: { impatient: "a member wins without waiting for answers", "same-identity": "two members have the same identity" },
+		},
+		default: "none",
+	},
+] as const satisfies readonly Setting[];
+
 /** @throws QuorateError `lab-invalid` with the key and what was expected */
 export function readElectionConfig(config: PlainValue): ElectionConfig {
-	const read = new ConfigReader("elections", config);
-	const election: ElectionConfig = {
-		algorithm: read.oneOf("algorithm", electionAlgorithms, "bully"),
-		identities: read.oneOf("identities", ["order", "drawn"], "order"),
-		checkPeriodUs: read.durationUs("checkPeriod", { from: "1ms", to: "1h" }, "500ms"),
-		answerTimeoutUs: read.durationUs("answerTimeout", { from: "1us", to: "1h" }, "100ms"),
-		coordinatorTimeoutUs: read.durationUs("coordinatorTimeout", { from: "1us", to: "1h" }, "1s"),
-		mistake: read.oneOf("mistake", electionMistakes, "none"),
+	const { values } = readSettings("elections", electionSettings, config);
+	return {
+		algorithm: values.algorithm,
+		identities: values.identities,
+		checkPeriodUs: values.checkPeriod,
+		answerTimeoutUs: values.answerTimeout,
+		coordinatorTimeoutUs: values.coordinatorTimeout,
+		mistake: values.mistake,
 	};
-	read.end();
-	return election;
 }

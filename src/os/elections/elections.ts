@@ -10,7 +10,7 @@ import type { MessageShapes, PartsOf } from "../../shared/body-shape.ts";
 import { type Group, groupOf } from "../common/group/group.ts";
 import { Journal } from "../common/journal/journal.ts";
 import { BullyElection } from "./bully.ts";
-import { type ElectionConfig, readElectionConfig } from "./config.ts";
+import { type ElectionConfig, electionSettings, readElectionConfig } from "./config.ts";
 import { type ElectionCore, type ElectionMessage, type ElectionMessageKind, electionMessageKinds } from "./election.ts";
 import { electionSettled, electionWon, leaderFollowed } from "./fact-names.ts";
 import { bullyWorstCase, ringMean, roundExpected, roundMost } from "./formulas.ts";
@@ -269,6 +269,7 @@ export const electionsDefinition: ServiceDefinition = {
 	],
 	invariants: electionInvariants,
 	bodies: electionBodies,
+	settings: electionSettings,
 	configure: readElectionConfig,
 	start(ctx, config: ElectionConfig): Service {
 		const member = new ElectionMember(ctx, config);

@@ -1,6 +1,7 @@
-/** Settings of `files-blocks` and `files-steward`. Durations: text with a unit, or microseconds. */
+/** Settings of `files-blocks` and `files-steward`. */
 import type { PlainValue } from "../../shared/codec.ts";
-import { ConfigReader } from "../common/config/reader.ts";
+import type { Setting } from "../../shared/lab/settings.ts";
+import { readSettings } from "../common/config/read-settings.ts";
 import { type Settings, spreads } from "./records.ts";
 
 export interface BlocksConfig {
@@ -21,21 +22,75 @@ export interface BlocksConfig {
 	readonly workUs: number;
 }
 
+export const blocksSettings = [
+	{ key: "rack", label: "Rack", help: "Nodes of one rack can fail together.", type: { kind: "text" }, default: "rack-1", isBasic: true },
+	{
+		key: "beat",
+		label: "Heartbeat every",
+		help: "The time between two heartbeats.",
+		type: { kind: "duration", from: "1ms", to: "1h" },
+		default: "500ms",
+		isBasic: true,
+	},
+	{
+		key: "report",
+		label: "Report every",
+		help: "The maximum time between two reports of all copies.",
+		type: { kind: "duration", from: "1ms", to: "1000h" },
+		default: "5s",
+	},
+	{
+		key: "scrub",
+		label: "Scrub every",
+		help: "The time between two checks for corruption; each one checks one copy.",
+		type: { kind: "duration", from: "1ms", to: "1000h" },
+		default: "1s",
+	},
+	{
+		key: "rot",
+		label: "Time between bit errors",
+		help: "The mean time between two bit errors on the drives; 0us: none.",
+		type: { kind: "duration", from: "0us", to: "100000h" },
+		default: "0us",
+		isBasic: true,
+	},
+	{
+		key: "idle",
+		label: "Idle timeout",
+		help: "The time after which an unfinished part without new packets is cancelled.",
+		type: { kind: "duration", from: "1ms", to: "1h" },
+		default: "5s",
+	},
+	{
+		key: "sync",
+		label: "Sync",
+		help: "Whether the drive is synced before the server answers.",
+		type: { kind: "choice", choices: ["on", "off"], labels: { off: "a deliberate error" } },
+		default: "on",
+	},
+	{
+		key: "checksums",
+		label: "Checksums",
+		help: "Whether the server checks its copies against their checksums.",
+		type: { kind: "choice", choices: ["on", "off"], labels: { off: "a deliberate error" } },
+		default: "on",
+	},
+	{ key: "work", label: "CPU time", help: "The CPU time of a packet or request.", type: { kind: "duration", from: "0us", to: "1h" }, default: "50us" },
+] as const satisfies readonly Setting[];
+
 export function readBlocksConfig(config: PlainValue): BlocksConfig {
-	const read = new ConfigReader("files-blocks", config);
-	const blocks: BlocksConfig = {
-		rack: read.text("rack", "rack-1"),
-		beatUs: read.durationUs("beat", { from: "1ms", to: "1h" }, "500ms"),
-		reportUs: read.durationUs("report", { from: "1ms", to: "1000h" }, "5s"),
-		scrubUs: read.durationUs("scrub", { from: "1ms", to: "1000h" }, "1s"),
-		rotUs: read.durationUs("rot", { from: "0us", to: "100000h" }, "0us"),
-		idleUs: read.durationUs("idle", { from: "1ms", to: "1h" }, "5s"),
-		sync: read.oneOf("sync", ["on", "off"], "on") === "on",
-		checksums: read.oneOf("checksums", ["on", "off"], "on") === "on",
-		workUs: read.durationUs("work", { from: "0us", to: "1h" }, "50us"),
+	const { values } = readSettings("files-blocks", blocksSettings, config);
+	return {
+		rack: values.rack,
+		beatUs: values.beat,
+		reportUs: values.report,
+		scrubUs: values.scrub,
+		rotUs: values.rot,
+		idleUs: values.idle,
+		sync: values.sync === "on",
+		checksums: values.checksums === "on",
+		workUs: values.work,
 	};
-	read.end();
-	return blocks;
 }
 
 export interface StewardConfig {
@@ -63,36 +118,160 @@ export interface StewardConfig {
 	readonly rebalanceAbove: number;
 }
 
+export const stewardSettings = [
+	{
+		key: "layout",
+		label: "Layout",
+		help: "The default layout for files.",
+		type: { kind: "choice", choices: ["copies", "code"], labels: { copies: "whole copies", code: "Reed-Solomon shards" } },
+		default: "copies",
+		isBasic: true,
+	},
+	{ key: "copies", label: "Copies", help: "The number of copies.", type: { kind: "integer", from: 1, to: 9, unit: "copies" }, default: 3, isBasic: true },
+	{
+		key: "blockBytes",
+		label: "Block size",
+		help: "The size of a block or shard.",
+		type: { kind: "integer", from: 16, to: 524_288, unit: "bytes" },
+		default: 16_384,
+	},
+	{ key: "packetBytes", label: "Packet size", help: "The size of a message.", type: { kind: "integer", from: 16, to: 524_288, unit: "bytes" }, default: 8_192 },
+	{
+		key: "chunkBytes",
+		label: "Chunk size",
+		help: "The size of the data with one checksum.",
+		type: { kind: "integer", from: 16, to: 524_288, unit: "bytes" },
+		default: 1_024,
+	},
+	{
+		key: "spare",
+		label: "Spare copies",
+		help: "The number of copies beyond those needed before a save is acknowledged.",
+		type: { kind: "integer", from: 0, to: 8, unit: "copies" },
+		default: 1,
+	},
+	{
+		key: "spread",
+		label: "Spread",
+		help: "Where copies are placed.",
+		type: { kind: "choice", choices: spreads, labels: { regions: "in different regions and racks", nearest: "a deliberate error" } },
+		default: "regions",
+	},
+	{
+		key: "checksums",
+		label: "Checksums",
+		help: "Whether clients check the data that they receive.",
+		type: { kind: "choice", choices: ["on", "off"] },
+		default: "on",
+	},
+	{
+		key: "hop",
+		label: "Pipeline timeout",
+		help: "How long a node of a pipeline waits for the next one.",
+		type: { kind: "duration", from: "1ms", to: "1min" },
+		default: "500ms",
+	},
+	{
+		key: "writeLease",
+		label: "Write lease",
+		help: "The time without a renewal after which the reservation of a writer expires.",
+		type: { kind: "duration", from: "10ms", to: "1h" },
+		default: "6s",
+	},
+	{ key: "round", label: "Round", help: "The time between two rounds.", type: { kind: "duration", from: "1ms", to: "1h" }, default: "1s" },
+	{
+		key: "chair",
+		label: "Take over after",
+		help: "The time without a renewal after which another steward takes over.",
+		type: { kind: "duration", from: "1ms", to: "1h" },
+		default: "4s",
+	},
+	{
+		key: "silent",
+		label: "Silent after",
+		help: "The time without heartbeats after which a node gets no new copies.",
+		type: { kind: "duration", from: "1ms", to: "1h" },
+		default: "2s",
+	},
+	{
+		key: "dead",
+		label: "Dead after",
+		help: "The time without heartbeats after which a node's copies are replaced.",
+		type: { kind: "duration", from: "1ms", to: "1000h" },
+		default: "6s",
+		isBasic: true,
+	},
+	{
+		key: "repairs",
+		label: "Repairs",
+		help: "Whether lost copies are replaced.",
+		type: { kind: "choice", choices: ["on", "off"], labels: { off: "a deliberate error" } },
+		default: "on",
+		isBasic: true,
+	},
+	{
+		key: "repairsMax",
+		label: "Repairs at a time",
+		help: "The maximum number of repairs at a time, in total.",
+		type: { kind: "integer", from: 1, to: 1_000, unit: "repairs" },
+		default: 8,
+	},
+	{
+		key: "repairsEach",
+		label: "Repairs per node",
+		help: "The maximum number of repairs at a time for one node.",
+		type: { kind: "integer", from: 1, to: 100, unit: "repairs" },
+		default: 2,
+	},
+	{
+		key: "repairBytesPerSecond",
+		label: "Repair speed",
+		help: "The limit for each repair; 0: none.",
+		type: { kind: "integer", from: 0, to: 1_000_000_000, unit: "bytes per second" },
+		default: 0,
+	},
+	{
+		key: "trash",
+		label: "Keep deleted blocks",
+		help: "The time until the blocks of deleted files are removed.",
+		type: { kind: "duration", from: "1ms", to: "1000h" },
+		default: "10s",
+	},
+	{
+		key: "rebalanceAbove",
+		label: "Rebalance above",
+		help: "Copies move by themselves if the used space of the fullest and the emptiest node differs by more than this ratio; 1: never.",
+		type: { kind: "number", from: 0, to: 1 },
+		default: 1,
+	},
+] as const satisfies readonly Setting[];
+
 export function readStewardConfig(config: PlainValue): StewardConfig {
-	const read = new ConfigReader("files-steward", config);
-	const bytes = { from: 16, to: 524_288 };
-	const isCoded = read.oneOf("layout", ["copies", "code"], "copies") === "code";
-	const copies = read.integer("copies", { from: 1, to: 9 }, 3);
+	const { values, refuse } = readSettings("files-steward", stewardSettings, config);
+	const isCoded = values.layout === "code";
 	const settings: Settings = {
-		blockBytes: read.integer("blockBytes", bytes, 16_384),
-		chunkBytes: read.integer("chunkBytes", bytes, 1_024),
-		packetBytes: read.integer("packetBytes", bytes, 8_192),
-		copies: isCoded ? 0 : copies,
-		spare: read.integer("spare", { from: 0, to: 8 }, 1),
-		spread: read.oneOf("spread", spreads, "regions"),
-		checksums: read.oneOf("checksums", ["on", "off"], "on") === "on",
-		hopUs: read.durationUs("hop", { from: "1ms", to: "1min" }, "500ms"),
-		writeLeaseUs: read.durationUs("writeLease", { from: "10ms", to: "1h" }, "6s"),
+		blockBytes: values.blockBytes,
+		chunkBytes: values.chunkBytes,
+		packetBytes: values.packetBytes,
+		copies: isCoded ? 0 : values.copies,
+		spare: values.spare,
+		spread: values.spread,
+		checksums: values.checksums === "on",
+		hopUs: values.hop,
+		writeLeaseUs: values.writeLease,
 	};
-	if (settings.chunkBytes > settings.packetBytes) read.refuse("chunkBytes", "at most packetBytes");
-	const steward: StewardConfig = {
+	if (settings.chunkBytes > settings.packetBytes) refuse("chunkBytes", "at most packetBytes");
+	return {
 		settings,
-		roundUs: read.durationUs("round", { from: "1ms", to: "1h" }, "1s"),
-		chairUs: read.durationUs("chair", { from: "1ms", to: "1h" }, "4s"),
-		silentUs: read.durationUs("silent", { from: "1ms", to: "1h" }, "2s"),
-		deadUs: read.durationUs("dead", { from: "1ms", to: "1000h" }, "6s"),
-		repairs: read.oneOf("repairs", ["on", "off"], "on") === "on",
-		repairsMax: read.integer("repairsMax", { from: 1, to: 1_000 }, 8),
-		repairsEach: read.integer("repairsEach", { from: 1, to: 100 }, 2),
-		bytesPerSecond: read.integer("repairBytesPerSecond", { from: 0, to: 1_000_000_000 }, 0),
-		trashUs: read.durationUs("trash", { from: "1ms", to: "1000h" }, "10s"),
-		rebalanceAbove: read.number("rebalanceAbove", { from: 0, to: 1 }, 1),
+		roundUs: values.round,
+		chairUs: values.chair,
+		silentUs: values.silent,
+		deadUs: values.dead,
+		repairs: values.repairs === "on",
+		repairsMax: values.repairsMax,
+		repairsEach: values.repairsEach,
+		bytesPerSecond: values.repairBytesPerSecond,
+		trashUs: values.trash,
+		rebalanceAbove: values.rebalanceAbove,
 	};
-	read.end();
-	return steward;
 }

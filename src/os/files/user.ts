@@ -3,8 +3,9 @@
  * real users see the shell.
  */
 import type { NodeContext, PlainValue, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
-import { ConfigReader } from "../common/config/reader.ts";
-import { type Pace, readPace } from "../common/config/think-time.ts";
+import type { Setting } from "../../shared/lab/settings.ts";
+import { readSettings } from "../common/config/read-settings.ts";
+import type { Pace } from "../common/config/think-time.ts";
 import { contentFor } from "../common/content.ts";
 import { FilesClient, filesClientNames } from "./client.ts";
 import type { FilesResult } from "./contract.ts";
@@ -25,19 +26,45 @@ interface UserConfig extends Pace {
 	readonly codeRatio: number;
 }
 
+const settings = [
+	{ key: "workers", label: "Users", help: "The number of users.", type: { kind: "integer", from: 1, to: 1_000, unit: "users" }, default: 1, isBasic: true },
+	{
+		key: "files",
+		label: "Files",
+		help: "The number of file names.",
+		type: { kind: "integer", from: 1, to: 10_000, unit: "files" },
+		default: 10,
+		isBasic: true,
+	},
+	{
+		key: "bytes",
+		label: "Largest file",
+		help: "The maximum size of a file.",
+		type: { kind: "integer", from: 0, to: 16_777_216, unit: "bytes" },
+		default: 20_000,
+		isBasic: true,
+	},
+	{ key: "think", label: "Pause", help: "The mean pause between requests.", type: { kind: "duration", from: "0us", to: "1000h" }, default: "100ms" },
+	{ key: "saveRatio", label: "Share of saves", help: "The share of requests that are saves.", type: { kind: "number", from: 0, to: 1 }, default: 0.4 },
+	{ key: "removeRatio", label: "Share of removals", help: "The share of requests that are removals.", type: { kind: "number", from: 0, to: 1 }, default: 0.1 },
+	{ key: "codeRatio", label: "Share of coded files", help: "The share of saves with Reed-Solomon.", type: { kind: "number", from: 0, to: 1 }, default: 0 },
+	{ key: "patience", label: "Patience", help: "The maximum duration of a request.", type: { kind: "duration", from: "1ms", to: "1h" }, default: "20s" },
+	{ key: "lasts", label: "Stop after", help: "The users stop after this time.", type: { kind: "duration", from: "0us", to: "100000h" }, default: "100000h" },
+] as const satisfies readonly Setting[];
+
 function configure(config: PlainValue): UserConfig {
-	const read = new ConfigReader("files-user", config);
-	const user: UserConfig = {
-		workers: read.integer("workers", { from: 1, to: 1_000 }, 1),
-		files: read.integer("files", { from: 1, to: 10_000 }, 10),
-		bytes: read.integer("bytes", { from: 0, to: 16_777_216 }, 20_000),
-		saveRatio: read.number("saveRatio", { from: 0, to: 1 }, 0.4),
-		removeRatio: read.number("removeRatio", { from: 0, to: 1 }, 0.1),
-		codeRatio: read.number("codeRatio", { from: 0, to: 1 }, 0),
-		...readPace(read, { think: "100ms", patience: "20s" }),
+	const { values } = readSettings("files-user", settings, config);
+	return {
+		workers: values.workers,
+		files: values.files,
+		bytes: values.bytes,
+		saveRatio: values.saveRatio,
+		removeRatio: values.removeRatio,
+		codeRatio: values.codeRatio,
+		thinkUs: values.think,
+		lastsUs: values.lasts,
+		patienceUs: values.patience,
 	};
-	read.end();
-	return user;
 }
 
 class User {
@@ -100,6 +127,7 @@ export const filesUserDefinition: ServiceDefinition = {
 	version: 1,
 	summary: "Simulates users who save, open and delete files.",
 	names: [...filesClientNames, thinkTimer, savedMeasure, openedMeasure],
+	settings,
 	configure,
 	start: (ctx, config: UserConfig) => new User(ctx, config).service(),
 };

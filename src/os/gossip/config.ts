@@ -1,6 +1,7 @@
-/** Settings of `gossip`. Durations: text with a unit, or microseconds. */
+/** Settings of `gossip`. */
 import type { PlainValue } from "../../shared/codec.ts";
-import { ConfigReader } from "../common/config/reader.ts";
+import type { Setting } from "../../shared/lab/settings.ts";
+import { readSettings } from "../common/config/read-settings.ts";
 import { type GossipMode, gossipModes } from "./spreading.ts";
 
 export interface GossipConfig {
@@ -12,15 +13,44 @@ export interface GossipConfig {
 	readonly interest: number;
 }
 
+export const gossipSettings = [
+	{
+		key: "mode",
+		label: "Mode",
+		help: "Who calls whom.",
+		type: {
+			kind: "choice",
+			choices: gossipModes,
+			labels: { push: "members that know the rumour send it", pull: "members that do not know it ask", "push-pull": "both" },
+		},
+		default: "push-pull",
+		isBasic: true,
+	},
+	{ key: "round", label: "Round", help: "The time between two calls.", type: { kind: "duration", from: "1ms", to: "1h" }, default: "100ms", isBasic: true },
+	{
+		key: "rounds",
+		label: "Rounds",
+		help: "The number of rounds.",
+		type: { kind: "integer", from: 1, to: 100_000, unit: "rounds" },
+		default: 40,
+		isBasic: true,
+	},
+	{
+		key: "interest",
+		label: "Lose interest after",
+		help: "A member stops after this number of calls in a row to members that already knew the rumour; 0: never.",
+		type: { kind: "integer", from: 0, to: 100, unit: "calls" },
+		default: 0,
+	},
+] as const satisfies readonly Setting[];
+
 /** @throws QuorateError `lab-invalid` with the key and what was expected */
 export function readGossipConfig(config: PlainValue): GossipConfig {
-	const read = new ConfigReader("gossip", config);
-	const gossip: GossipConfig = {
-		mode: read.oneOf("mode", gossipModes, "push-pull"),
-		roundUs: read.durationUs("round", { from: "1ms", to: "1h" }, "100ms"),
-		rounds: read.integer("rounds", { from: 1, to: 100_000 }, 40),
-		interest: read.integer("interest", { from: 0, to: 100 }, 0),
+	const { values } = readSettings("gossip", gossipSettings, config);
+	return {
+		mode: values.mode,
+		roundUs: values.round,
+		rounds: values.rounds,
+		interest: values.interest,
 	};
-	read.end();
-	return gossip;
 }

@@ -6,7 +6,7 @@ import type { Fact, Inspection, Invariant, Message, NodeContext, Service, Servic
 import type { MessageShapes } from "../../shared/body-shape.ts";
 import { isFact } from "../../shared/fact.ts";
 import { type Group, groupOf } from "../common/group/group.ts";
-import { type GossipConfig, readGossipConfig } from "./config.ts";
+import { type GossipConfig, gossipSettings, readGossipConfig } from "./config.ts";
 import { rumourLearned, rumourStarted, spreadExpected } from "./fact-names.ts";
 import { expectedSpread, pushRounds } from "./formulas.ts";
 import { type GossipKind, gossipKinds, Spreader } from "./spreading.ts";
@@ -122,6 +122,7 @@ export const gossipDefinition: ServiceDefinition = {
 	names: [...gossipKinds.map(messageName), roundTimer, learnedMeasure, rumourStarted, rumourLearned, spreadExpected, everyoneLearns],
 	invariants: gossipInvariants,
 	bodies,
+	settings: gossipSettings,
 	configure: readGossipConfig,
 	start(ctx, config: GossipConfig): Service {
 		const gossip = new Gossip(ctx, config);

@@ -8,7 +8,7 @@
 import type { Inspection, Message, NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import { StoreClient } from "../store/client.ts";
 import { checkpointNames, checkpointsOf, sweepCheckpoints } from "./checkpoints.ts";
-import { readWorkerConfig, type WorkerConfig } from "./config.ts";
+import { readWorkerConfig, type WorkerConfig, workerSettings } from "./config.ts";
 import { isJobRequest, newMessage, pollUs, type StatusReply, statusMessage, workerServiceName } from "./contract.ts";
 import { answerReceived, effectApplied, jobRecorded, jobTakenOver } from "./fact-names.ts";
 import { jobInvariants } from "./invariants.ts";
@@ -314,6 +314,7 @@ export const jobsDefinition: ServiceDefinition = {
 		...jobInvariants.map(({ name }) => name),
 	],
 	invariants: jobInvariants,
+	settings: workerSettings,
 	configure: readWorkerConfig,
 	start: (ctx, config: WorkerConfig) => new JobWorker(ctx, config).service(),
 };

@@ -1,6 +1,7 @@
-/** Settings of `logical-clocks`. Durations: text with a unit, or microseconds. */
+/** Settings of `logical-clocks`. */
 import type { PlainValue } from "../../shared/codec.ts";
-import { ConfigReader } from "../common/config/reader.ts";
+import type { Setting } from "../../shared/lab/settings.ts";
+import { readSettings } from "../common/config/read-settings.ts";
 import { type StampKind, stampKinds } from "./stamp.ts";
 
 export interface ClocksConfig {
@@ -12,14 +13,39 @@ export interface ClocksConfig {
 	readonly periodUs: number;
 }
 
+export const clocksSettings = [
+	{
+		key: "stamp",
+		label: "Clock",
+		help: "The clock that decides which of two writes is the later one.",
+		type: { kind: "choice", choices: stampKinds },
+		default: "hybrid",
+		isBasic: true,
+	},
+	{
+		key: "writes",
+		label: "Writes",
+		help: "The number of writes that the member makes by itself.",
+		type: { kind: "integer", from: 0, to: 1_000_000, unit: "writes" },
+		default: 20,
+		isBasic: true,
+	},
+	{
+		key: "period",
+		label: "Time between writes",
+		help: "The mean time between two writes.",
+		type: { kind: "duration", from: "1us", to: "1h" },
+		default: "200ms",
+		isBasic: true,
+	},
+] as const satisfies readonly Setting[];
+
 /** @throws QuorateError `lab-invalid` with the key and what was expected */
 export function readClocksConfig(config: PlainValue): ClocksConfig {
-	const read = new ConfigReader("logical-clocks", config);
-	const clocks: ClocksConfig = {
-		stamp: read.oneOf("stamp", stampKinds, "hybrid"),
-		writes: read.integer("writes", { from: 0, to: 1_000_000 }, 20),
-		periodUs: read.durationUs("period", { from: "1us", to: "1h" }, "200ms"),
+	const { values } = readSettings("logical-clocks", clocksSettings, config);
+	return {
+		stamp: values.stamp,
+		writes: values.writes,
+		periodUs: values.period,
 	};
-	read.end();
-	return clocks;
 }

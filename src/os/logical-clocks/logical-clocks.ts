@@ -9,7 +9,7 @@ import type { Inspection, Message, NodeContext, Service, ServiceDefinition, Task
 import type { MessageShapes } from "../../shared/body-shape.ts";
 import type { FactValue } from "../../shared/fact.ts";
 import { type Group, groupOf } from "../common/group/group.ts";
-import { type ClocksConfig, readClocksConfig } from "./config.ts";
+import { type ClocksConfig, clocksSettings, readClocksConfig } from "./config.ts";
 import { noteKept, noteWritten, type WriteId } from "./fact-names.ts";
 import { HybridClock } from "./hybrid.ts";
 import { clockInvariants, incarnationOf, sequencesPerIncarnation } from "./invariants.ts";
@@ -171,6 +171,7 @@ export const logicalClocksDefinition: ServiceDefinition = {
 	],
 	invariants: clockInvariants,
 	bodies,
+	settings: clocksSettings,
 	configure: readClocksConfig,
 	start(ctx, config: ClocksConfig): Service {
 		const writer = new NoteWriter(ctx, config);

@@ -1,6 +1,7 @@
-/** Settings of `membership`. Durations: text with a unit, or microseconds. */
+/** Settings of `membership`. */
 import type { PlainValue } from "../../shared/codec.ts";
-import { ConfigReader } from "../common/config/reader.ts";
+import type { Setting } from "../../shared/lab/settings.ts";
+import { readSettings } from "../common/config/read-settings.ts";
 import { phiMax } from "./phi.ts";
 import { type TargetChoice, targetChoices } from "./targets.ts";
 
@@ -36,26 +37,129 @@ export interface MembershipConfig {
 	readonly mistake: MembershipMistake;
 }
 
+export const membershipSettings = [
+	{
+		key: "detector",
+		label: "Failure detector",
+		help: "How a member finds out that another has failed.",
+		type: { kind: "choice", choices: detectors, labels: { fixed: "heartbeats with a fixed timeout", phi: "heartbeats with phi-accrual" } },
+		default: "swim",
+		isBasic: true,
+	},
+	{
+		key: "period",
+		label: "Period",
+		help: "The time between two heartbeats, or two pings, of a member.",
+		type: { kind: "duration", from: "1ms", to: "1h" },
+		default: "200ms",
+		isBasic: true,
+	},
+	{
+		key: "timeout",
+		label: "Timeout",
+		help: "For fixed: the time without heartbeats until a member is suspected.",
+		type: { kind: "duration", from: "1ms", to: "1h" },
+		default: "1s",
+		isBasic: true,
+	},
+	{
+		key: "threshold",
+		label: "Phi threshold",
+		help: "For phi: a member is suspected when phi reaches this value.",
+		type: { kind: "number", from: 0.5, to: phiMax },
+		default: 8,
+	},
+	{
+		key: "samples",
+		label: "Samples",
+		help: "For phi: the number of stored intervals.",
+		type: { kind: "integer", from: 2, to: 1_000, unit: "intervals" },
+		default: 100,
+	},
+	{
+		key: "deviation",
+		label: "Minimum deviation",
+		help: "For phi: the minimum assumed deviation of the intervals.",
+		type: { kind: "duration", from: "1us", to: "1h" },
+		default: "10ms",
+	},
+	{
+		key: "pingTimeout",
+		label: "Ping timeout",
+		help: "For swim: how long to wait for an answer.",
+		type: { kind: "duration", from: "1ms", to: "1h" },
+		default: "60ms",
+	},
+	{
+		key: "indirect",
+		label: "Indirect pings",
+		help: "For swim: how many members are then asked to ping too.",
+		type: { kind: "integer", from: 0, to: 100, unit: "members" },
+		default: 3,
+	},
+	{
+		key: "suspicion",
+		label: "Suspicion time",
+		help: "For fixed and phi: the time from suspected to dead; 0us: at once.",
+		type: { kind: "duration", from: "0us", to: "1h" },
+		default: "1s",
+	},
+	{
+		key: "suspicionFactor",
+		label: "Suspicion factor",
+		help: "For swim: the time from suspected to dead, in periods times log2 N; 0: at once.",
+		type: { kind: "number", from: 0, to: 1_000 },
+		default: 3,
+	},
+	{
+		key: "lambda",
+		label: "Lambda",
+		help: "For swim: each piece of news is sent lambda log2 N times.",
+		type: { kind: "integer", from: 1, to: 100 },
+		default: 3,
+	},
+	{
+		key: "piggyback",
+		label: "News per message",
+		help: "For swim: the maximum number of pieces of news in a message.",
+		type: { kind: "integer", from: 1, to: 1_000 },
+		default: 8,
+	},
+	{
+		key: "targets",
+		label: "Ping order",
+		help: "For swim: how the next member to ping is chosen.",
+		type: { kind: "choice", choices: targetChoices },
+		default: "round-robin",
+	},
+	{
+		key: "mistake",
+		label: "Mistake",
+		help: "A deliberate error.",
+		type: { kind: "choice", choices: membershipMistakes, labels: { hearsay: "old news ends a suspicion" } },
+		default: "none",
+	},
+] as const satisfies readonly Setting[];
+
 /** @throws QuorateError `lab-invalid` with the key and what was expected */
 export function readMembershipConfig(config: PlainValue): MembershipConfig {
-	const read = new ConfigReader("membership", config);
+	const { values, refuse } = readSettings("membership", membershipSettings, config);
 	const membership: MembershipConfig = {
-		detector: read.oneOf("detector", detectors, "swim"),
-		periodUs: read.durationUs("period", { from: "1ms", to: "1h" }, "200ms"),
-		timeoutUs: read.durationUs("timeout", { from: "1ms", to: "1h" }, "1s"),
-		threshold: read.number("threshold", { from: 0.5, to: phiMax }, 8),
-		samplesMax: read.integer("samples", { from: 2, to: 1_000 }, 100),
-		deviationUsMin: read.durationUs("deviation", { from: "1us", to: "1h" }, "10ms"),
-		pingTimeoutUs: read.durationUs("pingTimeout", { from: "1ms", to: "1h" }, "60ms"),
-		indirect: read.integer("indirect", { from: 0, to: 100 }, 3),
-		suspicionUs: read.durationUs("suspicion", { from: "0us", to: "1h" }, "1s"),
-		suspicionFactor: read.number("suspicionFactor", { from: 0, to: 1_000 }, 3),
-		lambda: read.integer("lambda", { from: 1, to: 100 }, 3),
-		piggyback: read.integer("piggyback", { from: 1, to: 1_000 }, 8),
-		targets: read.oneOf("targets", targetChoices, "round-robin"),
-		mistake: read.oneOf("mistake", membershipMistakes, "none"),
+		detector: values.detector,
+		periodUs: values.period,
+		timeoutUs: values.timeout,
+		threshold: values.threshold,
+		samplesMax: values.samples,
+		deviationUsMin: values.deviation,
+		pingTimeoutUs: values.pingTimeout,
+		indirect: values.indirect,
+		suspicionUs: values.suspicion,
+		suspicionFactor: values.suspicionFactor,
+		lambda: values.lambda,
+		piggyback: values.piggyback,
+		targets: values.targets,
+		mistake: values.mistake,
 	};
-	if (membership.detector === "swim" && membership.pingTimeoutUs >= membership.periodUs) read.refuse("pingTimeout", "shorter than period");
-	read.end();
+	if (membership.detector === "swim" && membership.pingTimeoutUs >= membership.periodUs) refuse("pingTimeout", "shorter than period");
 	return membership;
 }

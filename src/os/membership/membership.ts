@@ -5,7 +5,7 @@
 import type { NodeContext, Service, ServiceDefinition } from "../../core/node-api.ts";
 import type { BodyShape, MessageShapes } from "../../shared/body-shape.ts";
 import { groupOf } from "../common/group/group.ts";
-import { type MembershipConfig, readMembershipConfig } from "./config.ts";
+import { type MembershipConfig, membershipSettings, readMembershipConfig } from "./config.ts";
 import type { Detector } from "./detector.ts";
 import { opinionChanged } from "./fact-names.ts";
 import { heartbeatMessagesAPeriod, swimMessagesAPeriod } from "./formulas.ts";
@@ -52,6 +52,7 @@ export const membershipDefinition: ServiceDefinition = {
 	],
 	invariants: membershipInvariants,
 	bodies,
+	settings: membershipSettings,
 	configure: readMembershipConfig,
 	start(ctx, config: MembershipConfig): Service {
 		const detector = createDetector(ctx, config);

@@ -6,7 +6,8 @@
  */
 import type { NodeContext, PlainValue, Service, ServiceDefinition } from "../../core/node-api.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
-import { ConfigReader } from "../common/config/reader.ts";
+import type { Setting } from "../../shared/lab/settings.ts";
+import { readSettings } from "../common/config/read-settings.ts";
 
 const habits = ["none", "loop", "allocate", "throw", "oversize"] as const;
 type Habit = (typeof habits)[number];
@@ -27,22 +28,52 @@ const oversizeBytes = 1_100_000;
 /** Size of the arrays that `allocate` creates. */
 const pieceLength = 16_384;
 
+const settings = [
+	{
+		key: "habit",
+		label: "Error",
+		help: "What the program does wrong.",
+		type: {
+			kind: "choice",
+			choices: habits,
+			labels: { loop: "an endless loop", allocate: "uses all memory", throw: "an uncaught exception", oversize: "a message that is too large" },
+		},
+		default: "none",
+		isBasic: true,
+	},
+	{
+		key: "after",
+		label: "Error after",
+		help: "The time from the start of the node to the error.",
+		type: { kind: "duration", from: "0s" },
+		default: "3s",
+		isBasic: true,
+	},
+	{
+		key: "lives",
+		label: "Starts with the error",
+		help: "The number of starts with the error; afterwards the program works correctly.",
+		type: { kind: "integer", from: 0, to: 1_000_000, unit: "starts" },
+		default: 1,
+	},
+	{ key: "peer", label: "Peer", help: "The receiver of the oversize message.", type: { kind: "node" }, defaultText: "required for oversize" },
+] as const satisfies readonly Setting[];
+
 function configure(config: PlainValue, lab?: LabContext): MisbehavingConfig {
-	const reader = new ConfigReader("misbehaving", config, lab);
-	const habit = reader.oneOf("habit", habits, "none");
-	const read: MisbehavingConfig = {
+	const { values, refuse, remarkUnless } = readSettings("misbehaving", settings, config, lab);
+	const habit = values.habit;
+	const misbehaving: MisbehavingConfig = {
 		habit,
-		afterUs: reader.durationUs("after", { from: "0s" }, "3s"),
-		lives: reader.integer("lives", { from: 0, to: 1_000_000 }, 1),
-		peer: habit === "oversize" || reader.has("peer") ? reader.node("peer") : "nobody",
+		afterUs: values.after,
+		lives: values.lives,
+		peer: values.peer ?? (habit === "oversize" ? refuse("peer", "the name of another node") : "nobody"),
 	};
-	reader.remarkUnless(
+	remarkUnless(
 		"after",
-		(untilUs) => habit === "none" || read.afterUs < untilUs,
+		(untilUs) => habit === "none" || misbehaving.afterUs < untilUs,
 		(until) => `the run ends (${until}) before the program error happens`,
 	);
-	reader.end();
-	return read;
+	return misbehaving;
 }
 
 /** Never returns. The sum prevents that a compiler removes the loop. */
@@ -84,6 +115,7 @@ export const misbehaving: ServiceDefinition = {
 	summary: "A faulty program: it loops forever, uses all memory, throws an error, or sends a message that is too large.",
 	names: [moment, oversizeMessage],
 	needsOwnThread: true,
+	settings,
 	configure,
 	start(ctx, config: MisbehavingConfig): Service {
 		return {

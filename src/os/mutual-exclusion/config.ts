@@ -1,6 +1,7 @@
-/** Settings of `mutual-exclusion`. Durations: text with a unit, or microseconds. */
+/** Settings of `mutual-exclusion`. */
 import type { PlainValue } from "../../shared/codec.ts";
-import { ConfigReader } from "../common/config/reader.ts";
+import type { Setting } from "../../shared/lab/settings.ts";
+import { readSettings } from "../common/config/read-settings.ts";
 import { type MutexMistake, mutexAlgorithms, mutexMistakes } from "./algorithm.ts";
 import type { MutexAlgorithm } from "./fact-names.ts";
 
@@ -16,16 +17,49 @@ export interface MutexConfig {
 	readonly mistake: MutexMistake;
 }
 
+export const mutexSettings = [
+	{
+		key: "algorithm",
+		label: "Algorithm",
+		help: "How members agree on who may enter the critical section.",
+		type: { kind: "choice", choices: mutexAlgorithms },
+		default: "ricart-agrawala",
+		isBasic: true,
+	},
+	{
+		key: "entries",
+		label: "Entries",
+		help: "The number of entries of each member.",
+		type: { kind: "integer", from: 0, to: 1_000_000, unit: "entries" },
+		default: 10,
+		isBasic: true,
+	},
+	{
+		key: "think",
+		label: "Time outside",
+		help: "The mean time outside the critical section (exponential).",
+		type: { kind: "duration", from: "0us", to: "1h" },
+		default: "100ms",
+	},
+	{
+		key: "hold",
+		label: "Time inside",
+		help: "The time in the critical section.",
+		type: { kind: "duration", from: "1us", to: "1h" },
+		default: "10ms",
+		isBasic: true,
+	},
+	{ key: "mistake", label: "Mistake", help: "A rule that is left out.", type: { kind: "choice", choices: mutexMistakes }, default: "none" },
+] as const satisfies readonly Setting[];
+
 /** @throws QuorateError `lab-invalid` with the key and what was expected */
 export function readMutexConfig(config: PlainValue): MutexConfig {
-	const read = new ConfigReader("mutual-exclusion", config);
-	const mutex: MutexConfig = {
-		algorithm: read.oneOf("algorithm", mutexAlgorithms, "ricart-agrawala"),
-		entries: read.integer("entries", { from: 0, to: 1_000_000 }, 10),
-		thinkUs: read.durationUs("think", { from: "0us", to: "1h" }, "100ms"),
-		holdUs: read.durationUs("hold", { from: "1us", to: "1h" }, "10ms"),
-		mistake: read.oneOf("mistake", mutexMistakes, "none"),
+	const { values } = readSettings("mutual-exclusion", mutexSettings, config);
+	return {
+		algorithm: values.algorithm,
+		entries: values.entries,
+		thinkUs: values.think,
+		holdUs: values.hold,
+		mistake: values.mistake,
 	};
-	read.end();
-	return mutex;
 }

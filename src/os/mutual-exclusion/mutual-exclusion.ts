@@ -11,7 +11,7 @@ import type { Inspection, Message, NodeContext, Service, ServiceDefinition, Sign
 import type { MessageShapes } from "../../shared/body-shape.ts";
 import { type Group, groupOf } from "../common/group/group.ts";
 import { type MutexCore, type MutexMessage, type MutexMessageKind, mutexMessageKinds } from "./algorithm.ts";
-import { type MutexConfig, readMutexConfig } from "./config.ts";
+import { type MutexConfig, mutexSettings, readMutexConfig } from "./config.ts";
 import { createMutex } from "./create-mutex.ts";
 import { type Consent, consentChanged, entryWanted, sectionEntered, sectionLeft } from "./fact-names.ts";
 import { entryCost } from "./formulas.ts";
@@ -185,6 +185,7 @@ export const mutualExclusionDefinition: ServiceDefinition = {
 	],
 	invariants: mutexInvariants,
 	bodies,
+	settings: mutexSettings,
 	configure: readMutexConfig,
 	start(ctx, config: MutexConfig): Service {
 		const member = new MutexMember(ctx, config);

@@ -1,11 +1,11 @@
 /**
- * Settings of `pair` and `pair-witness`, and checks for settings that contradict each other. Durations: text with a unit, or
- * microseconds.
+ * Settings of `pair` and `pair-witness`, and checks for settings that contradict each other.
  */
 import type { PlainValue } from "../../shared/codec.ts";
 import { type LabContext, SettingError } from "../../shared/lab/lab-context.ts";
+import type { Setting } from "../../shared/lab/settings.ts";
 import { refuseTogether, settingsOfOthers } from "../common/config/agreement.ts";
-import { ConfigReader } from "../common/config/reader.ts";
+import { readSettings } from "../common/config/read-settings.ts";
 import { pairService, powerService, witnessService } from "./contract.ts";
 
 /**
@@ -33,19 +33,71 @@ export interface PairConfig {
 	readonly drainUs: number;
 }
 
+export const pairSettings = [
+	{
+		key: "guard",
+		label: "Guard",
+		help: "What a server needs before it takes over, besides missing heartbeats.",
+		type: {
+			kind: "choice",
+			choices: guards,
+			labels: { none: "nothing more", quorum: "the votes of a majority", lease: "a lease from the witness", stonith: "the other server is switched off" },
+		},
+		default: "none",
+		isBasic: true,
+	},
+	{
+		key: "period",
+		label: "Heartbeat every",
+		help: "The time between two heartbeats.",
+		type: { kind: "duration", from: "1ms", to: "1h" },
+		default: "100ms",
+		isBasic: true,
+	},
+	{
+		key: "timeout",
+		label: "Timeout",
+		help: "The time without heartbeats until the other server is considered dead, plus up to half of it at random.",
+		type: { kind: "duration", from: "1ms", to: "1h" },
+		default: "600ms",
+		isBasic: true,
+	},
+	{ key: "work", label: "CPU time", help: "The CPU time of an order.", type: { kind: "duration", from: "1us", to: "1h" }, default: "200us" },
+	{
+		key: "votes",
+		label: "Votes",
+		help: "For quorum: the number of votes that is enough; 0: a majority.",
+		type: { kind: "integer", from: 0, to: 100, unit: "votes" },
+		default: 0,
+	},
+	{
+		key: "margin",
+		label: "Lease margin",
+		help: "For lease: how much earlier a lease ends for its holder than for the witness.",
+		type: { kind: "duration", from: "0us", to: "1h" },
+		default: "50ms",
+	},
+	{
+		key: "drain",
+		label: "Drain time",
+		help: "For stonith: the time to wait for the last writes of the server that was switched off.",
+		type: { kind: "duration", from: "0us", to: "1h" },
+		default: "200ms",
+	},
+] as const satisfies readonly Setting[];
+
 /** @throws QuorateError `lab-invalid` with the key and what was expected */
 export function readPairConfig(config: PlainValue, lab?: LabContext): PairConfig {
-	const read = new ConfigReader(pairService, config, lab);
+	const { values } = readSettings(pairService, pairSettings, config, lab);
 	const pair: PairConfig = {
-		guard: read.oneOf("guard", guards, "none"),
-		periodUs: read.durationUs("period", { from: "1ms", to: "1h" }, "100ms"),
-		timeoutUs: read.durationUs("timeout", { from: "1ms", to: "1h" }, "600ms"),
-		workUs: read.durationUs("work", { from: "1us", to: "1h" }, "200us"),
-		votes: read.integer("votes", { from: 0, to: 100 }, 0),
-		marginUs: read.durationUs("margin", { from: "0us", to: "1h" }, "50ms"),
-		drainUs: read.durationUs("drain", { from: "0us", to: "1h" }, "200ms"),
+		guard: values.guard,
+		periodUs: values.period,
+		timeoutUs: values.timeout,
+		workUs: values.work,
+		votes: values.votes,
+		marginUs: values.margin,
+		drainUs: values.drain,
 	};
-	read.end();
 	if (lab !== undefined) checkAgreement(pair, lab);
 	return pair;
 }
@@ -60,16 +112,33 @@ export interface WitnessConfig {
 	readonly mistake: (typeof witnessMistakes)[number];
 }
 
+export const witnessSettings = [
+	{ key: "lease", label: "Lease", help: "The duration of a lease.", type: { kind: "duration", from: "1ms", to: "1h" }, default: "1s", isBasic: true },
+	{
+		key: "leader",
+		label: "Leader timeout",
+		help: "It does not vote against a leader that it has heard from within this time.",
+		type: { kind: "duration", from: "0us", to: "1h" },
+		default: "700ms",
+		isBasic: true,
+	},
+	{
+		key: "mistake",
+		label: "Mistake",
+		help: "A deliberate error.",
+		type: { kind: "choice", choices: witnessMistakes, labels: { forgets: "votes and leases are lost in a crash" } },
+		default: "none",
+	},
+] as const satisfies readonly Setting[];
+
 /** @throws QuorateError `lab-invalid` with the key and what was expected */
 export function readWitnessConfig(config: PlainValue): WitnessConfig {
-	const read = new ConfigReader(witnessService, config);
-	const witness: WitnessConfig = {
-		leaseUs: read.durationUs("lease", { from: "1ms", to: "1h" }, "1s"),
-		leaderUs: read.durationUs("leader", { from: "0us", to: "1h" }, "700ms"),
-		mistake: read.oneOf("mistake", witnessMistakes, "none"),
+	const { values } = readSettings(witnessService, witnessSettings, config);
+	return {
+		leaseUs: values.lease,
+		leaderUs: values.leader,
+		mistake: values.mistake,
 	};
-	read.end();
-	return witness;
 }
 
 // --- settings that contradict each other

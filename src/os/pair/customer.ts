@@ -4,8 +4,9 @@
  */
 import type { Inspection, NodeContext, PlainValue, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import type { FactValue } from "../../shared/fact.ts";
-import { ConfigReader } from "../common/config/reader.ts";
-import { type Rhythm, readRhythm, think } from "../common/config/think-time.ts";
+import type { Setting } from "../../shared/lab/settings.ts";
+import { readSettings } from "../common/config/read-settings.ts";
+import { type Rhythm, think } from "../common/config/think-time.ts";
 import { customerService, type OrderAnswer, orderMessage, pairService, recordName } from "./contract.ts";
 import { orderAcknowledged } from "./fact-names.ts";
 
@@ -22,16 +23,36 @@ interface CustomerConfig extends Rhythm {
 	readonly rounds: number;
 }
 
+const settings = [
+	{ key: "prefers", label: "Preferred server", help: "The server that it tries first.", type: { kind: "integer", from: 1, to: 2 }, default: 1, isBasic: true },
+	{
+		key: "think",
+		label: "Pause",
+		help: "The mean pause between orders.",
+		type: { kind: "duration", from: "0us", to: "1000h" },
+		default: "400ms",
+		isBasic: true,
+	},
+	{ key: "timeout", label: "Timeout", help: "How long to wait for a server.", type: { kind: "duration", from: "1ms", to: "1h" }, default: "300ms" },
+	{ key: "rounds", label: "Rounds", help: "How often both servers are tried.", type: { kind: "integer", from: 1, to: 100, unit: "rounds" }, default: 5 },
+	{
+		key: "lasts",
+		label: "Stop after",
+		help: "The customer stops after this time.",
+		type: { kind: "duration", from: "0us", to: "100000h" },
+		default: "100000h",
+	},
+] as const satisfies readonly Setting[];
+
 function configure(config: PlainValue): CustomerConfig {
-	const read = new ConfigReader(customerService, config);
-	const customer: CustomerConfig = {
-		prefers: read.integer("prefers", { from: 1, to: 2 }, 1),
-		...readRhythm(read, { think: "400ms" }),
-		timeoutUs: read.durationUs("timeout", { from: "1ms", to: "1h" }, "300ms"),
-		rounds: read.integer("rounds", { from: 1, to: 100 }, 5),
+	const { values } = readSettings(customerService, settings, config);
+	return {
+		prefers: values.prefers,
+		thinkUs: values.think,
+		lastsUs: values.lasts,
+		timeoutUs: values.timeout,
+		rounds: values.rounds,
 	};
-	read.end();
-	return customer;
 }
 
 class Customer {
@@ -81,6 +102,7 @@ export const customerDefinition: ServiceDefinition = {
 	version: 1,
 	summary: "A customer of the pair: sends orders and records the answers.",
 	names: [orderMessage, thinkTimer, orderSpan, orderAcknowledged],
+	settings,
 	configure,
 	start(ctx, config: CustomerConfig): Service {
 		const customer = new Customer(ctx, config);

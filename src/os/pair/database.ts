@@ -6,7 +6,8 @@
  * resource itself must check, because no other node knows which writes are still in transit
  */
 import type { Inspection, Message, NodeContext, PlainValue, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
-import { ConfigReader } from "../common/config/reader.ts";
+import type { Setting } from "../../shared/lab/settings.ts";
+import { readSettings } from "../common/config/read-settings.ts";
 import { Journal } from "../common/journal/journal.ts";
 import { databaseService, isCountBody, type OpenAnswer, openMessage, readWrite, recordName, type WriteAnswer, writeMessage } from "./contract.ts";
 import { type Content, recordWritten, writeRefused } from "./fact-names.ts";
@@ -19,11 +20,20 @@ interface DatabaseConfig {
 	readonly tokens: "checked" | "ignored";
 }
 
+const settings = [
+	{
+		key: "tokens",
+		label: "Fencing tokens",
+		help: "Whether the database compares the tokens of writes.",
+		type: { kind: "choice", choices: ["checked", "ignored"], labels: { checked: "writes with older tokens are refused" } },
+		default: "checked",
+		isBasic: true,
+	},
+] as const satisfies readonly Setting[];
+
 function configure(config: PlainValue): DatabaseConfig {
-	const read = new ConfigReader(databaseService, config);
-	const database: DatabaseConfig = { tokens: read.oneOf("tokens", ["checked", "ignored"], "checked") };
-	read.end();
-	return database;
+	const { values } = readSettings(databaseService, settings, config);
+	return { tokens: values.tokens };
 }
 
 class Database {
@@ -110,6 +120,7 @@ export const databaseDefinition: ServiceDefinition = {
 	summary: "The database of two servers. It can check fencing tokens.",
 	names: [openMessage, writeMessage, recordWritten, writeRefused, ...pairInvariants.map(({ name }) => name)],
 	invariants: pairInvariants,
+	settings,
 	configure,
 	start(ctx, config: DatabaseConfig): Service {
 		const database = new Database(ctx, config);

@@ -12,7 +12,8 @@
  * cut.
  */
 import type { Message, NodeContext, PlainValue, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
-import { ConfigReader } from "../common/config/reader.ts";
+import type { Setting } from "../../shared/lab/settings.ts";
+import { readSettings } from "../common/config/read-settings.ts";
 import { bmcService, cutPowerMessage, offMessage, powerBodies, powerOffMessage, powerService, powerSupplyService } from "./contract.ts";
 
 const relayTimer = "bmc.relay";
@@ -59,8 +60,9 @@ export const bmcDefinition: ServiceDefinition = {
 	summary: "Controls the power of one server, and switches it off when the power switch requests it.",
 	names: [cutPowerMessage, powerOffMessage, relayTimer],
 	bodies: powerBodies,
+	settings: [],
 	configure(config: PlainValue): null {
-		new ConfigReader(bmcService, config).end();
+		readSettings(bmcService, [], config);
 		return null;
 	},
 	start(ctx): Service {
@@ -75,8 +77,9 @@ export const powerSupplyDefinition: ServiceDefinition = {
 	summary: "The power supply of a server. The server crashes when its BMC switches it off.",
 	stopsNode: /: power cut by /,
 	names: [powerOffMessage],
+	settings: [],
 	configure(config: PlainValue): null {
-		new ConfigReader(powerSupplyService, config).end();
+		readSettings(powerSupplyService, [], config);
 		return null;
 	},
 	start(ctx): Service {
@@ -96,6 +99,22 @@ export const powerSupplyDefinition: ServiceDefinition = {
 interface PowerConfig {
 	/** How it treats a BMC that does not answer. */
 	readonly noAnswer: "unknown" | "off";
+}
+
+const switchSettings = [
+	{
+		key: "noAnswer",
+		label: "Without an answer",
+		help: "How it treats a BMC that does not answer.",
+		type: { kind: "choice", choices: ["unknown", "off"], labels: { unknown: "no server takes over", off: "the server counts as switched off" } },
+		default: "unknown",
+		isBasic: true,
+	},
+] as const satisfies readonly Setting[];
+
+function configureSwitch(config: PlainValue): PowerConfig {
+	const { values } = readSettings(powerService, switchSettings, config);
+	return { noAnswer: values.noAnswer };
 }
 
 class PowerSwitch {
@@ -127,12 +146,8 @@ export const powerSwitchDefinition: ServiceDefinition = {
 	version: 1,
 	summary: "Switches off a server at the request of another one, and confirms it.",
 	names: [offMessage, cutPowerMessage],
-	configure(config: PlainValue): PowerConfig {
-		const read = new ConfigReader(powerService, config);
-		const power: PowerConfig = { noAnswer: read.oneOf("noAnswer", ["unknown", "off"], "unknown") };
-		read.end();
-		return power;
-	},
+	settings: switchSettings,
+	configure: configureSwitch,
 	start(ctx, config: PowerConfig): Service {
 		const power = new PowerSwitch(ctx, config);
 		return { on: { [offMessage]: (message: Message) => power.switchOff(message) }, inspect: () => power.inspect() };

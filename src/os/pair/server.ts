@@ -4,7 +4,7 @@
  * customers and writes them to the database. It stores the number of the next order in memory.
  */
 import type { Inspection, Message, NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
-import { type PairConfig, readPairConfig } from "./config.ts";
+import { type PairConfig, pairSettings, readPairConfig } from "./config.ts";
 import {
 	databaseService,
 	type Heartbeat,
@@ -209,6 +209,7 @@ export const pairDefinition: ServiceDefinition = {
 	],
 	invariants: pairInvariants,
 	bodies: pairBodies,
+	settings: pairSettings,
 	configure: readPairConfig,
 	start(ctx, config: PairConfig): Service {
 		const server = new Server(ctx, config);

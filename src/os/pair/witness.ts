@@ -5,7 +5,7 @@
  * @source Gray and Cheriton, Leases (SOSP 1989), section 2: after a crash the longest lease is waited out
  */
 import type { Inspection, Message, NodeContext, Service, ServiceDefinition } from "../../core/node-api.ts";
-import { readWitnessConfig, type WitnessConfig } from "./config.ts";
+import { readWitnessConfig, type WitnessConfig, witnessSettings } from "./config.ts";
 import { leaseMessage, renewMessage, termMessage, voteMessage, witnessService } from "./contract.ts";
 import { findOutTimer, Voter } from "./votes.ts";
 
@@ -49,6 +49,7 @@ export const witnessDefinition: ServiceDefinition = {
 	version: 2,
 	summary: "The third voter of a pair. It can also grant a lease.",
 	names: [voteMessage, renewMessage, termMessage, leaseMessage, findOutTimer],
+	settings: witnessSettings,
 	configure: readWitnessConfig,
 	start(ctx, config: WitnessConfig): Service {
 		const witness = new Witness(ctx, config);

@@ -1,7 +1,8 @@
-/** Settings of `ping`. Durations: text with a unit, or microseconds. */
+/** Settings of `ping`. */
 import type { PlainValue } from "../../shared/codec.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
-import { ConfigReader } from "../common/config/reader.ts";
+import type { Setting } from "../../shared/lab/settings.ts";
+import { readSettings } from "../common/config/read-settings.ts";
 
 export interface PingConfig {
 	/** Nodes to ping, in turn each period; none: the node only answers. */
@@ -13,22 +14,54 @@ export interface PingConfig {
 	readonly count: number;
 }
 
+export const pingSettings = [
+	{
+		key: "peer",
+		label: "Peer",
+		help: "One node to ping. Give either peer or peers; without them the node only answers.",
+		type: { kind: "nodes" },
+		defaultText: "none",
+	},
+	{ key: "peers", label: "Peers", help: "A list of the names of nodes to ping.", type: { kind: "nodes" }, defaultText: "none", isBasic: true },
+	{
+		key: "period",
+		label: "Ping every",
+		help: "The time between two pings to the same node.",
+		type: { kind: "duration", from: "1us" },
+		default: "1s",
+		isBasic: true,
+	},
+	{
+		key: "timeout",
+		label: "Timeout",
+		help: "A ping without an answer counts as lost after this time.",
+		type: { kind: "duration", from: "1us" },
+		default: "1s",
+		isBasic: true,
+	},
+	{
+		key: "count",
+		label: "Number of pings",
+		help: "The number of pings to each node; 0: no limit.",
+		type: { kind: "integer", from: 0, to: 1_000_000_000, unit: "pings" },
+		default: 0,
+	},
+] as const satisfies readonly Setting[];
+
 /** @throws QuorateError `lab-invalid` with the key and what was expected */
 export function readPingConfig(config: PlainValue, lab?: LabContext): PingConfig {
-	const read = new ConfigReader("ping", config, lab);
-	if (read.has("peer") && read.has("peers")) read.refuse("peer", "left out where peers is given");
-	const ping: PingConfig = {
-		peers: [...read.nodes("peer", []), ...read.nodes("peers", [])],
-		periodUs: read.durationUs("period", { from: "1us" }, "1s"),
-		timeoutUs: read.durationUs("timeout", { from: "1us" }, "1s"),
-		count: read.integer("count", { from: 0, to: 1_000_000_000 }, 0),
+	const { values, has, refuse } = readSettings("ping", pingSettings, config, lab);
+	if (has("peer") && has("peers")) refuse("peer", "left out where peers is given");
+	return {
+		peers: values.peer ?? values.peers ?? [],
+		periodUs: values.period,
+		timeoutUs: values.timeout,
+		count: values.count,
 	};
-	read.end();
-	return ping;
 }
 
 /** @throws QuorateError `lab-invalid` if there is any setting */
 export function readEchoConfig(config: PlainValue): null {
-	new ConfigReader("echo", config).end();
+	readSettings("echo", [], config);
 	return null;
 }

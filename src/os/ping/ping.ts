@@ -6,7 +6,7 @@
  */
 import type { Message, NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import type { MessageShapes } from "../../shared/body-shape.ts";
-import { type PingConfig, readEchoConfig, readPingConfig } from "./config.ts";
+import { type PingConfig, pingSettings, readEchoConfig, readPingConfig } from "./config.ts";
 
 const echoMessage = "ping.echo";
 const periodTimer = "ping.period";
@@ -85,6 +85,7 @@ export const pingDefinition: ServiceDefinition = {
 	summary: "Measures the round-trip time to other nodes, and answers their pings.",
 	names: [echoMessage, periodTimer, pingSpan, rttMeasure],
 	bodies,
+	settings: pingSettings,
 	configure: readPingConfig,
 	start(ctx, config: PingConfig): Service {
 		const pinger = new Pinger(ctx, config);
@@ -97,6 +98,7 @@ export const echoDefinition: ServiceDefinition = {
 	version: 1,
 	summary: "Answers pings.",
 	names: [echoMessage],
+	settings: [],
 	configure: readEchoConfig,
 	start: (ctx): Service => ({ on: { [echoMessage]: answer(ctx) } }),
 };

@@ -3,8 +3,9 @@
  * item, and writes the result together with the versions that it has seen. It publishes acknowledged items as facts.
  */
 import type { Inspection, NodeContext, PlainValue, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
-import { ConfigReader } from "../common/config/reader.ts";
-import { type Rhythm, readRhythm, think } from "../common/config/think-time.ts";
+import type { Setting } from "../../shared/lab/settings.ts";
+import { readSettings } from "../common/config/read-settings.ts";
+import { type Rhythm, think } from "../common/config/think-time.ts";
 import { type GetAnswer, getMessage, type PutRequest, putMessage, quorumClientService, quorumStoreService } from "./contract.ts";
 import { itemAdded, readAnswered, readSent, type Vector } from "./fact-names.ts";
 import { itemsOf, merged } from "./versions.ts";
@@ -29,19 +30,49 @@ interface ClientConfig extends Rhythm {
 	readonly tries: number;
 }
 
+const settings = [
+	{
+		key: "shoppers",
+		label: "Shoppers",
+		help: "The shoppers on this node.",
+		type: { kind: "integer", from: 1, to: 100, unit: "shoppers" },
+		default: 1,
+		isBasic: true,
+	},
+	{ key: "carts", label: "Carts", help: "The carts that they share.", type: { kind: "integer", from: 1, to: 1_000, unit: "carts" }, default: 2, isBasic: true },
+	{
+		key: "think",
+		label: "Pause",
+		help: "The mean pause between requests.",
+		type: { kind: "duration", from: "0us", to: "1000h" },
+		default: "200ms",
+		isBasic: true,
+	},
+	{ key: "lookRatio", label: "Share of reads", help: "The share of visits that only read.", type: { kind: "number", from: 0, to: 1 }, default: 0.3 },
+	{
+		key: "adds",
+		label: "Items",
+		help: "The maximum number of items that a shopper adds.",
+		type: { kind: "integer", from: 0, to: 1_000, unit: "items" },
+		default: 40,
+	},
+	{ key: "timeout", label: "Timeout", help: "The time until another node is tried.", type: { kind: "duration", from: "1ms", to: "1h" }, default: "400ms" },
+	{ key: "tries", label: "Tries", help: "The maximum number of tries.", type: { kind: "integer", from: 1, to: 100, unit: "tries" }, default: 3 },
+	{ key: "lasts", label: "Stop after", help: "The shoppers stop after this time.", type: { kind: "duration", from: "0us", to: "100000h" }, default: "100000h" },
+] as const satisfies readonly Setting[];
+
 function configure(config: PlainValue): ClientConfig {
-	const read = new ConfigReader(quorumClientService, config);
-	const client: ClientConfig = {
-		shoppers: read.integer("shoppers", { from: 1, to: 100 }, 1),
-		carts: read.integer("carts", { from: 1, to: 1_000 }, 2),
-		...readRhythm(read, { think: "200ms" }),
-		lookRatio: read.number("lookRatio", { from: 0, to: 1 }, 0.3),
-		adds: read.integer("adds", { from: 0, to: 1_000 }, 40),
-		timeoutUs: read.durationUs("timeout", { from: "1ms", to: "1h" }, "400ms"),
-		tries: read.integer("tries", { from: 1, to: 100 }, 3),
+	const { values } = readSettings(quorumClientService, settings, config);
+	return {
+		shoppers: values.shoppers,
+		carts: values.carts,
+		thinkUs: values.think,
+		lastsUs: values.lasts,
+		lookRatio: values.lookRatio,
+		adds: values.adds,
+		timeoutUs: values.timeout,
+		tries: values.tries,
 	};
-	read.end();
-	return client;
 }
 
 /** What a shopper knows about a cart from its own last write. */
@@ -126,6 +157,7 @@ export const quorumClientDefinition: ServiceDefinition = {
 	version: 1,
 	summary: "Shoppers that add items to carts in the quorum store, and record which ones were acknowledged.",
 	names: [getMessage, putMessage, thinkTimer, addSpan, lookSpan, itemAdded, readSent, readAnswered],
+	settings,
 	configure,
 	start(ctx, config: ClientConfig): Service {
 		const shoppers = Array.from({ length: config.shoppers }, (_, index) => new Shopper(ctx, config, index + 1));

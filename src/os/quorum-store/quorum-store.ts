@@ -5,7 +5,7 @@
 import type { Inspection, Message, NodeContext, PlainValue, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import { type Group, groupOf } from "../common/group/group.ts";
 import { Forgotten } from "../common/journal/forgotten.ts";
-import { type QuorumConfig, readQuorumConfig } from "./config.ts";
+import { type QuorumConfig, quorumSettings, readQuorumConfig } from "./config.ts";
 import {
 	compareMessage,
 	copiesMessage,
@@ -236,6 +236,7 @@ export const quorumStoreDefinition: ServiceDefinition = {
 	],
 	invariants: quorumInvariants,
 	bodies: quorumBodies,
+	settings: quorumSettings,
 	configure: readQuorumConfig,
 	// Without sync, answers can refer to data that is not on the disk yet. The lab shows the result.
 	outputCommit: ({ sync }: QuorumConfig) => sync,

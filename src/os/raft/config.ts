@@ -1,6 +1,7 @@
 /** Settings of Raft. They are part of the settings of the service that uses it. */
+
+import type { Setting, SettingValues } from "../../shared/lab/settings.ts";
 import { refuseTogether } from "../common/config/agreement.ts";
-import type { ConfigReader } from "../common/config/reader.ts";
 import type { RaftOptions } from "./types.ts";
 
 export interface RaftConfig {
@@ -16,25 +17,110 @@ export interface RaftConfig {
 	readonly reads: "index" | "lease" | "unchecked";
 }
 
-export function readRaftConfig(read: ConfigReader): RaftConfig {
-	const sync = read.oneOf("sync", ["on", "off"], "on") === "on";
-	const commitOldTerms = read.oneOf("commitOldTerms", ["yes", "no"], "no") === "yes";
-	const quorum = read.integer("quorum", { from: 0, to: 100 }, 0);
+export const raftSettings = [
+	{
+		key: "electionTimeout",
+		label: "Election timeout",
+		help: "A follower without messages from a leader starts an election after this time to twice this time.",
+		type: { kind: "duration", from: "1ms", to: "1h" },
+		default: "150ms",
+		isBasic: true,
+	},
+	{
+		key: "heartbeat",
+		label: "Heartbeat every",
+		help: "A leader sends messages at least this often.",
+		type: { kind: "duration", from: "1ms", to: "1h" },
+		default: "50ms",
+		isBasic: true,
+	},
+	{ key: "voters", label: "Voters", help: "The first members.", type: { kind: "nodes" }, defaultText: "all nodes with the service" },
+	{
+		key: "compactEntries",
+		label: "Snapshot after",
+		help: "The number of entries in the log after which a snapshot is made.",
+		type: { kind: "integer", from: 1, to: 1_000_000, unit: "entries" },
+		default: 1_000,
+	},
+	{
+		key: "batchEntries",
+		label: "Batch size",
+		help: "The maximum number of entries in a message.",
+		type: { kind: "integer", from: 1, to: 1_000, unit: "entries" },
+		default: 256,
+	},
+	{
+		key: "reads",
+		label: "Reads",
+		help: "How the leader makes sure that a read is up to date.",
+		type: {
+			kind: "choice",
+			choices: ["index", "lease", "unchecked"],
+			labels: { index: "a round of heartbeats", lease: "by its lease", unchecked: "an error: the leader answers at once" },
+		},
+		default: "index",
+		isBasic: true,
+	},
+	{
+		key: "driftBound",
+		label: "Drift bound",
+		help: "The maximum assumed drift between clocks; a lease is shorter by this ratio.",
+		type: { kind: "number", from: 0, to: 0.9 },
+		default: 0.1,
+	},
+	{
+		key: "preVote",
+		label: "Pre-vote",
+		help: "Whether a server asks the others before it starts an election.",
+		type: {
+			kind: "choice",
+			choices: ["on", "off"],
+			labels: { off: "a server that was disconnected increases the term and disturbs the others when it returns" },
+		},
+		default: "on",
+	},
+	{
+		key: "sync",
+		label: "Sync",
+		help: "Whether a server waits for its disk.",
+		type: { kind: "choice", choices: ["on", "off"], labels: { off: "an error: a server answers before its disk is synced" } },
+		default: "on",
+	},
+	{
+		key: "quorum",
+		label: "Quorum",
+		help: "The number of votes and copies that is enough; 0: a majority. Less than a majority is an error.",
+		type: { kind: "integer", from: 0, to: 100, unit: "servers" },
+		default: 0,
+	},
+	{
+		key: "commitOldTerms",
+		label: "Commit old terms",
+		help: "Whether a leader commits entries of earlier terms by counting their copies.",
+		type: { kind: "choice", choices: ["yes", "no"], labels: { yes: "the error in figure 3.7 of the Raft thesis" } },
+		default: "no",
+	},
+] as const satisfies readonly Setting[];
+
+export function readRaftConfig(values: SettingValues<typeof raftSettings>): RaftConfig {
+	const sync = values.sync === "on";
+	const commitOldTerms = values.commitOldTerms === "yes";
+	const quorum = values.quorum;
 	return {
 		options: {
-			electionUs: read.durationUs("electionTimeout", { from: "1ms", to: "1h" }, "150ms"),
-			heartbeatUs: read.durationUs("heartbeat", { from: "1ms", to: "1h" }, "50ms"),
-			driftBoundRatio: read.number("driftBound", { from: 0, to: 0.9 }, 0.1),
-			batchEntries: read.integer("batchEntries", { from: 1, to: 1_000 }, 256),
-			preVote: read.oneOf("preVote", ["on", "off"], "on") === "on",
+			electionUs: values.electionTimeout,
+			heartbeatUs: values.heartbeat,
+			driftBoundRatio: values.driftBound,
+			batchEntries: values.batchEntries,
+			preVote: values.preVote === "on",
 			commitOldTerms,
 			quorum,
 			unsafe: !sync || commitOldTerms || quorum !== 0,
 		},
 		sync,
-		voters: read.has("voters") ? read.nodes("voters") : [],
-		compactEntries: read.integer("compactEntries", { from: 1, to: 1_000_000 }, 1_000),
-		reads: read.oneOf("reads", ["index", "lease", "unchecked"], "index"),
+		voters: values.voters ?? [],
+		compactEntries: values.compactEntries,
+		reads: values.reads,
 	};
 }
 

@@ -1,7 +1,8 @@
 /** The settings of the search service in a lab file. */
 import type { PlainValue } from "../../shared/codec.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
-import { ConfigReader } from "../common/config/reader.ts";
+import type { Setting } from "../../shared/lab/settings.ts";
+import { readSettings } from "../common/config/read-settings.ts";
 
 /** Percentiles of the usual duration after which a request is sent again. */
 const repeats = { off: null, p50: 0.5, p90: 0.9, p95: 0.95, p99: 0.99 } as const;
@@ -26,29 +27,82 @@ export interface SearchServerConfig {
 	readonly slowRatio: number;
 }
 
+export const searchSettings = [
+	{
+		key: "servers",
+		label: "Servers",
+		help: "Node names, patterns such as server-* or roles such as role:search. Each server has one part of the index.",
+		type: { kind: "servers" },
+		default: "role:search",
+		isBasic: true,
+	},
+	{
+		key: "period",
+		label: "Time between queries",
+		help: "The time between two queries.",
+		type: { kind: "duration", from: "1ms" },
+		default: "100ms",
+		isBasic: true,
+	},
+	{ key: "queries", label: "Queries", help: "The number of queries.", type: { kind: "integer", from: 1, to: 1_000_000, unit: "queries" }, default: 1_000_000 },
+	{
+		key: "repeatAfter",
+		label: "Repeat after",
+		help: "The percentile of the usual duration after which a request is sent again.",
+		type: { kind: "choice", choices: ["off", "p50", "p90", "p95", "p99"] },
+		default: "off",
+		isBasic: true,
+	},
+	{ key: "timeout", label: "Timeout", help: "How long a server can take to answer.", type: { kind: "duration", from: "1ms" }, default: "5s" },
+	{ key: "slowFrom", label: "Slow from", help: "A query that takes longer is counted as slow.", type: { kind: "duration", from: "1ms" }, default: "500ms" },
+] as const satisfies readonly Setting[];
+
 /** @throws QuorateError `lab-invalid`, with the key and what was expected */
 export function readSearchConfig(config: PlainValue, lab?: LabContext): SearchConfig {
-	const read = new ConfigReader("search", config, lab);
-	const settings = {
-		servers: read.servers("servers", ["role:search"]),
-		queries: read.integer("queries", { from: 1, to: 1_000_000 }, 1_000_000),
-		periodUs: read.durationUs("period", { from: "1ms" }, "100ms"),
-		timeoutUs: read.durationUs("timeout", { from: "1ms" }, "5s"),
-		slowFromUs: read.durationUs("slowFrom", { from: "1ms" }, "500ms"),
-		repeatAfter: repeats[read.oneOf("repeatAfter", ["off", "p50", "p90", "p95", "p99"], "off")],
+	const { values } = readSettings("search", searchSettings, config, lab);
+	return {
+		servers: values.servers,
+		queries: values.queries,
+		periodUs: values.period,
+		timeoutUs: values.timeout,
+		slowFromUs: values.slowFrom,
+		repeatAfter: repeats[values.repeatAfter],
 	};
-	read.end();
-	return settings;
 }
+
+export const searchServerSettings = [
+	{
+		key: "usual",
+		label: "Usual duration",
+		help: "The mean duration of an answer. The shortest takes half as long, the longest 1.5 times as long.",
+		type: { kind: "duration", from: "10us", to: "1h" },
+		default: "10ms",
+		isBasic: true,
+	},
+	{
+		key: "slowRatio",
+		label: "Share of late answers",
+		help: "The ratio of answers that are late.",
+		type: { kind: "number", from: 0, to: 1 },
+		default: 0.01,
+		isBasic: true,
+	},
+	{
+		key: "slow",
+		label: "Late duration",
+		help: "The duration of a late answer.",
+		type: { kind: "duration", from: "10us", to: "1h" },
+		default: "1s",
+		isBasic: true,
+	},
+] as const satisfies readonly Setting[];
 
 /** @throws QuorateError `lab-invalid`, with the key and what was expected */
 export function readSearchServerConfig(config: PlainValue): SearchServerConfig {
-	const read = new ConfigReader("search-server", config);
-	const settings = {
-		usualUs: read.durationUs("usual", { from: "10us", to: "1h" }, "10ms"),
-		slowUs: read.durationUs("slow", { from: "10us", to: "1h" }, "1s"),
-		slowRatio: read.number("slowRatio", { from: 0, to: 1 }, 0.01),
+	const { values } = readSettings("search-server", searchServerSettings, config);
+	return {
+		usualUs: values.usual,
+		slowUs: values.slow,
+		slowRatio: values.slowRatio,
 	};
-	read.end();
-	return settings;
 }

@@ -1,6 +1,6 @@
 /** The two services of a search engine: `search` receives queries, `search-server` has a part of the index. */
 import type { ServiceDefinition } from "../../core/node-api.ts";
-import { readSearchConfig, readSearchServerConfig, type SearchConfig, type SearchServerConfig } from "./config.ts";
+import { readSearchConfig, readSearchServerConfig, type SearchConfig, type SearchServerConfig, searchServerSettings, searchSettings } from "./config.ts";
 import { queriesCounted, queryAnswered } from "./fact-names.ts";
 import { periodTimer, querySpan, repeatTimer, SearchFront } from "./front.ts";
 import { completeInvariant, searchInvariants } from "./invariants.ts";
@@ -13,6 +13,7 @@ export const searchDefinition: ServiceDefinition = {
 	summary: "Answers queries about an index that is spread over many servers.",
 	names: [partMessage, periodTimer, repeatTimer, querySpan, queryAnswered, queriesCounted, completeInvariant],
 	invariants: searchInvariants,
+	settings: searchSettings,
 	configure: readSearchConfig,
 	start: (ctx, config: SearchConfig) => new SearchFront(ctx, config),
 };
@@ -23,6 +24,7 @@ export const searchServerDefinition: ServiceDefinition = {
 	summary: "Has a part of an index, and answers a few requests late.",
 	names: [partMessage, workTimer],
 	bodies: { [partMessage]: { answer: "pages" } },
+	settings: searchServerSettings,
 	configure: readSearchServerConfig,
 	start: (ctx, config: SearchServerConfig) => new SearchServer(ctx, config),
 };

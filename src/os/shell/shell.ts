@@ -6,8 +6,9 @@
  * Must not know: which nodes there are, and where files are stored.
  */
 import type { NodeContext, PlainValue, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
+import type { Setting } from "../../shared/lab/settings.ts";
 import { cartClientNames, shopDoor } from "../carts/client.ts";
-import { ConfigReader } from "../common/config/reader.ts";
+import { readSettings } from "../common/config/read-settings.ts";
 import { playerClientNames } from "../edge/player-client.ts";
 import { blocksServiceName } from "../files/blocks/block-server.ts";
 import { filesClientNames } from "../files/client.ts";
@@ -45,16 +46,41 @@ interface ShellConfig {
 	readonly pauseUs: number;
 }
 
+const settings = [
+	{
+		key: "patience",
+		label: "Patience",
+		help: 'The time until the answer is "try again".',
+		type: { kind: "duration", from: "1ms", to: "1h" },
+		default: "10s",
+		isBasic: true,
+	},
+	{
+		key: "jobPatience",
+		label: "Patience with jobs",
+		help: "How long run waits for the end of a job.",
+		type: { kind: "duration", from: "1ms", to: "100h" },
+		default: "10min",
+	},
+	{ key: "lines", label: "Lines", help: "Lines that the shell types itself.", type: { kind: "texts" }, defaultText: "none", isBasic: true },
+	{
+		key: "pause",
+		label: "Pause",
+		help: "The pause before each of these lines.",
+		type: { kind: "duration", from: "1ms", to: "1h" },
+		default: "1s",
+		isBasic: true,
+	},
+] as const satisfies readonly Setting[];
+
 function configure(config: PlainValue): ShellConfig {
-	const read = new ConfigReader("shell", config);
-	const shell: ShellConfig = {
-		patienceUs: read.durationUs("patience", { from: "1ms", to: "1h" }, "10s"),
-		jobPatienceUs: read.durationUs("jobPatience", { from: "1ms", to: "100h" }, "10min"),
-		lines: read.has("lines") ? read.texts("lines") : [],
-		pauseUs: read.durationUs("pause", { from: "1ms", to: "1h" }, "1s"),
+	const { values } = readSettings("shell", settings, config);
+	return {
+		patienceUs: values.patience,
+		jobPatienceUs: values.jobPatience,
+		lines: values.lines ?? [],
+		pauseUs: values.pause,
 	};
-	read.end();
-	return shell;
 }
 
 class Shell {
@@ -163,6 +189,7 @@ export const shellDefinition: ServiceDefinition = {
 			autoTimer,
 		]),
 	],
+	settings,
 	configure,
 	start: (ctx, config: ShellConfig) => new Shell(ctx, config).service(),
 };

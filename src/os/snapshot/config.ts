@@ -1,6 +1,7 @@
-/** Settings of `snapshot`. Durations: text with a unit, or microseconds. */
+/** Settings of `snapshot`. */
 import type { PlainValue } from "../../shared/codec.ts";
-import { ConfigReader } from "../common/config/reader.ts";
+import type { Setting } from "../../shared/lab/settings.ts";
+import { readSettings } from "../common/config/read-settings.ts";
 
 /** - `no-markers`: each member records its balance at a request. - `forget-channels`: money in transit is not counted. */
 const snapshotMistakes = ["none", "no-markers", "forget-channels"] as const;
@@ -19,17 +20,67 @@ export interface SnapshotConfig {
 	readonly mistake: SnapshotMistake;
 }
 
+export const snapshotSettings = [
+	{
+		key: "balance",
+		label: "Balance",
+		help: "The money of each branch at the start.",
+		type: { kind: "integer", from: 0, to: 1_000_000_000 },
+		default: 1_000,
+		isBasic: true,
+	},
+	{
+		key: "transfers",
+		label: "Transfers",
+		help: "The transfers of each branch.",
+		type: { kind: "integer", from: 0, to: 1_000_000, unit: "transfers" },
+		default: 200,
+	},
+	{
+		key: "transferPeriod",
+		label: "Time between transfers",
+		help: "The mean time between two transfers.",
+		type: { kind: "duration", from: "1us", to: "1h" },
+		default: "20ms",
+	},
+	{
+		key: "snapshots",
+		label: "Snapshots",
+		help: "The snapshots that the first branch takes.",
+		type: { kind: "integer", from: 0, to: 10_000, unit: "snapshots" },
+		default: 5,
+		isBasic: true,
+	},
+	{
+		key: "snapshotPeriod",
+		label: "Time between snapshots",
+		help: "The time between two snapshots.",
+		type: { kind: "duration", from: "1ms", to: "1h" },
+		default: "500ms",
+		isBasic: true,
+	},
+	{
+		key: "mistake",
+		label: "Mistake",
+		help: "A deliberate error.",
+		type: {
+			kind: "choice",
+			choices: snapshotMistakes,
+			labels: { "no-markers": "each branch records its balance when it gets the request", "forget-channels": "money in transit is not counted" },
+		},
+		default: "none",
+	},
+] as const satisfies readonly Setting[];
+
 /** @throws QuorateError `lab-invalid` with the key and what was expected */
 export function readSnapshotConfig(config: PlainValue): SnapshotConfig {
-	const read = new ConfigReader("snapshot", config);
-	const snapshot: SnapshotConfig = {
-		balance: read.integer("balance", { from: 0, to: 1_000_000_000 }, 1_000),
-		transfers: read.integer("transfers", { from: 0, to: 1_000_000 }, 200),
-		transferPeriodUs: read.durationUs("transferPeriod", { from: "1us", to: "1h" }, "20ms"),
-		snapshots: read.integer("snapshots", { from: 0, to: 10_000 }, 5),
-		snapshotPeriodUs: read.durationUs("snapshotPeriod", { from: "1ms", to: "1h" }, "500ms"),
-		mistake: read.oneOf("mistake", snapshotMistakes, "none"),
+	const { values } = readSettings("snapshot", snapshotSettings, config);
+	return {
+		balance: values.balance,
+		transfers: values.transfers,
+		transferPeriodUs: values.transferPeriod,
+		snapshots: values.snapshots,
+		snapshotPeriodUs: values.snapshotPeriod,
+		mistake: values.mistake,
 	};
-	read.end();
-	return snapshot;
 }

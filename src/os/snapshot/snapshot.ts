@@ -9,7 +9,7 @@ import type { Inspection, Message, NodeContext, PlainValue, Service, ServiceDefi
 import type { MessageShapes } from "../../shared/body-shape.ts";
 import { type Group, groupOf } from "../common/group/group.ts";
 import { ChandyLamport, markersPerSnapshot, type SnapshotPart } from "./chandy-lamport.ts";
-import { readSnapshotConfig, type SnapshotConfig } from "./config.ts";
+import { readSnapshotConfig, type SnapshotConfig, snapshotSettings } from "./config.ts";
 import { accountChanged, partFinished, snapshotBegun } from "./fact-names.ts";
 import { snapshotInvariants } from "./invariants.ts";
 
@@ -185,6 +185,7 @@ export const snapshotDefinition: ServiceDefinition = {
 	],
 	invariants: snapshotInvariants,
 	bodies,
+	settings: snapshotSettings,
 	configure: readSnapshotConfig,
 	start(ctx, config: SnapshotConfig): Service {
 		const branch = new Branch(ctx, config);

@@ -1,9 +1,10 @@
-/** Settings of `store`. Durations: text with a unit, or microseconds. */
+/** Settings of `store`. */
 import type { PlainValue } from "../../shared/codec.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
+import type { Setting } from "../../shared/lab/settings.ts";
 import { settingsOfOthers } from "../common/config/agreement.ts";
-import { ConfigReader } from "../common/config/reader.ts";
-import { checkRaftAgreement, type RaftConfig, readRaftConfig } from "../raft/config.ts";
+import { readSettings } from "../common/config/read-settings.ts";
+import { checkRaftAgreement, type RaftConfig, raftSettings, readRaftConfig } from "../raft/config.ts";
 
 export interface StoreConfig {
 	readonly raft: RaftConfig;
@@ -15,16 +16,28 @@ export interface StoreConfig {
 	readonly copies: string | null;
 }
 
+export const storeSettings = [
+	...raftSettings,
+	{ key: "work", label: "CPU time", help: "The CPU time of one request.", type: { kind: "duration", from: "0us", to: "1h" }, default: "50us" },
+	{
+		key: "capacityBytes",
+		label: "Capacity",
+		help: "The maximum size of all keys and values; beyond it the store is full.",
+		type: { kind: "integer", from: 1, to: 1_000_000_000, unit: "bytes" },
+		default: 16_777_216,
+	},
+	{ key: "copies", label: "Show copies of", help: "Each server publishes which keys with this prefix it stores.", type: { kind: "text" }, defaultText: "none" },
+] as const satisfies readonly Setting[];
+
 /** @throws QuorateError `lab-invalid` with the key and what was expected */
 export function readStoreConfig(config: PlainValue, lab?: LabContext): StoreConfig {
-	const read = new ConfigReader("store", config, lab);
+	const { values } = readSettings("store", storeSettings, config, lab);
 	const store: StoreConfig = {
-		raft: readRaftConfig(read),
-		workUs: read.durationUs("work", { from: "0us", to: "1h" }, "50us"),
-		capacityBytes: read.integer("capacityBytes", { from: 1, to: 1_000_000_000 }, 16_777_216),
-		copies: read.has("copies") ? read.text("copies") : null,
+		raft: readRaftConfig(values),
+		workUs: values.work,
+		capacityBytes: values.capacityBytes,
+		copies: values.copies ?? null,
 	};
-	read.end();
 	if (lab !== undefined)
 		checkRaftAgreement(
 			"store",

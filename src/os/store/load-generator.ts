@@ -3,8 +3,9 @@
  * guarantee.
  */
 import type { NodeContext, PlainValue, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
-import { ConfigReader } from "../common/config/reader.ts";
-import { type Pace, readPace, think } from "../common/config/think-time.ts";
+import type { Setting } from "../../shared/lab/settings.ts";
+import { readSettings } from "../common/config/read-settings.ts";
+import { type Pace, think } from "../common/config/think-time.ts";
 import { StoreClient, storeClientNames } from "./client.ts";
 import type { Transaction, Versioned } from "./contract.ts";
 import { answerReceived, requestSent } from "./fact-names.ts";
@@ -23,19 +24,77 @@ interface LoadConfig extends Pace {
 	readonly valueBytes: number;
 }
 
+const settings = [
+	{
+		key: "clients",
+		label: "Clients",
+		help: "The number of clients on this node.",
+		type: { kind: "integer", from: 1, to: 1_000, unit: "clients" },
+		default: 3,
+		isBasic: true,
+	},
+	{
+		key: "keys",
+		label: "Keys",
+		help: "The number of keys that they share.",
+		type: { kind: "integer", from: 1, to: 10_000, unit: "keys" },
+		default: 3,
+		isBasic: true,
+	},
+	{
+		key: "think",
+		label: "Pause",
+		help: "The mean time between an answer and the next request.",
+		type: { kind: "duration", from: "0us", to: "1000h" },
+		default: "20ms",
+		isBasic: true,
+	},
+	{
+		key: "readRatio",
+		label: "Share of reads",
+		help: "The share of requests that are reads.",
+		type: { kind: "number", from: 0, to: 1 },
+		default: 0.4,
+		isBasic: true,
+	},
+	{
+		key: "swapRatio",
+		label: "Share of swaps",
+		help: "The share of requests that are swaps. All other requests are writes.",
+		type: { kind: "number", from: 0, to: 1 },
+		default: 0.2,
+	},
+	{ key: "patience", label: "Patience", help: "The maximum duration of a request.", type: { kind: "duration", from: "1ms", to: "1h" }, default: "3s" },
+	{
+		key: "requests",
+		label: "Requests",
+		help: "The clients stop after this number of requests.",
+		type: { kind: "integer", from: 0, to: 10_000_000, unit: "requests" },
+		default: 1_000,
+	},
+	{ key: "lasts", label: "Stop after", help: "The clients stop after this time.", type: { kind: "duration", from: "0us", to: "100000h" }, default: "100000h" },
+	{
+		key: "valueBytes",
+		label: "Value size",
+		help: "The additional size of a value.",
+		type: { kind: "integer", from: 0, to: 500_000, unit: "bytes" },
+		default: 0,
+	},
+] as const satisfies readonly Setting[];
+
 function configure(config: PlainValue): LoadConfig {
-	const read = new ConfigReader("store-load", config);
-	const load: LoadConfig = {
-		clients: read.integer("clients", { from: 1, to: 1_000 }, 3),
-		keys: read.integer("keys", { from: 1, to: 10_000 }, 3),
-		readRatio: read.number("readRatio", { from: 0, to: 1 }, 0.4),
-		swapRatio: read.number("swapRatio", { from: 0, to: 1 }, 0.2),
-		...readPace(read, { think: "20ms", patience: "3s" }),
-		requests: read.integer("requests", { from: 0, to: 10_000_000 }, 1_000),
-		valueBytes: read.integer("valueBytes", { from: 0, to: 500_000 }, 0),
+	const { values } = readSettings("store-load", settings, config);
+	return {
+		clients: values.clients,
+		keys: values.keys,
+		readRatio: values.readRatio,
+		swapRatio: values.swapRatio,
+		thinkUs: values.think,
+		lastsUs: values.lasts,
+		patienceUs: values.patience,
+		requests: values.requests,
+		valueBytes: values.valueBytes,
 	};
-	read.end();
-	return load;
 }
 
 /** A value as published: only its number, without the other bytes. */
@@ -144,6 +203,7 @@ export const storeLoadDefinition: ServiceDefinition = {
 	version: 2,
 	summary: "Clients that write, read and swap keys of the store, and record the answers.",
 	names: [...storeClientNames, thinkTimer, requestSpan, requestSent, answerReceived],
+	settings,
 	configure,
 	start(ctx, config: LoadConfig): Service {
 		const load = new Load(ctx, config);

@@ -10,7 +10,7 @@ import { raftInvariants } from "../raft/invariants.ts";
 import { RaftServer, raftNames } from "../raft/server.ts";
 import type { SessionCommand } from "../raft/sessions.ts";
 import { storeClientNames } from "./client.ts";
-import { readStoreConfig, type StoreConfig } from "./config.ts";
+import { readStoreConfig, type StoreConfig, storeSettings } from "./config.ts";
 import { openMessage, type ReadRequest, type RunRequest, readMessage, runMessage, type StoreReply, storeBodies, type TransactionResult } from "./contract.ts";
 import { CopyFacts } from "./copies.ts";
 import { answerReceived, copyStored, requestSent } from "./fact-names.ts";
@@ -139,6 +139,7 @@ export const storeDefinition: ServiceDefinition = {
 	],
 	invariants: [...raftInvariants, ...storeInvariants],
 	bodies: storeBodies,
+	settings: storeSettings,
 	configure: readStoreConfig,
 	// Without sync, answers can refer to data that is not on the disk yet. The lab shows the result.
 	outputCommit: ({ raft }: StoreConfig) => raft.sync,

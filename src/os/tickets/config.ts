@@ -1,7 +1,8 @@
 /** The settings of the ticket service in a lab file. */
 import type { PlainValue } from "../../shared/codec.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
-import { ConfigReader } from "../common/config/reader.ts";
+import type { Setting } from "../../shared/lab/settings.ts";
+import { readSettings } from "../common/config/read-settings.ts";
 
 export interface TicketServerConfig {
 	/** Where the server saves how many tickets it gave. In memory, a crash makes it start from 1 again. */
@@ -14,22 +15,35 @@ export interface TicketClientConfig {
 	readonly timeoutUs: number;
 }
 
+export const serverSettings = [
+	{
+		key: "storage",
+		label: "Storage",
+		help: "Where the server saves how many tickets it gave.",
+		type: { kind: "choice", choices: ["disk", "memory"], labels: { memory: "after a crash it starts from 1 again" } },
+		default: "disk",
+		isBasic: true,
+	},
+] as const satisfies readonly Setting[];
+
 /** @throws QuorateError `lab-invalid`, with the key and what was expected */
 export function readServerConfig(config: PlainValue): TicketServerConfig {
-	const read = new ConfigReader("ticket-server", config);
-	const settings = { storage: read.oneOf("storage", ["disk", "memory"], "disk") };
-	read.end();
-	return settings;
+	const { values } = readSettings("ticket-server", serverSettings, config);
+	return { storage: values.storage };
 }
+
+export const clientSettings = [
+	{ key: "server", label: "Server", help: "The node that gives the tickets.", type: { kind: "node" }, isRequired: true, isBasic: true },
+	{ key: "period", label: "Ticket every", help: "The time between two tickets.", type: { kind: "duration", from: "1ms" }, default: "1s", isBasic: true },
+	{ key: "timeout", label: "Timeout", help: "How long the client waits for an answer.", type: { kind: "duration", from: "1ms" }, default: "500ms" },
+] as const satisfies readonly Setting[];
 
 /** @throws QuorateError `lab-invalid`, with the key and what was expected */
 export function readClientConfig(config: PlainValue, lab?: LabContext): TicketClientConfig {
-	const read = new ConfigReader("ticket-client", config, lab);
-	const settings = {
-		server: read.node("server"),
-		periodUs: read.durationUs("period", { from: "1ms" }, "1s"),
-		timeoutUs: read.durationUs("timeout", { from: "1ms" }, "500ms"),
+	const { values } = readSettings("ticket-client", clientSettings, config, lab);
+	return {
+		server: values.server,
+		periodUs: values.period,
+		timeoutUs: values.timeout,
 	};
-	read.end();
-	return settings;
 }

@@ -1,7 +1,7 @@
 /** The two services of the ticket example: `ticket-server` and `ticket-client`. docs/write-a-service.md explains them. */
 import type { ServiceDefinition } from "../../core/node-api.ts";
 import { periodTimer, TicketClient, ticketSpan } from "./client.ts";
-import { readClientConfig, readServerConfig, type TicketClientConfig, type TicketServerConfig } from "./config.ts";
+import { clientSettings, readClientConfig, readServerConfig, serverSettings, type TicketClientConfig, type TicketServerConfig } from "./config.ts";
 import { ticketGiven, ticketReceived } from "./fact-names.ts";
 import { ticketInvariants, uniqueInvariant } from "./invariants.ts";
 import { TicketServer, takeMessage } from "./server.ts";
@@ -12,6 +12,7 @@ export const ticketServerDefinition: ServiceDefinition = {
 	summary: "Gives tickets to clients, and never the same one twice.",
 	names: [takeMessage, ticketGiven],
 	bodies: { [takeMessage]: { answer: "ticket" } },
+	settings: serverSettings,
 	configure: readServerConfig,
 	start: (ctx, config: TicketServerConfig) => new TicketServer(ctx, config),
 };
@@ -22,6 +23,7 @@ export const ticketClientDefinition: ServiceDefinition = {
 	summary: "Takes a ticket every period.",
 	names: [takeMessage, ticketReceived, periodTimer, ticketSpan, uniqueInvariant],
 	invariants: ticketInvariants,
+	settings: clientSettings,
 	configure: readClientConfig,
 	start: (ctx, config: TicketClientConfig) => new TicketClient(ctx, config),
 };

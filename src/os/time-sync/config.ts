@@ -1,6 +1,7 @@
-/** Settings of `time-sync`. Durations: text with a unit, or microseconds. */
+/** Settings of `time-sync`. */
 import type { PlainValue } from "../../shared/codec.ts";
-import { ConfigReader } from "../common/config/reader.ts";
+import type { Setting } from "../../shared/lab/settings.ts";
+import { readSettings } from "../common/config/read-settings.ts";
 
 const timeAlgorithms = ["cristian", "berkeley", "ntp"] as const;
 export type TimeAlgorithm = (typeof timeAlgorithms)[number];
@@ -24,19 +25,77 @@ export interface TimeConfig {
 	readonly mistake: TimeMistake;
 }
 
+export const timeSettings = [
+	{
+		key: "algorithm",
+		label: "Algorithm",
+		help: "How the clocks are synchronised.",
+		type: { kind: "choice", choices: timeAlgorithms },
+		default: "cristian",
+		isBasic: true,
+	},
+	{
+		key: "period",
+		label: "Synchronise every",
+		help: "The time between two synchronisations.",
+		type: { kind: "duration", from: "1ms", to: "1h" },
+		default: "1s",
+		isBasic: true,
+	},
+	{ key: "timeout", label: "Timeout", help: "The longest wait for an answer.", type: { kind: "duration", from: "1us", to: "1h" }, default: "500ms" },
+	{
+		key: "minDelay",
+		label: "Minimum latency",
+		help: "The minimum latency in one direction, if it is known.",
+		type: { kind: "duration", from: "0us", to: "1h" },
+		default: "0us",
+	},
+	{
+		key: "tolerance",
+		label: "Tolerance",
+		help: "For berkeley: a clock that differs more than this from the master's is left out of the mean.",
+		type: { kind: "duration", from: "1us", to: "1d" },
+		default: "1s",
+	},
+	{
+		key: "limit",
+		label: "Allowed difference",
+		help: "The allowed difference between clocks.",
+		type: { kind: "duration", from: "1us", to: "1d" },
+		default: "50ms",
+		isBasic: true,
+	},
+	{
+		key: "settle",
+		label: "Settling time",
+		help: "The time from the start until the difference is checked.",
+		type: { kind: "duration", from: "0us", to: "1d" },
+		default: "5s",
+	},
+	{
+		key: "mistake",
+		label: "Mistake",
+		help: "A deliberate error.",
+		type: {
+			kind: "choice",
+			choices: timeMistakes,
+			labels: { "ignore-travel": "ignores the latency", "no-filter": "uses every sample", "no-tolerance": "includes very wrong clocks in the mean" },
+		},
+		default: "none",
+	},
+] as const satisfies readonly Setting[];
+
 /** @throws QuorateError `lab-invalid` with the key and what was expected */
 export function readTimeConfig(config: PlainValue): TimeConfig {
-	const read = new ConfigReader("time-sync", config);
-	const time: TimeConfig = {
-		algorithm: read.oneOf("algorithm", timeAlgorithms, "cristian"),
-		periodUs: read.durationUs("period", { from: "1ms", to: "1h" }, "1s"),
-		timeoutUs: read.durationUs("timeout", { from: "1us", to: "1h" }, "500ms"),
-		minDelayUs: read.durationUs("minDelay", { from: "0us", to: "1h" }, "0us"),
-		toleranceUs: read.durationUs("tolerance", { from: "1us", to: "1d" }, "1s"),
-		limitUs: read.durationUs("limit", { from: "1us", to: "1d" }, "50ms"),
-		settleUs: read.durationUs("settle", { from: "0us", to: "1d" }, "5s"),
-		mistake: read.oneOf("mistake", timeMistakes, "none"),
+	const { values } = readSettings("time-sync", timeSettings, config);
+	return {
+		algorithm: values.algorithm,
+		periodUs: values.period,
+		timeoutUs: values.timeout,
+		minDelayUs: values.minDelay,
+		toleranceUs: values.tolerance,
+		limitUs: values.limit,
+		settleUs: values.settle,
+		mistake: values.mistake,
 	};
-	read.end();
-	return time;
 }

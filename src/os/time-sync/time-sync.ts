@@ -7,7 +7,7 @@
 import type { CallResult, Inspection, Message, NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import type { MessageShapes, PartsOf } from "../../shared/body-shape.ts";
 import { type Group, groupOf } from "../common/group/group.ts";
-import { readTimeConfig, type TimeConfig } from "./config.ts";
+import { readTimeConfig, type TimeConfig, timeSettings } from "./config.ts";
 import { berkeleyMeanUs, ClockFilter, cristian, type Estimate, type Exchange, ntpSample } from "./estimates.ts";
 import { clockSet, timeServed } from "./fact-names.ts";
 import { timeInvariants } from "./invariants.ts";
@@ -172,6 +172,7 @@ export const timeSyncDefinition: ServiceDefinition = {
 	],
 	invariants: timeInvariants,
 	bodies,
+	settings: timeSettings,
 	configure: readTimeConfig,
 	start(ctx, config: TimeConfig): Service {
 		const clockmaker = new Clockmaker(ctx, config);

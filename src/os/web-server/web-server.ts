@@ -10,7 +10,7 @@ import type { Message, NodeContext, Service, ServiceDefinition, Signal, Task } f
 import { Fifo } from "../common/fifo.ts";
 import { type HealthReport, type HttpRequest, type HttpResponse, healthMessage, isHttpRequest, requestMessage } from "../common/http/contract.ts";
 import { drawWorkUs } from "../common/http/work.ts";
-import { readWebServerConfig, type WebServerConfig } from "./config.ts";
+import { readWebServerConfig, type WebServerConfig, webServerSettings } from "./config.ts";
 
 const retryAfterUs = 1_000_000;
 
@@ -92,6 +92,7 @@ export const webServerDefinition: ServiceDefinition = {
 	version: 1,
 	summary: "Answers requests, a few at a time. Each one needs CPU time. Requests that do not fit in the queue are refused.",
 	names: [requestMessage, healthMessage],
+	settings: webServerSettings,
 	configure: readWebServerConfig,
 	start(ctx, config: WebServerConfig): Service {
 		const server = new WebServer(ctx, config);

@@ -36,6 +36,16 @@ export class SettingError extends QuorateError {
 	}
 }
 
+/** Several invalid values of one configuration. Its own message and location are those of the first. */
+export class SettingErrors extends SettingError {
+	readonly errors: readonly SettingError[];
+
+	constructor(first: SettingError, others: readonly SettingError[]) {
+		super(first.message, first.path, first.isKey);
+		this.errors = [first, ...others];
+	}
+}
+
 /** The configurations of a service on all nodes; undefined if no node runs it. */
 export function settingsOf(service: string, lab: LabContext): readonly PlainValue[] | undefined {
 	const configs = lab.nodes.flatMap(({ services }) => services.filter((entry) => entry.service === service).map(({ config }) => config));

@@ -23,12 +23,39 @@ export interface Setting {
 	readonly key: string;
 	/** The field's label in forms, such as "Time between health checks". */
 	readonly label: string;
-	/** One or two sentences for students. */
+	/** One or two sentences of plain text for students. */
 	readonly help: string;
 	readonly type: SettingType;
 	/** As it would be written in a lab. Absent if the setting is required or its default is computed. */
 	readonly default?: PlainValue;
+	/** What applies without a value if there is no `default`, such as "all nodes with the service". */
+	readonly defaultText?: string;
 	readonly isRequired?: boolean;
 	/** Forms show the basic settings first, and the others on request. */
 	readonly isBasic?: boolean;
 }
+
+/** Names with their weights, sorted by name. */
+export type Weights = readonly (readonly [name: string, weight: number])[];
+
+type ValueOfType<Type extends SettingType> = Type extends { readonly choices: readonly (infer Choice)[] }
+	? Choice
+	: Type extends { readonly allowsOff: true }
+		? number | undefined
+		: Type["kind"] extends "duration" | "integer" | "number"
+			? number
+			: Type["kind"] extends "text" | "node"
+				? string
+				: Type["kind"] extends "weights" | "serverWeights"
+					? Weights
+					: readonly string[];
+
+/**
+ * The values of a declaration (`[...] as const`) by key. Durations are in microseconds. `off`, and an optional setting that has
+ * neither a value nor a default, are undefined.
+ */
+export type SettingValues<Settings extends readonly Setting[]> = {
+	readonly [Item in Settings[number] as Item["key"]]:
+		| ValueOfType<Item["type"]>
+		| (Item extends { readonly default: unknown } | { readonly isRequired: true } ? never : undefined);
+};

@@ -8,7 +8,7 @@ import type { Inspection, Message, NodeContext, Service, ServiceDefinition, Task
 import type { MessageShapes } from "../../../shared/body-shape.ts";
 import type { FactValue } from "../../../shared/fact.ts";
 import { suggestionHint } from "../../../shared/nearest.ts";
-import { type BlocksConfig, readBlocksConfig } from "../config.ts";
+import { type BlocksConfig, blocksSettings, readBlocksConfig } from "../config.ts";
 import { allFilesFacts, copyMoving, drivesStated } from "../fact-names.ts";
 import {
 	type Beat,
@@ -330,6 +330,7 @@ export const blocksDefinition: ServiceDefinition = {
 		...allFilesFacts,
 	],
 	bodies,
+	settings: blocksSettings,
 	configure: readBlocksConfig,
 	// A packet is forwarded before it is written. A copy is reported after its own drive is synced: write-receiver.ts.
 	outputCommit: false,

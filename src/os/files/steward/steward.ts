@@ -9,7 +9,7 @@ import type { Inspection, Message, NodeContext, Service, ServiceDefinition, Task
 import { StoreClient, storeClientNames } from "../../store/client.ts";
 import type { Operation, Versioned } from "../../store/contract.ts";
 import { blocksServiceName, stewardServiceName } from "../blocks/block-server.ts";
-import { readStewardConfig, type StewardConfig } from "../config.ts";
+import { readStewardConfig, type StewardConfig, stewardSettings } from "../config.ts";
 import { allFilesFacts, type BlockHealth, blockStated } from "../fact-names.ts";
 import { filesInvariants } from "../invariants.ts";
 import { type Beat, beatMessage, dropMessage, keepMessage, makeMessage, tellMessage } from "../protocol.ts";
@@ -313,6 +313,7 @@ export const stewardDefinition: ServiceDefinition = {
 		...filesInvariants.map(({ name }) => name),
 	],
 	invariants: filesInvariants,
+	settings: stewardSettings,
 	configure: readStewardConfig,
 	start: (ctx, config: StewardConfig) => new Steward(ctx, config).service(),
 };

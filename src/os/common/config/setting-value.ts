@@ -1,0 +1,115 @@
+/** Converts one value of a service's configuration to its declared type, or says what was expected. Pure; any thread. */
+import type { PlainValue } from "../../../shared/codec.ts";
+import { SettingError } from "../../../shared/lab/lab-context.ts";
+import type { Path } from "../../../shared/lab/problems.ts";
+import type { Setting, Weights } from "../../../shared/lab/settings.ts";
+import { closestMatch } from "../../../shared/nearest.ts";
+import { tryParseRatio } from "../../../shared/quantities.ts";
+import { numberHint, typoHint } from "../../../shared/typed-text.ts";
+import { formatDurationUs, tryParseDurationUs, usMax } from "../../../shared/units.ts";
+
+/** The part of a declaration that validation needs. */
+export type SettingRule = Pick<Setting, "key" | "type" | "default" | "isRequired">;
+export type SettingValue = number | string | readonly string[] | Weights | undefined;
+export type ConfigMap = { readonly [key: string]: PlainValue };
+
+const weightRange = { from: 0.001, to: 1_000_000 };
+
+/** A value in a message: short, never a whole document. */
+export function shown(value: PlainValue): string {
+	const text = JSON.stringify(value) ?? String(value);
+	return text.length > 60 ? `${text.slice(0, 57)}...` : text;
+}
+
+export function isConfigMap(value: PlainValue | undefined): value is ConfigMap {
+	return typeof value === "object" && value !== null && !Array.isArray(value) && !(value instanceof Uint8Array);
+}
+
+function describeExpected({ type, default: usual }: SettingRule): string {
+	switch (type.kind) {
+		case "duration":
+			return `a duration ${type.to === undefined ? `of at least ${type.from}` : `from ${type.from} to ${type.to}`}, such as ${usual ?? "250ms"}`;
+		case "integer":
+			return `a whole number from ${type.from} to ${type.to}`;
+		case "number":
+			return `a number from ${type.from} to ${type.to}${type.allowsOff === true ? ", or off" : ""}`;
+		case "choice":
+			return `one of ${type.choices.join(", ")}`;
+		case "text":
+			return "a text";
+		case "node":
+			return "the name of another node";
+		case "texts":
+		case "nodes":
+		case "servers":
+			return "a text or a list of texts";
+		case "weights":
+		case "serverWeights":
+			return `a mapping of names to numbers from ${weightRange.from} to ${weightRange.to}`;
+	}
+}
+
+function isWithin(value: PlainValue | undefined, { from, to }: { readonly from: number; readonly to: number }): value is number {
+	return typeof value === "number" && value >= from && value <= to;
+}
+
+function isText(value: PlainValue): value is string {
+	return typeof value === "string" && value !== "";
+}
+
+/**
+ * @param given undefined or null if the lab does not set the key; then the default applies
+ * @returns for a duration, microseconds
+ * @throws SettingError if the value is invalid, or missing although it is required
+ */
+export function parseSettingValue(service: string, rule: SettingRule, given: PlainValue | undefined): SettingValue {
+	const { key, type } = rule;
+	const value = given ?? rule.default;
+	if (value === undefined) {
+		if (rule.isRequired === true) throw new SettingError(`${service}: ${key} is missing; expected ${describeExpected(rule)}`, [key]);
+		return undefined;
+	}
+	const refuse = (got: string, path: Path = [key]): never => {
+		throw new SettingError(`${service}: ${path.join(".")} must be ${describeExpected(rule)}; got ${got}`, path);
+	};
+	const refuseNumber = (got: PlainValue, path?: Path): never => refuse(`${shown(got)}${numberHint(got)}${typeof got === "string" ? typoHint(got) : ""}`, path);
+	switch (type.kind) {
+		case "duration": {
+			const us = typeof value === "string" ? tryParseDurationUs(value) : value;
+			const range = { from: tryParseDurationUs(type.from) as number, to: type.to === undefined ? usMax : (tryParseDurationUs(type.to) as number) };
+			if (isWithin(us, range) && Number.isSafeInteger(us)) return us;
+			if (typeof value === "string") return refuse(`${shown(value)}${typoHint(value)}`);
+			return refuse(Number.isSafeInteger(value) ? formatDurationUs(value as number) : shown(value));
+		}
+		case "integer":
+			return isWithin(value, type) && Number.isInteger(value) ? value : refuseNumber(value);
+		case "number": {
+			if (type.allowsOff === true && (value === "off" || value === false)) return undefined;
+			const isPercentage = typeof value === "string" && type.to <= 1 && value.trimEnd().endsWith("%");
+			const number = isPercentage ? (tryParseRatio(value) ?? value) : value;
+			return isWithin(number, type) ? number : refuseNumber(number);
+		}
+		case "choice": {
+			if (typeof value !== "string") return refuse(shown(value));
+			if (type.choices.includes(value)) return value;
+			const near = closestMatch(value, type.choices);
+			return refuse(`${shown(value)}${near === undefined ? "" : `; did you mean ${near}?`}`);
+		}
+		case "text":
+		case "node":
+			return isText(value) ? value : refuse(shown(value));
+		case "texts":
+		case "nodes":
+		case "servers": {
+			const list: readonly PlainValue[] = Array.isArray(value) ? value : [value];
+			return list.every(isText) ? list : refuse(shown(value));
+		}
+		case "weights":
+		case "serverWeights":
+			if (!isConfigMap(value)) return refuse(shown(value));
+			// A saved plan does not keep the order of the lab, and random choices must not depend on it.
+			return Object.entries(value)
+				.sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0))
+				.map(([name, weight]) => [name, isWithin(weight, weightRange) ? weight : refuseNumber(weight, [key, name])] as const);
+	}
+}
