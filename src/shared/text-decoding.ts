@@ -1,11 +1,12 @@
 /** Decodes user-supplied text files, in the window and on the command line: UTF-8, UTF-16 or Windows-1252. Pure. */
 import { QuorateError } from "./errors.ts";
 
-type Encoding = "utf-8" | "utf-16le" | "utf-16be" | "windows-1252";
+export const textEncodings = ["utf-8", "utf-16le", "utf-16be", "windows-1252"] as const;
+export type TextEncoding = (typeof textEncodings)[number];
 
 /** Node and browsers both provide it, but this folder is compiled without their types. */
 declare const TextDecoder: new (
-	encoding: Encoding,
+	encoding: TextEncoding,
 	options?: { readonly fatal: boolean },
 ) => { decode(bytes: Uint8Array, options?: { readonly stream: boolean }): string };
 
@@ -19,13 +20,13 @@ const signatures: readonly (readonly [start: string, format: string])[] = [
 ];
 
 /** Without a byte-order mark, UTF-16 is recognised by the zero half of a leading ASCII character. */
-function detectUnicodeEncoding([first, second]: Uint8Array): Encoding {
+function detectUnicodeEncoding([first, second]: Uint8Array): TextEncoding {
 	if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return "utf-16le";
 	if ((first === 0xfe && second === 0xff) || (first === 0 && second !== 0)) return "utf-16be";
 	return "utf-8";
 }
 
-function decodeStrictly(bytes: Uint8Array, encoding: Encoding): string | null {
+function decodeStrictly(bytes: Uint8Array, encoding: TextEncoding): string | null {
 	try {
 		return new TextDecoder(encoding, { fatal: true }).decode(bytes);
 	} catch (error) {
@@ -54,16 +55,28 @@ function decodeWindows1252(bytes: Uint8Array, fileName: string): string {
 	throw new QuorateError("lab-invalid", `${fileName}:${position}: the file is not UTF-8, UTF-16 or Windows-1252 text, or it mixes them`, { advice });
 }
 
+export interface DecodedText {
+	readonly text: string;
+	readonly encoding: TextEncoding;
+	readonly hasBom: boolean;
+}
+
 /** Removes the byte-order mark and keeps line ends. @throws QuorateError `lab-invalid` */
 export function decodeText(bytes: Uint8Array, fileName: string): string {
+	return decodeTextFile(bytes, fileName).text;
+}
+
+/** Like `decodeText`, with the information that is needed to write the same bytes again. */
+export function decodeTextFile(bytes: Uint8Array, fileName: string): DecodedText {
 	const start = String.fromCharCode(...bytes.subarray(0, 5));
 	const signature = signatures.find(([prefix]) => start.startsWith(prefix));
 	if (signature !== undefined) throw new QuorateError("lab-invalid", `${fileName} is ${signature[1]}, not a text file`, { advice });
 	const encoding = detectUnicodeEncoding(bytes);
-	const text = decodeStrictly(bytes, encoding) ?? (encoding === "utf-8" && !bytes.includes(0) ? decodeWindows1252(bytes, fileName) : null);
+	const unicodeText = decodeStrictly(bytes, encoding);
+	const text = unicodeText ?? (encoding === "utf-8" && !bytes.includes(0) ? decodeWindows1252(bytes, fileName) : null);
 	if (text === null || text.includes("\0"))
 		throw new QuorateError("lab-invalid", `${fileName} is not a text file: it contains zero bytes or invalid characters`, { advice });
-	return text;
+	return { text, encoding: unicodeText === null ? "windows-1252" : encoding, hasBom: /^(\u00ef\u00bb\u00bf|\u00ff\u00fe|\u00fe\u00ff)/.test(start) };
 }
 
 export interface TextFileOptions {

@@ -17,11 +17,13 @@ export interface AssignmentCallsDependencies extends MarkingCallsDependencies {
 }
 
 export function assignmentCalls(dependencies: AssignmentCallsDependencies): CallHandlers<AssignmentCall> {
-	const { assignments, fileReader } = dependencies;
+	const { assignments, library, fileReader } = dependencies;
 	return {
 		"assignments.handIn": (request) => createHandIn(dependencies, request),
 		"assignments.questions": async ({ lessons }) => ({
-			lessons: (await fileReader.query("questions", { lessons: loadAssignedLessons(lessons) })) as CallReply<"assignments.questions">["lessons"],
+			lessons: (await fileReader.query("questions", {
+				lessons: loadAssignedLessons(lessons, library.folder),
+			})) as CallReply<"assignments.questions">["lessons"],
 		}),
 		"assignments.make": (request, connection) => assignments.make(request, (done, total) => connection.push("making", { done, total })),
 		...markingCalls(dependencies),

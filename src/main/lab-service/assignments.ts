@@ -10,7 +10,7 @@ import { QuorateError } from "../../shared/errors.ts";
 import { type AssignedLesson, makeAssignment } from "../assignment/new-assignment.ts";
 import { WorkPool } from "../assignment/work-pool.ts";
 import { MarkingFolder } from "../marking/marking-folder.ts";
-import { lessonIds, lessonsFolder, readLessonText } from "../run/lesson-catalog.ts";
+import { lessonIds, readListedLessonText, withLibraryLabs } from "../run/lesson-catalog.ts";
 import type { Download, FileTransfers } from "./file-transfers.ts";
 
 type ProgressListener = (done: number, total: number) => void;
@@ -20,12 +20,10 @@ type FileView = CallReply<"marking.download">["file"];
 const toFileView = ({ ticket, name, bytes }: Download): FileView => ({ ticket, name, bytes });
 
 /** @throws QuorateError `lab-not-found` */
-export function loadAssignedLessons(lessons: CallRequest<"assignments.make">["lessons"]): readonly AssignedLesson[] {
+export function loadAssignedLessons(lessons: CallRequest<"assignments.make">["lessons"], library: string): readonly AssignedLesson[] {
 	return lessons.map(({ lesson, text, labFiles, questions }) => {
-		const isOpen = text === null;
-		if (isOpen && !lessonIds().includes(lesson)) throw new QuorateError("lab-not-found", `Lesson not found: "${lesson}"`);
-		const customLessonText = { text: text ?? "", fileName: `${lesson}.md`, id: lesson, language: "en", labFiles };
-		return { text: isOpen ? readLessonText(join(lessonsFolder(), lesson, "lesson.md")) : customLessonText, isOpen, questions };
+		if (text === null) return { text: readListedLessonText(lesson, "en", { library }), isOpen: lessonIds().includes(lesson), questions };
+		return { text: withLibraryLabs({ text, fileName: `${lesson}.md`, id: lesson, language: "en", labFiles }, library), isOpen: false, questions };
 	});
 }
 
@@ -37,6 +35,7 @@ export interface AssignmentsDependencies {
 
 export class Assignments {
 	readonly #files: FileTransfers;
+	readonly #libraryFolder: string;
 	readonly #folder: string;
 	readonly #onBug: (error: unknown) => void;
 	/** Pools with work in progress. */
@@ -44,6 +43,7 @@ export class Assignments {
 
 	constructor({ files, libraryFolder, onBug }: AssignmentsDependencies) {
 		this.#files = files;
+		this.#libraryFolder = libraryFolder;
 		this.#folder = join(libraryFolder, ".marking");
 		this.#onBug = onBug;
 	}
@@ -66,7 +66,7 @@ export class Assignments {
 
 	/** @throws QuorateError `usage`, `lab-invalid`, `too-busy` */
 	async make({ title, lessons, seeds, points }: CallRequest<"assignments.make">, onProgress: ProgressListener): Promise<CallReply<"assignments.make">> {
-		const assigned = loadAssignedLessons(lessons);
+		const assigned = loadAssignedLessons(lessons, this.#libraryFolder);
 		const key = await this.#withPool((pool) =>
 			makeAssignment(
 				{ title, lessons: assigned, seeds, points },

@@ -27,6 +27,7 @@ import { type CallHandlers, emptyReply } from "./call-handlers.ts";
 import { Connection, type WindowPort } from "./connection.ts";
 import { type Download, FileTransfers } from "./file-transfers.ts";
 import { Jobs } from "./jobs.ts";
+import { LabEditor } from "./lab-editor.ts";
 import { Library } from "./library.ts";
 import { messageShapesOf } from "./message-shapes.ts";
 import { OwnLabs } from "./own-labs.ts";
@@ -69,7 +70,10 @@ export class LabService {
 	readonly #assignments: Assignments;
 	readonly #ownLabs = new OwnLabs({
 		read: (path, fileName) => this.#fileReader.query("ownLab", { path, fileName }),
-		onChange: (lab) => this.#broadcast("ownLab", { lab, isOpened: false }),
+		onChange: (lab) => {
+			this.#broadcast("ownLab", { lab, isOpened: false });
+			this.#broadcast("ownFiles", {});
+		},
 		onError: (error) => void this.errors.toView(error),
 	});
 	readonly #host: HostCapabilities;
@@ -90,6 +94,7 @@ export class LabService {
 	readonly #jobs: Jobs;
 	readonly #summaries: SummaryCache;
 	readonly #access: SessionFileAccess;
+	readonly #editor: LabEditor;
 	readonly #handlers: CallHandlers;
 
 	constructor({ host, libraryFolder, executor }: LabServiceOptions) {
@@ -159,6 +164,14 @@ export class LabService {
 			fileReader: this.#fileReader,
 			errors: this.errors,
 			isRecording: (session) => this.#runs.isRecording(session),
+		});
+		this.#editor = new LabEditor({
+			library: this.library,
+			ownLabs: this.#ownLabs,
+			runs: this.#runs,
+			files: this.files,
+			reader: this.#reader,
+			onChange: () => this.#broadcast("ownFiles", {}),
 		});
 		this.#handlers = this.#createHandlers();
 	}
@@ -248,6 +261,7 @@ export class LabService {
 	/** Stops all runs, jobs and threads, and closes the recordings. */
 	async close(): Promise<void> {
 		for (const connection of this.#connections) this.disconnect(connection);
+		await this.#editor.close();
 		this.#ownLabs.close();
 		await this.#jobs.closeAll();
 		// Close the readers first: the last connection to a session checkpoints its WAL, and that must be the writer.
@@ -259,19 +273,21 @@ export class LabService {
 	}
 
 	#createHandlers(): CallHandlers {
+		const library = this.library.folder;
 		return {
 			...this.#createSessionHandlers(),
 			...this.#createAssignmentHandlers(),
 			...this.#progress.handlers(),
+			...this.#editor.handlers(),
 
 			"errors.report": ({ stack }) => ({ advice: this.errors.toView(windowError(stack)).advice }),
 
-			"labs.list": () => this.#fileReader.query("labs", null),
-			"labs.describe": ({ lab, like: sourceId }) => this.#fileReader.query("lab", { lab, stored: this.#resolveLabSource(sourceId) }),
+			"labs.list": () => this.#fileReader.query("labs", { library }),
+			"labs.describe": ({ lab, like: sourceId }) => this.#fileReader.query("lab", { library, lab, stored: this.#resolveLabSource(sourceId) }),
 
 			"labs.remarks": async ({ lab, like: sourceId, variant, parameters, untilUs, story }) => {
 				const options = { lab, stored: this.#resolveLabSource(sourceId), variant: variant ?? undefined, parameters, untilUs: untilUs ?? undefined, story };
-				const { warnings } = await this.#fileReader.query("compile", options);
+				const { warnings } = await this.#fileReader.query("compile", { ...options, library });
 				return { remarks: [...warnings] };
 			},
 
@@ -360,12 +376,12 @@ export class LabService {
 
 			"log.chart": (request, _, signal) => this.#queryLog("log.chart", request, { signal }),
 
-			"lessons.list": (request) => this.#fileReader.query("lessons", request),
+			"lessons.list": (request) => this.#fileReader.query("lessons", { ...request, library }),
 			"lessons.simulate": (request) => this.#lessonWorker.run("simulate", request),
-			"lessons.read": (request) => this.#fileReader.query("lesson", request),
+			"lessons.read": (request) => this.#fileReader.query("lesson", { ...request, library }),
 			"lessons.export": async (request, _, signal) => {
 				const { lesson, format } = request;
-				const { bytes } = await this.#lessonExporter.query("lessonExport", request, { signal });
+				const { bytes } = await this.#lessonExporter.query("lessonExport", { ...request, library }, { signal });
 				const { extension, mediaType } = lessonFormatInfo[format];
 				const { ticket } = this.files.addDownloadFromBytes(bytes, { name: `${lesson}.${extension}`, mediaType });
 				return { ticket, page: format === "page" ? new TextDecoder().decode(bytes) : "" };
@@ -375,7 +391,7 @@ export class LabService {
 				const path = this.files.newPath();
 				try {
 					await writeFile(path, bytes);
-					return { lab: await this.#ownLabs.openCopy(path, { own, name }) };
+					return { lab: await this.#ownLabs.openCopy(path, { own, name, bytes }) };
 				} finally {
 					this.files.discard(path);
 				}

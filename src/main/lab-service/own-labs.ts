@@ -6,6 +6,7 @@
 import { unwatchFile, watchFile } from "node:fs";
 import { stat } from "node:fs/promises";
 import { basename } from "node:path";
+import type { CallRequest } from "../../shared/contract/calls.ts";
 import { type OwnLabView, ownLabsMax } from "../../shared/contract/own-lab-calls.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import type { StoredLab, UserLabResult } from "../log-queries/labs.ts";
@@ -13,17 +14,21 @@ import type { StoredLab, UserLabResult } from "../log-queries/labs.ts";
 const pollIntervalMs = 500;
 
 /** A stamp that changes when the file is written or replaced; empty while the file is missing. */
-async function fileStamp(path: string): Promise<string> {
+export async function fileStamp(path: string): Promise<string> {
 	const stats = await stat(path, { bigint: true }).catch(() => null);
 	return stats === null ? "" : `${stats.ino} ${stats.size} ${stats.mtimeNs}`;
 }
 
+/** A watched file, or the content of one that the window uploaded. */
+export type OwnLabFile = { readonly name: string } & ({ readonly path: string } | { readonly bytes: Uint8Array });
+
 interface OwnLab {
 	readonly view: OwnLabView;
 	readonly source: StoredLab | null;
-	/** The watched file; null if the lab was uploaded by the window. */
-	readonly path: string | null;
+	readonly file: OwnLabFile;
 }
+
+const notOpenError = (): QuorateError => new QuorateError("lab-not-found", "This lab is no longer open.", { advice: "Open its file again." });
 
 export interface OwnLabsDependencies {
 	/** Reads and validates the file on a reader thread. */
@@ -46,9 +51,9 @@ export class OwnLabs {
 	/** Opens and watches a local file. Reopening a path keeps its lab id. */
 	async openPath(path: string): Promise<OwnLabView> {
 		this.#stamps.set(path, await fileStamp(path));
-		const existing = [...this.#labs.values()].find((lab) => lab.path === path);
-		if (existing !== undefined) return this.#read(path, { own: existing.view.own, file: existing.view.file, path });
-		const view = await this.#read(path, { own: null, file: basename(path), path });
+		const existing = [...this.#labs.keys()].find((own) => this.pathOf(own) === path);
+		const view = await this.#read(path, existing ?? null, { name: basename(path), path });
+		if (existing !== undefined) return view;
 		const check = (): void => void this.#reloadIfChanged(view, path).catch(this.#dependencies.onError);
 		watchFile(path, { interval: pollIntervalMs, persistent: false }, check);
 		// `watchFile` misses changes made before its first stat, so check once more.
@@ -60,18 +65,31 @@ export class OwnLabs {
 		const stamp = await fileStamp(path);
 		if (!this.#labs.has(own) || stamp === "" || stamp === this.#stamps.get(path)) return;
 		this.#stamps.set(path, stamp);
-		this.#dependencies.onChange(await this.#read(path, { own, file, path }));
+		this.#dependencies.onChange(await this.#read(path, own, { name: file, path }));
 	}
 
 	/** Opens an uploaded lab. @param path a temporary file that the caller owns */
-	openCopy(path: string, { own, name }: { readonly own: string | null; readonly name: string }): Promise<OwnLabView> {
-		return this.#read(path, { own, file: name, path: null });
+	openCopy(path: string, { own, name, bytes }: CallRequest<"ownLabs.open">): Promise<OwnLabView> {
+		return this.#read(path, own, { name, bytes });
+	}
+
+	/** @throws QuorateError `lab-not-found` */
+	fileOf(own: string): OwnLabFile {
+		const file = this.#labs.get(own)?.file;
+		if (file === undefined) throw notOpenError();
+		return file;
+	}
+
+	/** Null if the lab was uploaded, or is no longer open. */
+	pathOf(own: string): string | null {
+		const file = this.#labs.get(own)?.file;
+		return file !== undefined && "path" in file ? file.path : null;
 	}
 
 	/** The last valid source of a lab. @throws QuorateError `lab-not-found` */
 	sourceOf(own: string): StoredLab {
 		const source = this.#labs.get(own)?.source;
-		if (source == null) throw new QuorateError("lab-not-found", "This lab is no longer open.", { advice: "Open its file again." });
+		if (source == null) throw notOpenError();
 		return source;
 	}
 
@@ -79,15 +97,12 @@ export class OwnLabs {
 		for (const own of [...this.#labs.keys()]) this.#forget(own);
 	}
 
-	async #read(
-		sourcePath: string,
-		{ own, file, path }: { readonly own: string | null; readonly file: string; readonly path: string | null },
-	): Promise<OwnLabView> {
-		const { stored, lab, problem } = await this.#dependencies.read(sourcePath, file);
+	async #read(sourcePath: string, own: string | null, file: OwnLabFile): Promise<OwnLabView> {
+		const { stored, lab, problem } = await this.#dependencies.read(sourcePath, file.name);
 		const previous = own === null ? undefined : this.#labs.get(own);
 		const id = previous?.view.own ?? `o${++this.#lastId}`;
-		const view = { own: id, file, lab: lab ?? previous?.view.lab ?? null, version: (previous?.view.version ?? 0) + 1, problem };
-		this.#labs.set(id, { view, source: stored ?? previous?.source ?? null, path });
+		const view = { own: id, file: file.name, lab: lab ?? previous?.view.lab ?? null, version: (previous?.view.version ?? 0) + 1, problem };
+		this.#labs.set(id, { view, source: stored ?? previous?.source ?? null, file });
 		for (const oldest of this.#labs.keys()) {
 			if (this.#labs.size <= ownLabsMax) break;
 			this.#forget(oldest);
@@ -96,8 +111,8 @@ export class OwnLabs {
 	}
 
 	#forget(own: string): void {
-		const path = this.#labs.get(own)?.path;
-		if (path != null) {
+		const path = this.pathOf(own);
+		if (path !== null) {
 			unwatchFile(path);
 			this.#stamps.delete(path);
 		}

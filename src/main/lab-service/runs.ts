@@ -146,8 +146,9 @@ export class Runs {
 		const { lab, variant, parameters, untilUs, story: scenario, exploreRaces, speed, startPaused, detail } = options;
 		const seed = options.seed === "random" ? randomInt(1, 1_000_000_000) : (options.seed ?? seedDefault);
 		const { plan, labText, guide } = await this.#dependencies.fileReader.query("compile", {
+			library: this.#dependencies.library.folder,
 			lab,
-			stored: options.labText === undefined ? savedLab : { text: options.labText, guide: "" },
+			stored: options.labText === undefined ? savedLab : { text: options.labText, guide: options.guide ?? "" },
 			variant: variant ?? undefined,
 			parameters,
 			untilUs: untilUs ?? undefined,

@@ -3,31 +3,31 @@ import type { ServiceRegistry } from "../../core/node-api.ts";
 import type { CallReply } from "../../shared/contract/calls.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { describeLab } from "../../shared/lab/compile.ts";
+import type { CatalogFolders } from "../run/catalog-folders.ts";
 import { FileSummaries } from "../run/file-summaries.ts";
-import { compile, guideOfIdenticalLab, type LabText, readCatalogue, readLab, readLabFile, stripFileName } from "../run/lab-catalog.ts";
+import { compile, guideOfIdenticalLab, type LabText, readCatalogue, readLab, readLabFile, resolveLabName, stripFileName } from "../run/lab-catalog.ts";
 import { buildClusterThumbnail } from "./cluster-thumbnail.ts";
 
+const listedLabsMax = 10_000;
 const invalidLabsListedMax = 100;
 const problemCharsMax = 4_000;
 
-export interface ListOptions {
-	/** Defaults to the built-in labs folder. */
-	readonly folder?: string;
+export interface ListOptions extends CatalogFolders {
 	/** Cache of previously read files. */
 	readonly summaries?: FileSummaries;
 }
 
 /** Compiles each lab for its thumbnail. That costs no more than describing it, because YAML parsing dominates both. */
-export function listLabs(registry: ServiceRegistry, { folder, summaries = new FileSummaries() }: ListOptions = {}): CallReply<"labs.list"> {
+export function listLabs(registry: ServiceRegistry, { summaries = new FileSummaries(), ...folders }: ListOptions = {}): CallReply<"labs.list"> {
 	const summariseLab = (lab: LabText, id: string) => {
 		const { plan, description } = compile(lab, registry, {});
 		const { title, shows, durationUs, topic, place } = description;
 		return { id, title, shows, durationUs, topic, place, cluster: buildClusterThumbnail(plan) };
 	};
-	const { labs, invalid } = readCatalogue((lab, id) => summaries.getOrCompute({ kind: "lab", id, text: lab.text }, () => summariseLab(lab, id)), folder);
+	const { labs, invalid } = readCatalogue((lab, id) => summaries.getOrCompute({ kind: "lab", id, text: lab.text }, () => summariseLab(lab, id)), folders);
 	return {
-		labs: [...labs],
-		invalid: invalid.slice(0, invalidLabsListedMax).map(({ file, problem }) => ({ file, problem: problem.slice(0, problemCharsMax) })),
+		labs: labs.slice(0, listedLabsMax),
+		invalid: invalid.slice(0, invalidLabsListedMax).map((lab) => ({ ...lab, problem: lab.problem.slice(0, problemCharsMax) })),
 	};
 }
 
@@ -43,11 +43,11 @@ export interface StoredLab {
  * @param stored the lab of a session, described instead of the built-in one
  */
 export function describeLabFully(
-	{ lab, stored }: { readonly lab: string; readonly stored?: StoredLab | undefined },
+	{ lab, stored, library }: { readonly lab: string; readonly stored?: StoredLab | undefined; readonly library?: string },
 	folder?: string,
 ): CallReply<"labs.describe"> {
 	if (stored === undefined) {
-		const { text, fileName, guide } = readLab(lab, folder);
+		const { text, fileName, guide } = readLab(library === undefined ? lab : resolveLabName(lab, library), folder);
 		return { lab: { ...describeLab(text, fileName), id: lab }, guide, guideFrom: "lab", text };
 	}
 	const { text, guide } = stored;
@@ -71,5 +71,15 @@ export function readUserLab({ path, fileName }: { readonly path: string; readonl
 	} catch (error) {
 		if (!(error instanceof QuorateError) || error.code === "internal") throw error;
 		return { stored: null, lab: null, problem: stripFileName(error.message, fileName).slice(0, problemCharsMax) };
+	}
+}
+
+export function checkLabText(text: string, registry: ServiceRegistry): CallReply<"editor.check"> {
+	try {
+		compile({ text, fileName: "", guide: "" }, registry, {});
+		return { problems: [] };
+	} catch (error) {
+		if (!(error instanceof QuorateError) || error.code === "internal") throw error;
+		return { problems: [{ severity: "error", message: error.message.slice(0, problemCharsMax), from: 0, to: 0, line: 1, column: 1, variant: "" }] };
 	}
 }

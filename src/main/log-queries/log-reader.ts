@@ -12,6 +12,7 @@ import { SeriesFold } from "../export/series.ts";
 import { exportLessons } from "../lesson-export/export-lessons.ts";
 import { externalCommands } from "../run/external-commands.ts";
 import { FileSummaries } from "../run/file-summaries.ts";
+import { resolveLabName } from "../run/lab-catalog.ts";
 import { listLessons, readLesson } from "../run/lesson-catalog.ts";
 import { defaultTask, prepareLab } from "../run/options.ts";
 import { recoverOverrides } from "../run/recover-overrides.ts";
@@ -28,7 +29,8 @@ import { computeCausalCone, eventAt } from "./causality.ts";
 import { computeChart } from "./chart.ts";
 import { compareLogs } from "./compare.ts";
 import { exportLog } from "./export-job.ts";
-import { describeLabFully, listLabs, readUserLab } from "./labs.ts";
+import { checkLabText, describeLabFully, listLabs, readUserLab } from "./labs.ts";
+import { manualCommandLines } from "./manual-commands.ts";
 import { findMessagesInRange } from "./messages.ts";
 import { findNeighbours } from "./neighbours.ts";
 import { OpenLogs } from "./open-logs.ts";
@@ -149,14 +151,17 @@ export class LogReader {
 		},
 		"log.compare": ({ location, other }, { yieldControl }) =>
 			compareLogs({ logs: () => [this.#logs.open(location), this.#logs.open(other)], sliceEvents: this.#sliceEvents, yieldControl }),
-		labs: () => listLabs(this.#registry, { summaries: this.#summaries }),
+		labs: ({ library }) => listLabs(this.#registry, { library, summaries: this.#summaries }),
 		lab: (params) => describeLabFully(params),
 		ownLab: (params) => readUserLab(params, this.#registry),
-		lessons: ({ language }) => listLessons(language, { summaries: this.#summaries }),
-		lesson: ({ lesson, language }) => ({ lesson: readLesson(lesson, language).lesson }),
-		lessonExport: ({ lesson, language, format }) => ({ bytes: exportLessons([readLesson(lesson, language)], format) }),
-		compile: (options) => {
-			const { lab, plan, warnings } = prepareLab(options, this.#registry);
+		checkLab: ({ text }) => checkLabText(text, this.#registry),
+		scenario: async ({ location }, hooks) => ({ lines: await manualCommandLines(this.#scanContext(location, hooks)) }),
+		lessons: ({ language, library }) => listLessons(language, { library, summaries: this.#summaries }),
+		lesson: ({ lesson, language, library }) => ({ lesson: readLesson(lesson, language, { library }).lesson }),
+		lessonExport: ({ lesson, language, format, library }) => ({ bytes: exportLessons([readLesson(lesson, language, { library })], format) }),
+		compile: ({ library, ...options }) => {
+			const name = options.stored === undefined ? resolveLabName(options.lab, library) : options.lab;
+			const { lab, plan, warnings } = prepareLab({ ...options, lab: name }, this.#registry);
 			return { plan, labText: lab.text, guide: lab.guide, warnings };
 		},
 		setup: ({ plan, labText }) => {

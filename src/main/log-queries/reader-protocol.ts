@@ -46,15 +46,22 @@ export interface CompiledRequest {
 	readonly warnings: readonly string[];
 }
 
+/** The library folder, whose labs and lessons extend the shipped ones. */
+interface InLibrary {
+	readonly library: string;
+}
+
 interface OtherQueries {
-	readonly labs: { readonly params: null; readonly result: CallReply<"labs.list"> };
-	readonly lab: { readonly params: { readonly lab: string; readonly stored?: StoredLab | undefined }; readonly result: CallReply<"labs.describe"> };
+	readonly labs: { readonly params: InLibrary; readonly result: CallReply<"labs.list"> };
+	readonly lab: { readonly params: InLibrary & { readonly lab: string; readonly stored?: StoredLab | undefined }; readonly result: CallReply<"labs.describe"> };
 	/** Reads and compiles a user's own lab file. */
 	readonly ownLab: { readonly params: { readonly path: string; readonly fileName: string }; readonly result: UserLabResult };
-	readonly lessons: { readonly params: CallRequest<"lessons.list">; readonly result: CallReply<"lessons.list"> };
-	readonly lesson: { readonly params: CallRequest<"lessons.read">; readonly result: CallReply<"lessons.read"> };
-	readonly lessonExport: { readonly params: CallRequest<"lessons.export">; readonly result: { readonly bytes: Uint8Array } };
-	readonly compile: { readonly params: LabOptions; readonly result: CompiledRequest };
+	readonly checkLab: { readonly params: CallRequest<"editor.check">; readonly result: CallReply<"editor.check"> };
+	readonly scenario: { readonly params: { readonly location: LogLocation }; readonly result: CallReply<"editor.scenario"> };
+	readonly lessons: { readonly params: InLibrary & CallRequest<"lessons.list">; readonly result: CallReply<"lessons.list"> };
+	readonly lesson: { readonly params: InLibrary & CallRequest<"lessons.read">; readonly result: CallReply<"lessons.read"> };
+	readonly lessonExport: { readonly params: InLibrary & CallRequest<"lessons.export">; readonly result: { readonly bytes: Uint8Array } };
+	readonly compile: { readonly params: InLibrary & LabOptions; readonly result: CompiledRequest };
 	/** Recovers the overrides with which a plan was compiled from its lab. */
 	readonly setup: { readonly params: { readonly plan: Plan; readonly labText: string }; readonly result: CallReply<"runs.setup"> };
 	readonly "log.compare": { readonly params: { readonly location: LogLocation; readonly other: LogLocation }; readonly result: CallReply<"log.compare"> };

@@ -37,7 +37,7 @@ test("an invalid lab is reported by file, and the others stay usable", () => {
 	expect(invalid).toHaveLength(6);
 
 	// Service settings cannot be validated without the registry.
-	expect(describeLabs(folder).labs.map(({ id }) => id)).toEqual(["ping", "ping-of-my-own", "typo"]);
+	expect(describeLabs({ folder }).labs.map(({ id }) => id)).toEqual(["ping", "ping-of-my-own", "typo"]);
 	expect(readLab("ping", folder).text).toBe(readLab("ping").text);
 });
 

@@ -1,5 +1,5 @@
-/** Finds, reads and compiles labs: bundled ones by id, and the user's own by path. */
-import { existsSync, readdirSync, statSync } from "node:fs";
+/** Finds, reads and compiles labs: shipped ones and those of the library by id, and others by path. */
+import { existsSync, statSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import type { ServiceRegistry } from "../../core/node-api.ts";
 import { QuorateError } from "../../shared/errors.ts";
@@ -8,10 +8,11 @@ import type { LabDescription } from "../../shared/lab/describe.ts";
 import { suggestionHint } from "../../shared/nearest.ts";
 import { guideFile } from "../../shared/session.ts";
 import { normaliseText } from "../../shared/typed-text.ts";
+import { type CatalogFolders, folderNameProblem, foldersWith, type InvalidFile, listEntries, takenNameProblem } from "./catalog-folders.ts";
 import { readTextFile } from "./text-file.ts";
 
-const labFile = "lab.yaml";
-const labBytesMax = 8_388_608;
+export const labFile = "lab.yaml";
+export const labBytesMax = 8_388_608;
 const guideBytesMax = 1_048_576;
 const labIdPattern = /^[a-z0-9][a-z0-9-]{0,62}$/;
 
@@ -32,12 +33,35 @@ export function labsFolder(): string {
 	}
 }
 
+export const libraryLabsFolder = (library: string): string => join(library, "labs");
+
 /** Sorted. */
 export function labIds(folder = labsFolder()): readonly string[] {
-	return readdirSync(folder, { withFileTypes: true })
-		.filter((entry) => entry.isDirectory() && existsSync(join(folder, entry.name, labFile)))
-		.map(({ name }) => name)
-		.sort();
+	return foldersWith(folder, labFile);
+}
+
+/** The library's labs that can be used by name. Sorted. */
+export function libraryLabIds(library: string): readonly string[] {
+	const shipped = labIds();
+	return labIds(libraryLabsFolder(library)).filter((id) => labIdPattern.test(id) && !shipped.includes(id));
+}
+
+/**
+ * Extends the names that `readLab` accepts to the library's labs.
+ * @returns the path of the library's lab with this name, or else the name
+ * @throws QuorateError `lab-not-found`
+ */
+export function resolveLabName(name: string, library: string): string {
+	if (looksLikePath(name) || labIds().includes(name)) return name;
+	const ownIds = libraryLabIds(library);
+	if (!ownIds.includes(name)) throw labNotFound(name, [...labIds(), ...ownIds]);
+	return resolve(libraryLabsFolder(library), name, labFile);
+}
+
+/** A warning if the name means a shipped lab although the library has a lab of that name. */
+export function takenLabNameWarnings(name: string, library: string): readonly string[] {
+	const folder = libraryLabsFolder(library);
+	return labIds().includes(name) && labIds(folder).includes(name) ? [`${join(folder, name)}: ${takenNameProblem("lab", name)}`] : [];
 }
 
 /** @param fileName shown in error messages */
@@ -46,7 +70,7 @@ export function readLabFile(path: string, fileName: string): LabText {
 }
 
 function readGuide(path: string): string {
-	if (!existsSync(path)) return "";
+	if (statSync(path, { throwIfNoEntry: false })?.isFile() !== true) return "";
 	try {
 		return normaliseText(readTextFile(path, { fileName: guideFile, bytesMax: guideBytesMax })).text;
 	} catch (error) {
@@ -76,7 +100,11 @@ export function readLab(name: string, folder = labsFolder()): LabText {
 			advice: `The labs of Quorate have names without a path: ${ids.join(", ")}.`,
 		});
 	}
-	throw new QuorateError("lab-not-found", `Lab not found: "${name}"${suggestionHint(name, ids)}`, {
+	throw labNotFound(name, ids);
+}
+
+function labNotFound(name: string, ids: readonly string[]): QuorateError {
+	return new QuorateError("lab-not-found", `Lab not found: "${name}"${suggestionHint(name, ids)}`, {
 		advice: "To list the labs: quorate labs. For a lab of your own, give its path, such as ./my-lab/lab.yaml.",
 	});
 }
@@ -86,29 +114,37 @@ export function compile(lab: LabText, registry: ServiceRegistry, overrides: LabO
 	return compileLab({ ...lab, services: registry.values(), overrides });
 }
 
-export interface InvalidLab {
-	/** Relative to the installation folder. */
-	readonly file: string;
-	/** One line per error. */
-	readonly problem: string;
+export interface InvalidLab extends InvalidFile {
+	/** The id under which the editor can open a lab of the library. */
+	readonly lab?: string;
 }
 
 export interface Catalogue<Lab> {
-	readonly labs: readonly Lab[];
+	/** `isOwn` is set for the labs of the library. */
+	readonly labs: readonly (Lab & { readonly isOwn?: true })[];
 	readonly invalid: readonly InvalidLab[];
 }
 
+interface LabsFolder {
+	readonly folder: string;
+	/** The folder's name in messages. */
+	readonly displayFolder: string;
+	/** Set for the library: the ids of the shipped labs. */
+	readonly takenIds?: readonly string[];
+}
+
 /** Lab files with the wrong name or location. */
-function misplacedFiles(folder: string): readonly InvalidLab[] {
-	const displayFolder = join(basename(dirname(folder)), basename(folder));
-	return readdirSync(folder, { withFileTypes: true }).flatMap((entry): readonly InvalidLab[] => {
+function misplacedFiles({ folder, displayFolder }: LabsFolder): readonly InvalidLab[] {
+	return listEntries(folder).flatMap((entry): readonly InvalidLab[] => {
 		const { name } = entry;
 		if (entry.isFile() && /\.ya?ml(\.txt)?$/i.test(name)) {
 			const expectedPath = join(displayFolder, name.replace(/\..*$/, ""), labFile);
 			return [{ file: join(displayFolder, name), problem: `each lab needs its own folder; move the file to ${expectedPath}` }];
 		}
 		if (!entry.isDirectory() || existsSync(join(folder, name, labFile))) return [];
-		const misnamed = readdirSync(join(folder, name)).find((file) => /\.ya?ml(\.txt)?$/i.test(file) && file !== "key.yaml");
+		const misnamed = listEntries(join(folder, name))
+			.map((file) => file.name)
+			.find((file) => /\.ya?ml(\.txt)?$/i.test(file) && file !== "key.yaml");
 		return misnamed === undefined ? [] : [{ file: join(displayFolder, name, misnamed), problem: `a lab file must have the name ${labFile}; rename it` }];
 	});
 }
@@ -119,27 +155,39 @@ export function stripFileName(message: string, file: string): string {
 	return lines.map((line) => line.replace(/^(\d+):(\d+): /, "line $1, column $2: ")).join("\n");
 }
 
-/** Reads every lab in the folder. An invalid lab is reported and does not affect the others. */
-export function readCatalogue<Lab>(read: (lab: LabText, id: string) => Lab, folder = labsFolder()): Catalogue<Lab> {
-	const labs: Lab[] = [];
+type LabReader<Lab> = (lab: LabText, id: string) => Lab;
+
+function readFolder<Lab>(read: LabReader<Lab>, source: LabsFolder): Catalogue<Lab> {
+	const { folder, displayFolder, takenIds } = source;
+	const isOwn = takenIds !== undefined;
+	const labs: Catalogue<Lab>["labs"][number][] = [];
 	const invalid: InvalidLab[] = [];
 	for (const id of labIds(folder)) {
-		const file = join(basename(dirname(folder)), basename(folder), id, labFile);
+		const file = join(displayFolder, id, labFile);
 		try {
-			if (!labIdPattern.test(id))
-				throw new QuorateError("lab-invalid", `expected a folder of lower-case letters, digits and hyphens, such as front-door; found "${id}"`);
-			labs.push(read(readLab(id, folder), id));
+			if (!labIdPattern.test(id)) throw new QuorateError("lab-invalid", folderNameProblem(id));
+			if (takenIds?.includes(id)) throw new QuorateError("lab-invalid", takenNameProblem("lab", id));
+			labs.push({ ...read(readLabFile(join(folder, id, labFile), file), id), ...(isOwn && { isOwn }) });
 		} catch (error) {
 			if (!(error instanceof QuorateError) || error.code === "internal") throw error;
-			invalid.push({ file, problem: stripFileName(error.message, file) });
+			invalid.push({ file, problem: stripFileName(error.message, file), ...(isOwn && labIdPattern.test(id) && { lab: id }) });
 		}
 	}
-	return { labs, invalid: [...invalid, ...misplacedFiles(folder)] };
+	return { labs, invalid: [...invalid, ...misplacedFiles(source)] };
 }
 
-/** Describes every lab in the labs folder, with its folder name as id. */
-export function describeLabs(folder?: string): Catalogue<LabDescription> {
-	return readCatalogue(({ text, fileName }, id) => ({ ...describeLab(text, fileName), id }), folder);
+/** Reads the shipped labs, then those of the library. An invalid lab is reported and does not affect the others. */
+export function readCatalogue<Lab>(read: LabReader<Lab>, { folder = labsFolder(), library }: CatalogFolders = {}): Catalogue<Lab> {
+	const shipped = readFolder(read, { folder, displayFolder: join(basename(dirname(folder)), basename(folder)) });
+	if (library === undefined) return shipped;
+	const ownFolder = libraryLabsFolder(library);
+	const own = readFolder(read, { folder: ownFolder, displayFolder: ownFolder, takenIds: labIds(folder) });
+	return { labs: [...shipped.labs, ...own.labs], invalid: [...shipped.invalid, ...own.invalid] };
+}
+
+/** Describes every lab, with its folder name as id. */
+export function describeLabs(folders?: CatalogFolders): Catalogue<LabDescription> {
+	return readCatalogue(({ text, fileName }, id) => ({ ...describeLab(text, fileName), id }), folders);
 }
 
 /** The guide of an installed lab, if its text equals `text`; otherwise empty. */

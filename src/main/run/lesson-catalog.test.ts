@@ -45,7 +45,7 @@ describe("lesson catalog", () => {
 		expect(titles("en")).toEqual(["en First", "en Second", "en Without a number"]);
 		expect(titles("de-AT")).toEqual(["en First", "de Zweite", "en Without a number"]);
 		expect(listLessons("en", { folder }).lessons.map(({ lab }) => lab)).toEqual(["ping", "ping", "ping"]);
-		expect(readLesson("b", "de", folder).lesson.title).toBe("Zweite");
+		expect(readLesson("b", "de", { folder }).lesson.title).toBe("Zweite");
 	});
 
 	test("reports an invalid lesson and still lists the others", () => {
@@ -61,10 +61,10 @@ describe("lesson catalog", () => {
 	test("resolves a review question from an earlier lesson", () => {
 		write("old/lesson.md", lessonText("Old"));
 		write("new/lesson.md", lessonText("New", "repeats: old easy\n"));
-		expect(readLesson("new", "en", folder).lesson.earlier).toMatchObject({ lesson: "old", title: "Old", question: { kind: "choice", id: "easy" } });
+		expect(readLesson("new", "en", { folder }).lesson.earlier).toMatchObject({ lesson: "old", title: "Old", question: { kind: "choice", id: "easy" } });
 		write("new/lesson.md", lessonText("New", "repeats: old esay\n"));
-		expect(() => readLesson("new", "en", folder)).toThrow("old has no question esay that can be asked without a run; did you mean easy?");
-		expect(() => readLesson("odl", "en", folder)).toThrow('Lesson not found: "odl"; did you mean old?');
+		expect(() => readLesson("new", "en", { folder })).toThrow("old has no question esay that can be asked without a run; did you mean easy?");
+		expect(() => readLesson("odl", "en", { folder })).toThrow('Lesson not found: "odl"; did you mean old?');
 	});
 });
 

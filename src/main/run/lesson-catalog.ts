@@ -1,8 +1,8 @@
 /**
- * Loads built-in lessons by id and custom lessons by path. `lesson.md` is English; translations such as `lesson.de.md` are next to
- * it. Reads files and compiles labs, but starts no run.
+ * Loads shipped and library lessons by id, and others by path. `lesson.md` is English; translations such as `lesson.de.md` are next
+ * to it. Reads files and compiles labs, but starts no run.
  */
-import { existsSync, lstatSync, readdirSync } from "node:fs";
+import { lstatSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { LRUCache } from "lru-cache";
 import { registry } from "../../os/registry.ts";
@@ -14,40 +14,56 @@ import { type EarlierQuestionLookup, type LessonFile, type ParsedLesson, parseLe
 import { suggestionHint } from "../../shared/nearest.ts";
 import type { Plan } from "../../shared/plan.ts";
 import { normaliseText } from "../../shared/typed-text.ts";
+import { type CatalogFolders, folderNameProblem, foldersWith, type InvalidFile, listEntries, takenNameProblem } from "./catalog-folders.ts";
 import { FileSummaries } from "./file-summaries.ts";
-import { compile, labsFolder, readLab } from "./lab-catalog.ts";
+import { compile, labFile, labsFolder, libraryLabIds, libraryLabsFolder, readLab } from "./lab-catalog.ts";
 import type { PreparedLab } from "./options.ts";
 import { readTextFile } from "./text-file.ts";
 
 const filePattern = /^lesson(?:\.([a-z]{2,3}(?:-[A-Za-z0-9]{2,8})*))?\.md$/;
 const idPattern = /^[a-z][a-z0-9-]{0,62}$/;
 const defaultLanguage = "en";
-const [invalidLessonsMax, problemCharsMax] = [100, 4_000];
+const lessonFile = "lesson.md";
+const [listedLessonsMax, invalidLessonsMax, problemCharsMax] = [1_000, 100, 4_000];
+const fileBytesMax = 4 * lessonLimits.fileChars;
 
 export function lessonsFolder(): string {
 	return join(dirname(labsFolder()), "lessons");
 }
 
+export const libraryLessonsFolder = (library: string): string => join(library, "lessons");
+
 /** Sorted. */
 export function lessonIds(folder = lessonsFolder()): readonly string[] {
-	if (!existsSync(folder)) return [];
-	const isLesson = (name: string): boolean => idPattern.test(name) && existsSync(join(folder, name, "lesson.md"));
-	return readdirSync(folder, { withFileTypes: true })
-		.flatMap((entry) => (entry.isDirectory() && isLesson(entry.name) ? [entry.name] : []))
-		.sort();
+	return foldersWith(folder, lessonFile).filter((name) => idPattern.test(name));
+}
+
+/** The shipped lessons, then the library's lessons whose name is free. */
+export function allLessonIds({ folder, library }: CatalogFolders): readonly string[] {
+	return [...new Set([...lessonIds(folder), ...(library === undefined ? [] : lessonIds(libraryLessonsFolder(library)))])];
 }
 
 interface LessonLocation {
 	readonly id: string;
 	readonly path: string;
+	/** Shown in messages. */
+	readonly fileName: string;
 	readonly language: string;
+	/** Set for a lesson of the library. */
+	readonly library: string | undefined;
 }
 
+const languagesIn = (folder: string): readonly string[] => listEntries(folder).flatMap(({ name }) => filePattern.exec(name)?.[1] ?? []);
+
 /** Falls back from the requested language (`de-AT`) to its base language (`de`), then to English. */
-function locateLesson(id: string, requestedLanguage: string, folder: string): LessonLocation {
-	const languages = readdirSync(join(folder, id)).flatMap((name) => filePattern.exec(name)?.[1] ?? []);
+function locateLesson(id: string, requestedLanguage: string, { folder = lessonsFolder(), library }: CatalogFolders): LessonLocation {
+	const isOwn = library !== undefined && !lessonIds(folder).includes(id);
+	const lessonFolder = join(isOwn ? libraryLessonsFolder(library) : folder, id);
+	const languages = languagesIn(lessonFolder);
 	const language = [requestedLanguage, requestedLanguage.split("-")[0]].find((candidate) => candidate !== undefined && languages.includes(candidate));
-	return { id, path: join(folder, id, language === undefined ? "lesson.md" : `lesson.${language}.md`), language: language ?? defaultLanguage };
+	const path = join(lessonFolder, language === undefined ? lessonFile : `lesson.${language}.md`);
+	const fileName = isOwn ? path : join("resources", "lessons", id, basename(path));
+	return { id, path, fileName, language: language ?? defaultLanguage, library: isOwn ? library : undefined };
 }
 
 /** @throws QuorateError as the lab compiler does */
@@ -72,29 +88,33 @@ function readSiblingLabFiles(path: string, lessonText: string): LabFiles {
 	const folder = dirname(path);
 	const names = new Set([...normaliseText(lessonText).text.matchAll(/\blab\W{1,12}([a-z][a-z0-9-]{0,57}\.ya?ml)\b/g)].map(([, name = ""]) => name));
 	const existingNames = [...names].filter((name) => lstatSync(join(folder, name), { throwIfNoEntry: false })?.isFile() === true);
-	return Object.fromEntries(existingNames.map((name) => [name, readTextFile(join(folder, name), { fileName: name, bytesMax: 4 * lessonLimits.fileChars })]));
+	return Object.fromEntries(existingNames.map((name) => [name, readTextFile(join(folder, name), { fileName: name, bytesMax: fileBytesMax })]));
 }
 
-interface ReadOptions {
-	readonly planOf?: PlanCompiler | undefined;
-	readonly earlierOf?: EarlierQuestionLookup | undefined;
+/** Adds the library's labs that the lesson names. The parsed lesson then carries their text, and works without the library. */
+export function withLibraryLabs(lesson: LessonText, library: string | undefined): LessonText {
+	if (library === undefined) return lesson;
+	const names = new Set(
+		[...normaliseText(lesson.text).text.matchAll(/\blab\W{0,4}[:=]\W{0,12}([a-z0-9][a-z0-9-]*)(?![\w-]|\.ya?ml)/gi)].map(([, name]) => name),
+	);
+	const readText = (id: string): string => {
+		const path = join(libraryLabsFolder(library), id, labFile);
+		return readTextFile(path, { fileName: path, bytesMax: fileBytesMax });
+	};
+	const labs = libraryLabIds(library).flatMap((id) => (names.has(id) ? [[id, readText(id)] as const] : []));
+	return { ...lesson, library, labFiles: { ...lesson.labFiles, ...Object.fromEntries(labs) } };
 }
 
-function loadText({ id, path, language }: LessonLocation): LessonText {
-	const fileName = join("resources", "lessons", id, basename(path));
-	const text = readTextFile(path, { fileName, bytesMax: 4 * lessonLimits.fileChars });
-	return { text, fileName, id, language, labFiles: readSiblingLabFiles(path, text) };
+function loadText({ id, path, fileName, language, library }: LessonLocation): LessonText {
+	const text = readTextFile(path, { fileName, bytesMax: fileBytesMax });
+	return withLibraryLabs({ text, fileName, id, language, labFiles: readSiblingLabFiles(path, text) }, library);
 }
 
-/** @throws QuorateError `lab-invalid` listing all errors */
-const loadLesson = (file: LessonLocation, { planOf: compilePlan, earlierOf: findEarlierQuestion }: ReadOptions): ParsedLesson =>
-	parseLesson({ ...loadText(file), compilePlan, findEarlierQuestion });
-
-function createEarlierQuestionLookup(language: string, folder: string): EarlierQuestionLookup {
+function createEarlierQuestionLookup(language: string, folders: CatalogFolders): EarlierQuestionLookup {
 	return (lesson, question) => {
-		const ids = lessonIds(folder);
+		const ids = allLessonIds(folders);
 		if (!ids.includes(lesson)) return `no lesson is called ${lesson}${suggestionHint(lesson, ids)}`;
-		const { title, steps } = loadLesson(locateLesson(lesson, language, folder), {}).lesson;
+		const { title, steps } = parseLesson(loadText(locateLesson(lesson, language, folders))).lesson;
 		const questions = steps.flatMap(({ blocks }) => blocks.flatMap((block) => (isAnswerableWithoutRun(block) ? [block] : [])));
 		const match = questions.find(({ id }) => id === question);
 		const questionIds = questions.map(({ id }) => id);
@@ -110,8 +130,7 @@ function isAnswerableWithoutRun(block: Lesson["steps"][number]["blocks"][number]
 
 /** All languages in which at least one lesson exists. */
 export function lessonLanguages(folder = lessonsFolder()): readonly string[] {
-	const names = lessonIds(folder).flatMap((id) => readdirSync(join(folder, id)));
-	return [...new Set([defaultLanguage, ...names.flatMap((name) => filePattern.exec(name)?.[1] ?? [])])].sort();
+	return [...new Set([defaultLanguage, ...lessonIds(folder).flatMap((id) => languagesIn(join(folder, id)))])].sort();
 }
 
 type LessonSummary = CallReply<"lessons.list">["lessons"][number];
@@ -122,62 +141,96 @@ function parseSummary(text: LessonText): LessonSummary {
 	return { id: text.id, language, title, minutes, chapter, number, summary, steps: steps.length, lab };
 }
 
-export interface ListOptions {
-	/** Defaults to the built-in lessons. */
-	readonly folder?: string;
+export interface ListOptions extends CatalogFolders {
 	/** Cache of the summaries of parsed files. */
 	readonly summaries?: FileSummaries;
 }
 
+/** Lessons of the library that cannot be found by their name. */
+function misnamedLessons({ folder, library }: CatalogFolders): readonly InvalidFile[] {
+	if (library === undefined) return [];
+	const [ownFolder, shippedIds] = [libraryLessonsFolder(library), lessonIds(folder)];
+	const folderNames = foldersWith(ownFolder, lessonFile);
+	return listEntries(ownFolder).flatMap(({ name }) => {
+		const file = join(ownFolder, name);
+		if (folderNames.includes(name)) {
+			const problem = shippedIds.includes(name) ? takenNameProblem("lesson", name) : folderNameProblem(name);
+			return idPattern.test(name) && !shippedIds.includes(name) ? [] : [{ file: join(file, lessonFile), problem }];
+		}
+		const hasMarkdown = [name, ...listEntries(file).map((entry) => entry.name)].some((candidate) => /\.md(\.txt)?$/i.test(candidate));
+		return hasMarkdown ? [{ file, problem: `each lesson needs its own folder with a file named ${lessonFile}` }] : [];
+	});
+}
+
 /** Lists lessons by number, in the requested language or else in English. Invalid files are reported separately. */
-export function listLessons(language: string, { folder = lessonsFolder(), summaries = new FileSummaries() }: ListOptions = {}): CallReply<"lessons.list"> {
+export function listLessons(language: string, { summaries = new FileSummaries(), ...folders }: ListOptions = {}): CallReply<"lessons.list"> {
 	const lessons: LessonSummary[] = [];
-	const invalid: { file: string; problem: string }[] = [];
-	for (const id of lessonIds(folder)) {
-		const file = locateLesson(id, language, folder);
+	const invalid: InvalidFile[] = [];
+	for (const id of allLessonIds(folders).slice(0, listedLessonsMax)) {
+		const file = locateLesson(id, language, folders);
 		try {
 			const text = loadText(file);
-			lessons.push(summaries.getOrCompute({ kind: "lesson", id: `${id} ${file.language}`, text: text.text }, () => parseSummary(text)));
+			const summary = summaries.getOrCompute({ kind: "lesson", id: `${id} ${file.language}`, text: text.text }, () => parseSummary(text));
+			lessons.push(file.library === undefined ? summary : { ...summary, isOwn: true });
 		} catch (error) {
 			if (!(error instanceof QuorateError) || error.code === "internal") throw error;
-			invalid.push({ file: join("resources", "lessons", id, basename(file.path)), problem: error.message.slice(0, problemCharsMax) });
+			invalid.push({ file: file.fileName, problem: error.message.slice(0, problemCharsMax) });
 		}
 	}
 	const sortKey = (number: number | null): number => number ?? Number.POSITIVE_INFINITY;
 	lessons.sort((a, b) => (sortKey(a.number) === sortKey(b.number) ? (a.id < b.id ? -1 : 1) : sortKey(a.number) - sortKey(b.number)));
-	return { lessons, invalid: invalid.slice(0, invalidLessonsMax) };
+	return { lessons, invalid: [...invalid, ...misnamedLessons(folders)].slice(0, invalidLessonsMax) };
+}
+
+/** Unparsed lesson source, which can be sent to another thread. */
+export interface LessonText extends Pick<LessonFile, "text" | "fileName" | "id" | "language" | "labFiles"> {
+	/** The library whose lessons it may take an earlier question from. Never set for a shipped lesson. */
+	readonly library?: string | undefined;
+}
+
+/** @throws QuorateError `lab-not-found` */
+export function readListedLessonText(id: string, language = defaultLanguage, folders: CatalogFolders = {}): LessonText {
+	const ids = allLessonIds(folders);
+	if (!ids.includes(id))
+		throw new QuorateError("lab-not-found", `Lesson not found: "${id}"${suggestionHint(id, ids)}`, { advice: "To list lessons: quorate lessons" });
+	return loadText(locateLesson(id, language, folders));
 }
 
 /**
  * Reads a lesson and validates it against its labs.
  * @throws QuorateError `lab-not-found`, `lab-invalid`
  */
-export function readLesson(id: string, language = defaultLanguage, folder = lessonsFolder()): ParsedLesson {
-	const ids = lessonIds(folder);
-	if (!ids.includes(id))
-		throw new QuorateError("lab-not-found", `Lesson not found: "${id}"${suggestionHint(id, ids)}`, { advice: "To list lessons: quorate lessons" });
-	return loadLesson(locateLesson(id, language, folder), { planOf: createPlanCache(), earlierOf: createEarlierQuestionLookup(language, folder) });
+export function readLesson(id: string, language = defaultLanguage, folders: CatalogFolders = {}): ParsedLesson {
+	const text = readListedLessonText(id, language, folders);
+	return parseLesson({ ...text, compilePlan: createPlanCache(), findEarlierQuestion: createEarlierQuestionLookup(language, folders) });
 }
 
-/** Unparsed lesson source, which can be sent to another thread. */
-export type LessonText = Pick<LessonFile, "text" | "fileName" | "id" | "language" | "labFiles">;
-
 /** @throws QuorateError `lab-not-found` */
-export function readLessonText(path: string): LessonText {
-	const text = readTextFile(path, { fileName: path, bytesMax: 4 * lessonLimits.fileChars });
+export function readLessonText(path: string, library?: string): LessonText {
 	const name = basename(dirname(path));
-	return {
-		text,
-		fileName: path,
-		id: idPattern.test(name) ? name : "lesson",
-		language: filePattern.exec(basename(path))?.[1] ?? defaultLanguage,
-		labFiles: readSiblingLabFiles(path, text),
-	};
+	const language = filePattern.exec(basename(path))?.[1] ?? defaultLanguage;
+	return loadText({ id: idPattern.test(name) ? name : "lesson", path, fileName: path, language, library });
+}
+
+/**
+ * Reads the lesson that a command line names: a shipped one, else a file, else one of the library.
+ * @throws QuorateError `lab-not-found`
+ */
+export function readNamedLessonText(name: string, library: string): LessonText {
+	if (lessonIds().includes(name)) return readLessonText(join(lessonsFolder(), name, lessonFile));
+	const isOwn = lessonIds(libraryLessonsFolder(library)).includes(name) && lstatSync(name, { throwIfNoEntry: false })?.isFile() !== true;
+	return readLessonText(isOwn ? join(libraryLessonsFolder(library), name, lessonFile) : name, library);
+}
+
+/** A warning if the name means a shipped lesson although the library has a lesson of that name. */
+export function takenLessonNameWarnings(name: string, library: string): readonly string[] {
+	const folder = libraryLessonsFolder(library);
+	return lessonIds().includes(name) && lessonIds(folder).includes(name) ? [`${join(folder, name)}: ${takenNameProblem("lesson", name)}`] : [];
 }
 
 /** @throws QuorateError `lab-invalid` */
 export function parseWithLabs(lesson: LessonText, compilePlan = createPlanCache()): ParsedLesson {
-	return parseLesson({ ...lesson, compilePlan, findEarlierQuestion: createEarlierQuestionLookup(lesson.language, lessonsFolder()) });
+	return parseLesson({ ...lesson, compilePlan, findEarlierQuestion: createEarlierQuestionLookup(lesson.language, { library: lesson.library }) });
 }
 
 /** Reads a lesson from any path. @throws QuorateError `lab-not-found`, `lab-invalid` */

@@ -16,12 +16,17 @@ export class Listings {
 	readonly #client: LabClient;
 	readonly #messages: Messages;
 	#lastSessionsRequestId = 0;
+	#lastCatalogueRequestId = 0;
+	#shownCatalogueRequestId = 0;
+	/** Labs and lessons are shown only after these. */
+	#prerequisites: Promise<unknown> = Promise.resolve();
 
 	constructor({ store, client, messages }: ListingsDependencies) {
 		this.#store = store;
 		this.#client = client;
 		this.#messages = messages;
 		client.on("library", () => void this.refreshSessions());
+		client.on("ownFiles", () => void this.#refreshCatalogue());
 	}
 
 	async refreshSessions(): Promise<void> {
@@ -38,13 +43,19 @@ export class Listings {
 
 	/** @param prerequisite awaited before labs and lessons are shown */
 	async refreshAll(prerequisite: Promise<unknown>): Promise<void> {
+		this.#prerequisites = Promise.all([this.#messages.attempt(prerequisite), this.refreshRuns(), this.refreshSessions()]);
+		await this.#refreshCatalogue();
+	}
+
+	async #refreshCatalogue(): Promise<void> {
+		const requestId = ++this.#lastCatalogueRequestId;
 		const [labs, lessons] = await Promise.all([
 			this.#messages.attempt(this.#client.call("labs.list", {})),
 			this.#messages.attempt(this.#client.call("lessons.list", { language: userLanguage() })),
-			this.#messages.attempt(prerequisite),
-			this.refreshRuns(),
-			this.refreshSessions(),
+			this.#prerequisites,
 		]);
+		if (requestId < this.#shownCatalogueRequestId) return;
+		this.#shownCatalogueRequestId = requestId;
 		this.#store.set({ labs: labs?.labs ?? [], invalidLabs: labs?.invalid ?? [], lessons: lessons?.lessons ?? [], invalidLessons: lessons?.invalid ?? [] });
 	}
 }

@@ -23,7 +23,7 @@ const openedMarking = z.strictObject({
 	/** False if `marking.run` has work: new files, a new key, or failures to retry. */
 	isComplete: z.boolean(),
 });
-/** Built-in lessons by id (`text` is null), or the teacher's own files. Empty `questions` selects all. */
+/** Shipped or library lessons by id (`text` is null), or the teacher's own files. Empty `questions` selects all. */
 const lessonsToAssign = list(
 	z.strictObject({ lesson: text(63), text: text(65_536).nullable(), labFiles: z.record(fileName, text(65_536)).optional(), questions: list(text(63), 200) }),
 	assignmentLimits.parts,

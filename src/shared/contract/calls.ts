@@ -5,6 +5,7 @@
 
 import { exportFormats } from "../export-formats.ts";
 import { assignmentCalls } from "./assignment-calls.ts";
+import { editorCalls, guideCharsMax, labCharsMax } from "./editor-calls.ts";
 import { lessonCalls } from "./lesson-calls.ts";
 import { branchView, jobView, labDescription, labSummary, noteView, sessionView } from "./library-views.ts";
 import { kindFilter, logCalls, nodeFilter } from "./log-calls.ts";
@@ -54,10 +55,13 @@ const uploadBytesMax = 4_294_967_296;
 
 export const calls = {
 	// --- labs
-	/** `invalid` lists the lab files that cannot be used, with the reason. */
+	/** `invalid` lists the lab files that cannot be used, with the reason. Those with `lab` are in the library, and can be edited. */
 	"labs.list": {
 		request: emptyObject,
-		reply: z.strictObject({ labs: list(labSummary, 10_000), invalid: list(z.strictObject({ file: text(1_024), problem: text(4_096) }), 100) }),
+		reply: z.strictObject({
+			labs: list(labSummary, 10_000),
+			invalid: list(z.strictObject({ file: text(1_024), problem: text(4_096), lab: labId.optional() }), 100),
+		}),
 	},
 	/**
 	 * `guide` is Markdown, or empty; `text` is the lab file. `like` selects the lab of that source instead of the built-in one.
@@ -108,7 +112,9 @@ export const calls = {
 			 */
 			scratch: z.boolean().optional(),
 			/** A lab file's text, compiled in place of `lab` or `like`. */
-			labText: text(65_536).optional(),
+			labText: text(labCharsMax).optional(),
+			/** The guide that belongs to `labText`. */
+			guide: text(guideCharsMax).optional(),
 		}),
 		reply: runReply,
 	},
@@ -186,6 +192,7 @@ export const calls = {
 	...progressCalls,
 	...assignmentCalls,
 	...ownLabCalls,
+	...editorCalls,
 
 	// --- nodes
 	/**

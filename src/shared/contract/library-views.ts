@@ -26,6 +26,8 @@ export const labSummary = z.strictObject({
 	topic: z.enum(labTopics).nullable(),
 	/** Sort position within the topic. */
 	place: z.int().nullable(),
+	/** Set for a lab from the user's library. */
+	isOwn: z.literal(true).optional(),
 	/** The cluster with default parameters. */
 	cluster: z.strictObject(clusterView),
 });

@@ -41,6 +41,8 @@ export const pushes = {
 	openSession: z.strictObject({ session: sessionId }),
 	/** A lab file was opened through the host (`isOpened`), or has changed on disk. */
 	ownLab: z.strictObject({ lab: ownLabView, isOpened: z.boolean() }),
+	/** A lab or lesson in the library, or an opened lab file, may have changed. */
+	ownFiles: emptyObject,
 	menu: z.strictObject({ action: z.enum(menuActions) }),
 } as const satisfies { readonly [push: string]: z.ZodType };
 

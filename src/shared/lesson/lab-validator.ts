@@ -16,14 +16,14 @@ export interface RunSetup {
 	readonly variant: string | null;
 	readonly parameters: { readonly [name: string]: string };
 	readonly commands: readonly string[];
-	/** The text of a lab file in the lesson's folder. It replaces the built-in lab. */
+	/** The text of a lab file in the lesson's folder or in the library. It replaces the built-in lab. */
 	readonly labText?: string | undefined;
 }
 
 /** @throws QuorateError as the lab compiler does */
 export type PlanCompiler = (setup: RunSetup) => Plan;
 
-/** Texts of the lab files in a lesson's folder, by file name. */
+/** Texts of the lab files in a lesson's folder by file name, and of the library's labs by id. */
 export type LabFiles = { readonly [fileName: string]: string };
 
 type ErrorReporter = (position: number, message: string) => void;
@@ -61,7 +61,7 @@ export class LabValidator {
 
 	/** @throws QuorateError `lab-not-found` */
 	#loadLabText(id: string): string | undefined {
-		const fileName = this.#fileNameByLabId.get(id);
+		const fileName = this.#fileNameByLabId.get(id) ?? (Object.hasOwn(this.#labFiles, id) ? id : undefined);
 		if (fileName === undefined) return undefined;
 		const text = this.#labFiles[fileName];
 		if (text === undefined) throw new QuorateError("lab-not-found", `expected the file ${fileName} beside the lesson`);

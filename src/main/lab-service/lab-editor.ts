@@ -1,0 +1,99 @@
+/** Handles the lab editor's calls. Reads and writes files asynchronously, and leaves all parsing of labs to reader threads. */
+import { registry } from "../../os/registry.ts";
+import type { CallName, CallReply } from "../../shared/contract/calls.ts";
+import { guideCharsMax, type LabDocument, type LabOrigin, newLabDocument } from "../../shared/contract/editor-calls.ts";
+import { QuorateError } from "../../shared/errors.ts";
+import type { ServiceInfo } from "../../shared/lab/services.ts";
+import { ReaderClient } from "../log-queries/reader-client.ts";
+import { libraryLabsFolder } from "../run/lab-catalog.ts";
+import { libraryLessonsFolder } from "../run/lesson-catalog.ts";
+import { translateFileSystemError } from "../session-store/file-errors.ts";
+import type { CallHandlers } from "./call-handlers.ts";
+import { Drafts } from "./drafts.ts";
+import { WriteLock } from "./durable-files.ts";
+import type { FileTransfers } from "./file-transfers.ts";
+import { FolderWatch } from "./folder-watch.ts";
+import { encodeLab, requireEditable } from "./lab-bytes.ts";
+import { LabFiles, labIdFor } from "./lab-files.ts";
+import type { Library } from "./library.ts";
+import type { OwnLabs } from "./own-labs.ts";
+import type { Runs } from "./runs.ts";
+
+type EditorCall = CallName & `${"editor" | "drafts"}.${string}`;
+
+export interface LabEditorDependencies {
+	readonly library: Library;
+	readonly ownLabs: OwnLabs;
+	readonly runs: Runs;
+	readonly files: FileTransfers;
+	/** Serves log queries. */
+	readonly reader: ReaderClient;
+	/** A lab or lesson of the user has changed, here or in another program. */
+	onChange(): void;
+}
+
+function describeServices(): CallReply<"editor.services">["services"] {
+	return [...registry.values()].map((service) => ({
+		name: service.name,
+		summary: service.summary,
+		settings: (service as ServiceInfo).settings ?? [],
+		names: service.names,
+		invariants: (service.invariants ?? []).map(({ name }) => name),
+	}));
+}
+
+const rejectAsUserError = (error: unknown): Promise<never> => Promise.reject(translateFileSystemError(error) ?? error);
+
+export class LabEditor {
+	readonly #dependencies: LabEditorDependencies;
+	/** A thread of its own, so that a text that is slow to check delays neither runs nor lists. It starts on first use. */
+	readonly #checker = new ReaderClient();
+	readonly #lock: WriteLock;
+	readonly #labs: LabFiles;
+	readonly #drafts: Drafts;
+	readonly #watch: FolderWatch;
+
+	constructor(dependencies: LabEditorDependencies) {
+		const { library, ownLabs, onChange } = dependencies;
+		this.#dependencies = dependencies;
+		this.#lock = new WriteLock(library.folder);
+		this.#labs = new LabFiles({ library, ownLabs, lock: this.#lock });
+		this.#drafts = new Drafts({ libraryFolder: library.folder, ownLabs, lock: this.#lock });
+		this.#watch = new FolderWatch([libraryLabsFolder(library.folder), libraryLessonsFolder(library.folder)], onChange);
+	}
+
+	/** Waits for the saves and drafts that are being written. */
+	async close(): Promise<void> {
+		this.#watch.close();
+		await Promise.all([this.#checker.close(), this.#lock.idle]);
+	}
+
+	handlers(): CallHandlers<EditorCall> {
+		const { files, runs, reader, onChange } = this.#dependencies;
+		return {
+			"editor.services": () => ({ services: describeServices() }),
+			"editor.check": (request, _, signal) => this.#checker.query("checkLab", request, { signal }),
+			"editor.read": async ({ origin }) => ({ document: await this.#read(origin).catch(rejectAsUserError) }),
+			"editor.save": ({ document, newName }) => this.#labs.save(document, newName).finally(onChange),
+			"editor.export": ({ document, name }) => ({
+				ticket: files.addDownloadFromBytes(encodeLab(document).bytes, { name: `${labIdFor(name)}.yaml`, mediaType: "application/yaml" }).ticket,
+			}),
+			"editor.trash": async ({ lab }) => ({ trashed: await this.#labs.trash(lab).finally(onChange) }),
+			"editor.restore": async ({ trashed }) => ({ lab: await this.#labs.restore(trashed).finally(onChange) }),
+			"editor.scenario": async ({ run }, _, signal) => reader.query("scenario", { location: await runs.locateLog(run) }, { signal }),
+
+			"drafts.list": async () => ({ drafts: await this.#drafts.list().catch(rejectAsUserError) }),
+			"drafts.read": async ({ draft }) => ({ found: await this.#drafts.read(draft).catch(rejectAsUserError) }),
+			"drafts.write": (request) => this.#drafts.write(request),
+			"drafts.discard": (request) => this.#drafts.discard(request).then(() => ({})),
+		};
+	}
+
+	async #read(origin: LabOrigin): Promise<LabDocument> {
+		if (origin.kind !== "run") return this.#labs.read(origin);
+		const { scratch, labText, guide } = this.#dependencies.runs.get(origin.run);
+		// The lesson decides when its run may be explored.
+		if (scratch !== undefined) throw new QuorateError("usage", "The lab of a lesson cannot be edited", { advice: "Use “Explore with all tools” first." });
+		return newLabDocument(requireEditable(labText, "The lab"), guide.length > guideCharsMax ? "" : guide);
+	}
+}
