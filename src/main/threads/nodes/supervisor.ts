@@ -49,10 +49,10 @@ export interface ThreadErrorReport {
 /** Grace period for a thread that has been asked to exit. */
 const exitTimeoutMs = 1_000;
 /**
- * Young generation per node. Every heap eventually grows to this size, even when idle: with 16 MB, 50 nodes used 20% more memory and
- * were no faster.
+ * Young generation per node; V8 rounds it up to its minimum. Threads take turns on a core, so all young generations together should
+ * fit in the processor's cache: with 6 MB, 50 nodes were a tenth slower and used 100 MB more.
  */
-const youngHeapMb = 6;
+const youngHeapMb = 1;
 
 function distinctServices({ nodes }: ProgramPlan): readonly string[] {
 	return [...new Set(nodes.flatMap(({ services }) => services.map(({ service }) => service)))];
