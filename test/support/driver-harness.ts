@@ -1,4 +1,5 @@
 /** Test harness for `RunDriver`: a fake wall clock, an in-memory recorder, and a log of the driver's messages. */
+import type { Executor } from "../../src/core/executor.ts";
 import { InlineExecutor } from "../../src/core/inline-executor.ts";
 import { Kernel, type RecordedCommand } from "../../src/core/kernel.ts";
 import type { LogBlock } from "../../src/core/log-sink.ts";
@@ -98,6 +99,7 @@ interface HarnessOptions {
 	readonly onSleep?: (harness: DriverHarness) => void;
 	/** The block at which the recorder fails. */
 	readonly recorderFailsAt?: number;
+	readonly createExecutor?: (harness: DriverHarness) => Executor;
 }
 
 /** Runs a driver on a fake wall clock, which advances by the length of each sleep and by 0.01 ms per reading. */
@@ -108,10 +110,10 @@ export class DriverHarness {
 	wallMs = 0;
 	sleepCount = 0;
 
-	constructor({ task: taskOverrides, onSleep, recorderFailsAt = Number.POSITIVE_INFINITY }: HarnessOptions) {
+	constructor({ task: taskOverrides, onSleep, createExecutor, recorderFailsAt = Number.POSITIVE_INFINITY }: HarnessOptions) {
 		this.driver = new RunDriver({
 			task: { ...driverTask, ...taskOverrides },
-			executor: new InlineExecutor(driverRegistry),
+			executor: createExecutor?.(this) ?? new InlineExecutor(driverRegistry),
 			services: driverRegistry,
 			openRecorder: (target) => {
 				this.recorder = new MemoryRecorder(target, recorderFailsAt);

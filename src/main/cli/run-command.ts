@@ -38,6 +38,7 @@ const executorText: { readonly [name in ExecutorName]: string } = {
 	threads: "a thread for each node (isolated)",
 	groups: "nodes in groups, one for each core",
 };
+const fallbackNote = "Note: a thread for each node is too slow for this speed, so all nodes run on one thread. The result is the same.";
 
 export async function runCommand(lab: string | undefined, flags: RunFlags, terminal: Terminal): Promise<ExitCode> {
 	const view = createView(flags, terminal);
@@ -45,12 +46,14 @@ export async function runCommand(lab: string | undefined, flags: RunFlags, termi
 	if (newSessionPath !== null && flags.force !== true) requireNewSessionPath(newSessionPath);
 	view.begin(title);
 	for (const warning of warnings) view.note(`Note: ${warning}`);
+	if (task.executor.isFallback === true) view.note(fallbackNote);
 	const run = new LabRun(
 		{ ...task, statusEveryMs: view.statusEveryMs, reportsLines: view.wantsLines },
 		{
 			onStatus: (status) => view.onStatus(status),
 			onLines: (lines, omitted) => view.onLines(lines, omitted),
 			onWatchdogHalt: (line) => view.note(`Node stopped by the watchdog (${line}). The run is repeated up to this point.`),
+			onExecutorChanged: () => view.note(fallbackNote),
 		},
 	);
 	const interrupts = new Interrupts(
@@ -61,8 +64,9 @@ export async function runCommand(lab: string | undefined, flags: RunFlags, termi
 	try {
 		const outcome = await run.outcome;
 		view.end();
-		if (flags.json === true) terminal.line(JSON.stringify(reportObject(identity, outcome)));
-		else for (const line of reportLines(terminal, identity, outcome)) terminal.line(line);
+		const finalIdentity = { ...identity, executor: run.executor.name };
+		if (flags.json === true) terminal.line(JSON.stringify(reportObject(finalIdentity, outcome)));
+		else for (const line of reportLines(terminal, finalIdentity, outcome)) terminal.line(line);
 		return exitCodeFor(outcome, interrupts.count > 0, terminal);
 	} catch (error) {
 		view.end();

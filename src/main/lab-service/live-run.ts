@@ -11,7 +11,7 @@ import { deserialiseError, QuorateError } from "../../shared/errors.ts";
 import type { Plan } from "../../shared/plan.ts";
 import type { NoteChange } from "../../shared/session.ts";
 import { LabRun } from "../run/lab-run.ts";
-import type { EventLine, FromCluster, RenderState, RunOutcome, RunStatus, RunTask } from "../simulation/cluster-protocol.ts";
+import type { EventLine, ExecutorOptions, FromCluster, RenderState, RunOutcome, RunStatus, RunTask } from "../simulation/cluster-protocol.ts";
 import { PendingReplies, type Resolvers } from "./pending-replies.ts";
 import { RunControl } from "./run-control.ts";
 
@@ -118,6 +118,10 @@ export class LiveRun {
 
 	get plan(): Plan {
 		return this.task.plan;
+	}
+
+	get executor(): ExecutorOptions {
+		return this.#run.executor;
 	}
 
 	get isOver(): boolean {

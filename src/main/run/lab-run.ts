@@ -11,6 +11,7 @@ import { deserialiseError, QuorateError } from "../../shared/errors.ts";
 import { ClusterClient, type ClusterDeath } from "../simulation/cluster-client.ts";
 import {
 	type EventLine,
+	type ExecutorOptions,
 	type FromCluster,
 	type RunOutcome,
 	type RunStatus,
@@ -29,6 +30,8 @@ export interface RunListener {
 	onLines?(lines: readonly EventLine[], omitted: number): void;
 	/** The watchdog halted a node and restarts the run. `line` is the `halt` command. */
 	onWatchdogHalt?(line: string): void;
+	/** The run has switched to its fallback executor. */
+	onExecutorChanged?(): void;
 	onMessage?(message: FromCluster): void;
 }
 
@@ -42,6 +45,7 @@ export class LabRun {
 	readonly #pendingRequests = new Map<number, ToCluster>();
 	#settle: { resolve(outcome: RunOutcome): void; reject(error: Error): void } = { resolve: () => {}, reject: () => {} };
 	#client: ClusterClient;
+	#executor: ExecutorOptions;
 	#stopWatchdog: (() => void) | null = null;
 	#reachedUs = 0;
 	/** Latest control request of each kind (speed, CPU share, breakpoint, play/pause), resent after a watchdog restart. */
@@ -56,6 +60,7 @@ export class LabRun {
 
 	constructor(task: RunTask, listener: RunListener = {}) {
 		this.#task = task;
+		this.#executor = task.executor;
 		this.#listener = listener;
 		this.#commands = [...task.commands];
 		this.#nextLineIndex = task.linesFromIndex;
@@ -64,6 +69,11 @@ export class LabRun {
 		});
 		this.outcome.then(this.#markSettled, this.#markSettled);
 		this.#client = this.#start(task);
+	}
+
+	/** The task's executor, or its fallback once the run has switched. */
+	get executor(): ExecutorOptions {
+		return this.#executor;
 	}
 
 	/** Sends a request that has no reply. */
@@ -143,9 +153,7 @@ export class LabRun {
 				onDeath: (death) => this.#handleThreadDeath(death),
 			},
 		);
-		const { executor } = task;
-		if (sharesThreads(executor))
-			this.#stopWatchdog = watchInlineHandlers(client, watchLimits(executor), (handler, failure) => void this.#restartWithHalt(handler, failure));
+		this.#startWatchdog(client);
 		return client;
 	}
 
@@ -178,6 +186,11 @@ export class LabRun {
 			case "fileMoved":
 				if (message.error === null && this.#recordingTarget !== null) this.#recordingTarget = { ...this.#recordingTarget, path: message.path };
 				return;
+			case "executorChanged":
+				this.#executor = message.executor;
+				this.#startWatchdog(this.#client);
+				this.#listener.onExecutorChanged?.();
+				return;
 			case "ended":
 				this.#cancelWatchdog();
 				this.#settle.resolve(message.outcome);
@@ -201,6 +214,11 @@ export class LabRun {
 	};
 
 	// --- watchdog for nodes that share the cluster thread
+
+	#startWatchdog(client: ClusterClient): void {
+		if (!sharesThreads(this.#executor)) return;
+		this.#stopWatchdog = watchInlineHandlers(client, watchLimits(this.#executor), (handler, failure) => void this.#restartWithHalt(handler, failure));
+	}
 
 	#cancelWatchdog(): void {
 		this.#stopWatchdog?.();
@@ -240,6 +258,7 @@ export class LabRun {
 		this.#listener.onWatchdogHalt?.(line);
 		this.#client = this.#start({
 			...this.#task,
+			executor: this.#executor,
 			commands: this.#commands,
 			initialCommands: this.#areInitialCommandsAccepted ? [] : this.#task.initialCommands,
 			fork: this.#recordingTarget === null ? this.#task.fork : null,

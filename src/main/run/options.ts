@@ -1,5 +1,6 @@
 /** Turns user options into a run task and a session header, applying defaults and limits. Shared by all hosts; starts nothing. */
 import { randomInt } from "node:crypto";
+import { availableParallelism } from "node:os";
 import { digestHeader, engineVersion } from "../../core/event-log.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
 import { registry } from "../../os/registry.ts";
@@ -20,6 +21,10 @@ export const seedDefault = 1;
 const randomSeedLimit = 1_000_000_000;
 const watchdogMsDefault = 5_000;
 const heapMbDefault: { readonly [name in ExecutorName]: number } = { threads: 64, inline: 512, groups: 512 };
+/** A thread takes 30 to 50 ms of processor time to start, so more would delay a run by over a second. */
+const nodeThreadsPerCoreMax = 20;
+/** A node thread needs about 12 MB, so more would not fit beside the window in 4 GB. */
+const nodeThreadsMax = 128;
 
 /** Explicitly chosen executor options. They never affect the events. */
 export type ExecutorOverrides = Partial<ExecutorOptions>;
@@ -29,12 +34,18 @@ export function executorOptionsFor(name: ExecutorName, overrides: ExecutorOverri
 }
 
 /**
- * At full speed all nodes share one thread, which is fastest. Paced runs, and services that may hang or exhaust memory, get a thread
- * per node, so that only the offending node is stopped.
+ * Services that may hang or exhaust memory get a thread per node, so that only the offending node is stopped. Otherwise all nodes
+ * share one thread at full speed, which is fastest. A paced run gets a thread per node for as long as that keeps up.
  */
-function defaultExecutor(plan: Plan, speed: Speed): ExecutorName {
+function chooseExecutor(plan: Plan, speed: Speed, overrides: ExecutorOverrides): ExecutorOptions {
+	if (overrides.name !== undefined) return executorOptionsFor(overrides.name, overrides);
 	const needsThreads = plan.nodes.some(({ services }) => services.some(({ service }) => registry.get(service)?.needsOwnThread === true));
-	return speed === "max" && !needsThreads ? "inline" : "threads";
+	if (needsThreads) return executorOptionsFor("threads", overrides);
+	if (speed === "max") return executorOptionsFor("inline", overrides);
+	// A heap limit that was meant for one node would be too small for all of them.
+	const fallback = executorOptionsFor("inline", { ...overrides, heapMb: Math.max(heapMbDefault.inline, overrides.heapMb ?? 0), isFallback: true });
+	const isTooLarge = plan.nodes.length > Math.min(nodeThreadsMax, nodeThreadsPerCoreMax * availableParallelism());
+	return isTooLarge ? fallback : executorOptionsFor("threads", { ...overrides, fallback });
 }
 
 export interface LabOptions {
@@ -94,7 +105,7 @@ export function defaultTask({ plan, seed, executor = {}, speed = "max" }: TaskOp
 	return {
 		plan,
 		seed,
-		executor: executorOptionsFor(executor.name ?? defaultExecutor(plan, speed), executor),
+		executor: chooseExecutor(plan, speed, executor),
 		commands: [],
 		untilUs: plan.untilUs,
 		speed,

@@ -45,6 +45,10 @@ export interface ExecutorOptions {
 	readonly watchdogMs: number;
 	/** Heap limit of each node thread, or of each shared thread with `inline` and `groups`. */
 	readonly heapMb: number;
+	/** The executor to switch to if this one cannot keep up with the run's speed. */
+	readonly fallback?: ExecutorOptions;
+	/** Set if Quorate chose this executor because one thread per node is too slow. */
+	readonly isFallback?: true;
 }
 
 /** The branch point in a recorded run. Everything before `atUs` is replayed and must match the recording. */
@@ -209,6 +213,7 @@ export type FromCluster =
 	/** Reply to `flush`: all events up to the request are committed, or the run is not recorded. */
 	| { readonly kind: "flushed"; readonly id: number; readonly committedEvents: number }
 	| { readonly kind: "recording"; readonly path: string; readonly branch: number }
+	| { readonly kind: "executorChanged"; readonly executor: ExecutorOptions }
 	| { readonly kind: "verifyProgress"; readonly events: number }
 	| { readonly kind: "verified"; readonly verification: Verification }
 	| { readonly kind: "ended"; readonly outcome: RunOutcome }

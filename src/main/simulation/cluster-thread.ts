@@ -17,6 +17,7 @@ import { ThreadsExecutor } from "../threads/nodes/threads-executor.ts";
 import { nodeThreadFiles, threadEntry } from "../threads/thread-entry.ts";
 import { WatchedExecutor } from "../threads/watched-executor.ts";
 import type { ClusterJob, ExecutorOptions, FromCluster, RunTask, ToCluster } from "./cluster-protocol.ts";
+import { FallbackExecutor } from "./fallback-executor.ts";
 import { RunDriver } from "./run-driver.ts";
 
 export interface ClusterThreadData {
@@ -25,7 +26,9 @@ export interface ClusterThreadData {
 	readonly progressMemory: SharedArrayBuffer;
 }
 
-function makeExecutor({ name, ringBytes, watchdogMs, heapMb }: ExecutorOptions, progressMemory: SharedArrayBuffer): Executor {
+function makeExecutor({ fallback, ...options }: ExecutorOptions, progressMemory: SharedArrayBuffer): Executor {
+	if (fallback !== undefined) return new FallbackExecutor(makeExecutor(options, progressMemory), () => makeExecutor(fallback, progressMemory));
+	const { name, ringBytes, watchdogMs, heapMb } = options;
 	const localExecutor = new WatchedExecutor(registry, new HandlerProgress(progressMemory));
 	if (name === "inline") return localExecutor;
 	if (name === "groups")

@@ -18,6 +18,7 @@ import { BreakpointRunner } from "./breakpoint-runner.ts";
 import type { Breakpoint, FromCluster, RunMode, RunOutcome, RunTask, ToCluster } from "./cluster-protocol.ts";
 import { CommandRecorder } from "./command-recorder.ts";
 import { EventLines } from "./event-lines.ts";
+import { FallbackExecutor } from "./fallback-executor.ts";
 import { inspectNodeContents, LiveState } from "./live-state.ts";
 import { Pacer } from "./pacer.ts";
 import { PendingCommands } from "./pending-commands.ts";
@@ -64,6 +65,8 @@ export class RunDriver {
 	readonly #breakpoints: BreakpointRunner;
 	readonly #startMs: number;
 	readonly #pacer: Pacer;
+	/** Null if the run keeps its executor. */
+	readonly #fallback: FallbackExecutor | null;
 	#requests: ToCluster[] = [];
 	#mode: RunMode = "running";
 	#isStopped = false;
@@ -101,6 +104,7 @@ export class RunDriver {
 		this.#liveState = task.tracksLiveState === true ? new LiveState(this.#kernel) : null;
 		this.#breakpoints = new BreakpointRunner(this.#kernel, this.#checks);
 		this.#recording.attach(this.#kernel);
+		this.#fallback = executor instanceof FallbackExecutor ? executor : null;
 		this.#pacer = new Pacer(task.speed, this.#startMs, 0);
 		this.#pace = { fromMs: this.#startMs, fromUs: 0, ratio: 0 };
 	}
@@ -190,6 +194,7 @@ export class RunDriver {
 	/** Runs one slice. @returns how long to sleep afterwards, in milliseconds */
 	#runSlice(): number {
 		const nowMs = this.#dependencies.nowMs();
+		if (this.#fallback?.isSwitchDue === true) return this.#switchExecutor(this.#fallback, nowMs);
 		const { nowUs } = this.#kernel;
 		const targetUs = Math.min(this.#goalUs, this.#pacer.targetUs(nowMs, nowUs));
 		if (targetUs > nowUs) this.#advance(targetUs);
@@ -197,9 +202,19 @@ export class RunDriver {
 		else if (this.#kernel.nowUs >= this.#goalUs && this.#goalUs < this.#task.untilUs) this.#pause("until");
 		const nextUs = Math.min(this.#goalUs, this.#kernel.nextUs);
 		const endMs = this.#dependencies.nowMs();
+		this.#fallback?.addSlice({ startMs: nowMs, endMs });
 		const isOnPace = this.#pacer.speed !== "max" && this.#kernel.nowUs >= targetUs;
 		const dueMs = Math.max(isOnPace ? sleepMsMin : 0, this.#pacer.msUntil(nextUs, endMs));
 		return Math.max((endMs - nowMs) * (1 / this.#cpuShareRatio - 1), Math.min(sleepMsMax, dueMs));
+	}
+
+	/** Spends one slice on the switch to the fallback executor. @returns how long to sleep afterwards */
+	#switchExecutor(fallback: FallbackExecutor, startMs: number): number {
+		const { nowMs, post } = this.#dependencies;
+		const executor = this.#task.executor.fallback;
+		if (fallback.prepareSwitch(this.#kernel, () => nowMs() - startMs > sliceMsMax) && executor !== undefined) post({ kind: "executorChanged", executor });
+		this.#pacer.anchor(nowMs(), this.#kernel.nowUs);
+		return 0;
 	}
 
 	/** Advances by a number of windows that adapts to the target slice duration. */

@@ -83,6 +83,8 @@ export const runView = z.strictObject({
 	hasHiddenFault: z.boolean(),
 	detail,
 	executor: z.enum(["threads", "inline", "groups"]),
+	/** Quorate chose the executor because one thread per node is too slow. */
+	isExecutorFallback: z.literal(true).optional(),
 	/** The simulation time reached so far. */
 	virtualUs: timeUs,
 	/** See `scratch` of `runs.start`. */
