@@ -1,5 +1,5 @@
-/** Canvas implementation of `Surface`. Unlike the SVG one, it measures text instead of estimating it. Does not depend on the DOM. */
-import type { Area, ShapeStyle, Stroke, Surface, TextStyle } from "../../shared/drawing/surface.ts";
+/** Canvas implementation of `Surface`. Unlike the SVG one, it measures text instead of estimating it. Only `path` needs the DOM. */
+import type { Area, PathPlacement, ShapeStyle, Stroke, Surface, TextStyle } from "../../shared/drawing/surface.ts";
 import { monoFont, sansFont } from "./fonts.ts";
 
 type FontStyle = Pick<TextStyle, "sizePx" | "weight" | "isMono">;
@@ -10,6 +10,7 @@ function toCssFont({ sizePx, weight = 400, isMono = false }: FontStyle): string 
 
 const alignments = { start: "left", middle: "center", end: "right" } as const;
 const noDash: readonly number[] = [];
+const parsedPaths = new Map<string, Path2D>();
 
 /** The subset of `CanvasRenderingContext2D` that is used. */
 export interface CanvasContext {
@@ -17,6 +18,8 @@ export interface CanvasContext {
 	strokeStyle: unknown;
 	globalAlpha: number;
 	lineWidth: number;
+	lineCap: string;
+	lineJoin: string;
 	font: string;
 	textAlign: "left" | "center" | "right" | "start" | "end";
 	textBaseline: string;
@@ -28,8 +31,10 @@ export interface CanvasContext {
 	roundRect(x: number, y: number, width: number, height: number, radius: number): void;
 	arc(x: number, y: number, radius: number, from: number, to: number): void;
 	setLineDash(dash: number[]): void;
-	fill(): void;
-	stroke(): void;
+	fill(path?: Path2D): void;
+	stroke(path?: Path2D): void;
+	translate(x: number, y: number): void;
+	scale(x: number, y: number): void;
 	fillText(text: string, x: number, y: number): void;
 	save(): void;
 	restore(): void;
@@ -39,6 +44,7 @@ export interface CanvasContext {
 export class CanvasSurface implements Surface {
 	readonly #context: CanvasContext;
 	readonly #measureText: (text: string, font: string) => number;
+	#opacity = 1;
 
 	constructor(context: CanvasContext, measureText: (text: string, font: string) => number) {
 		this.#context = context;
@@ -78,6 +84,19 @@ export class CanvasSurface implements Surface {
 		this.#paintPath(style);
 	}
 
+	path(data: string, { x, y, scale }: PathPlacement, style: ShapeStyle): void {
+		const context = this.#context;
+		const path = parsedPaths.get(data) ?? new Path2D(data);
+		parsedPaths.set(data, path);
+		context.save();
+		context.translate(x, y);
+		context.scale(scale, scale);
+		context.lineJoin = "round";
+		context.lineCap = style.dash === undefined ? "round" : "butt";
+		this.#paintPath({ ...style, widthPx: (style.widthPx ?? 1) / scale, dash: style.dash?.map((length) => length / scale) ?? noDash }, path);
+		context.restore();
+	}
+
 	text(text: string, style: TextStyle): void {
 		const context = this.#context;
 		context.font = toCssFont(style);
@@ -100,26 +119,33 @@ export class CanvasSurface implements Surface {
 		context.restore();
 	}
 
+	faded(opacity: number, draw: () => void): void {
+		const outerOpacity = this.#opacity;
+		this.#context.globalAlpha = this.#opacity = outerOpacity * opacity;
+		draw();
+		this.#context.globalAlpha = this.#opacity = outerOpacity;
+	}
+
 	/** A canvas has no accessible names; the page provides the text separately. */
 	withTitle(_label: string, draw: () => void): void {
 		draw();
 	}
 
-	/** Fills and strokes the current path. */
-	#paintPath({ fill, fillOpacity = 1, stroke, strokeOpacity = 1, widthPx = 1, dash = noDash }: ShapeStyle): void {
+	/** Fills and strokes `path`, or else the current path. */
+	#paintPath({ fill, fillOpacity = 1, stroke, strokeOpacity = 1, widthPx = 1, dash = noDash }: ShapeStyle, ...path: [Path2D] | []): void {
 		const context = this.#context;
 		if (fill !== undefined) {
 			context.fillStyle = fill;
-			context.globalAlpha = fillOpacity;
-			context.fill();
+			context.globalAlpha = fillOpacity * this.#opacity;
+			context.fill(...path);
 		}
 		if (stroke !== undefined) {
 			context.strokeStyle = stroke;
-			context.globalAlpha = strokeOpacity;
+			context.globalAlpha = strokeOpacity * this.#opacity;
 			context.lineWidth = widthPx;
 			context.setLineDash(dash as number[]);
-			context.stroke();
+			context.stroke(...path);
 		}
-		context.globalAlpha = 1;
+		context.globalAlpha = this.#opacity;
 	}
 }

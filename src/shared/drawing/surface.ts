@@ -1,5 +1,5 @@
 /**
- * The drawing interface of the timeline, implemented for the window's canvas and for SVG so that one renderer serves both. Also has
+ * The drawing interface of the timeline and the topology, implemented for the window's canvas and for SVG so that one renderer serves both. Also has
  * composite shapes. Pure.
  */
 
@@ -34,15 +34,26 @@ export interface TextStyle {
 	readonly isMono?: boolean;
 }
 
+/** Moves a path's origin to `x`, `y` and scales it. Stroke widths and dashes are not scaled. */
+export interface PathPlacement {
+	readonly x: number;
+	readonly y: number;
+	readonly scale: number;
+}
+
 export interface Surface {
 	rect(area: Area, style: ShapeStyle): void;
 	/** Draws many rectangles in one call. `areas` is flat: x, y, width and height of each. */
 	bars(areas: Stroke, style: ShapeStyle): void;
 	circle(x: number, y: number, radiusPx: number, style: ShapeStyle): void;
 	lines(strokes: readonly Stroke[], style: ShapeStyle, isClosed?: boolean): void;
+	/** Draws SVG path data with round joins. The data must be a constant, because surfaces may cache it. */
+	path(data: string, placement: PathPlacement, style: ShapeStyle): void;
 	text(text: string, style: TextStyle): void;
 	widthOf(text: string, style: Pick<TextStyle, "sizePx" | "weight" | "isMono">): number;
 	clipped(area: Area, draw: () => void): void;
+	/** Multiplies the opacity of everything that `draw` draws. */
+	faded(opacity: number, draw: () => void): void;
 	/** Attaches a title (tooltip) to everything that `draw` draws, if the surface supports it. */
 	withTitle(title: string, draw: () => void): void;
 }

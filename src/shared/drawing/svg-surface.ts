@@ -1,5 +1,5 @@
 /** A `Surface` that renders to SVG elements. Pure. */
-import type { Area, ShapeStyle, Stroke, Surface, TextStyle } from "./surface.ts";
+import type { Area, PathPlacement, ShapeStyle, Stroke, Surface, TextStyle } from "./surface.ts";
 import { type Attributes, element, escapeXml, svgNumber, svgText, textWidth } from "./svg.ts";
 
 function styleAttributes({ fill, fillOpacity, stroke, strokeOpacity, widthPx, dash }: ShapeStyle): Attributes {
@@ -57,6 +57,19 @@ export class SvgSurface implements Surface {
 		if (pathData !== "") this.#parts.push(element("path", { d: pathData, ...styleAttributes(style) }));
 	}
 
+	path(data: string, { x, y, scale }: PathPlacement, style: ShapeStyle): void {
+		const dash = style.dash?.map((length) => Number(svgNumber(length / scale)));
+		this.#parts.push(
+			element("path", {
+				d: data,
+				transform: `translate(${svgNumber(x)} ${svgNumber(y)}) scale(${svgNumber(scale)})`,
+				...styleAttributes({ ...style, widthPx: (style.widthPx ?? 1) / scale, ...(dash && { dash }) }),
+				"stroke-linejoin": "round",
+				"stroke-linecap": dash === undefined ? "round" : undefined,
+			}),
+		);
+	}
+
 	text(text: string, { x, y, sizePx, fill, weight, anchor, isMono }: TextStyle): void {
 		this.#parts.push(
 			svgText(text, {
@@ -77,23 +90,30 @@ export class SvgSurface implements Surface {
 
 	clipped({ x, y, width, height }: Area, draw: () => void): void {
 		const id = `${this.#id}-clip-${++this.#clipCount}`;
-		const outerParts = this.#parts;
-		this.#parts = [];
-		draw();
-		const inner = this.take();
-		this.#parts = outerParts;
+		const inner = this.#capture(draw);
 		this.#parts.push(
 			element("defs", {}, element("clipPath", { id }, element("rect", { x, y, width, height }))),
 			element("g", { "clip-path": `url(#${id})` }, inner),
 		);
 	}
 
+	faded(opacity: number, draw: () => void): void {
+		const inner = this.#capture(draw);
+		this.#parts.push(opacity === 1 ? inner : element("g", { opacity }, inner));
+	}
+
 	withTitle(title: string, draw: () => void): void {
+		const inner = this.#capture(draw);
+		if (inner !== "") this.#parts.push(element("g", {}, element("title", {}, escapeXml(title)), inner));
+	}
+
+	/** Returns the markup of `draw` instead of appending it. */
+	#capture(draw: () => void): string {
 		const outerParts = this.#parts;
 		this.#parts = [];
 		draw();
 		const inner = this.take();
 		this.#parts = outerParts;
-		if (inner !== "") this.#parts.push(element("g", {}, element("title", {}, escapeXml(title)), inner));
+		return inner;
 	}
 }
