@@ -296,6 +296,8 @@ export interface ServiceDefinition {
 	readonly bodies?: MessageShapes;
 	/** Matches the errors that the service throws to crash its node deliberately. These do not count as program errors. */
 	readonly stopsNode?: RegExp;
+	/** By request name: the error reply that the node sends instead of calling the handler, for the command `fail requests`. */
+	readonly errorReplies?: { readonly [messageName: string]: PlainValue };
 	/** Set if the service may deliberately hang or exhaust memory. Every node of the lab then runs on its own thread. */
 	readonly needsOwnThread?: boolean;
 	/**
