@@ -3,15 +3,11 @@ import type { Command } from "commander";
 import { gradebookNames } from "../../shared/marking/gradebooks.ts";
 import { requireAnswersOn } from "../run/answer-policy.ts";
 import { type NewAssignmentFlags, newAssignmentCommand, type WorkFlags, workCommand } from "./assignment-command.ts";
+import { addPoolOptions, collect } from "./batch-flags.ts";
 import { type CorrectFlags, correctCommand } from "./correct-command.ts";
 import type { ExitCode } from "./exit-codes.ts";
 import { type MarkFlags, markCommand } from "./mark-command.ts";
 import type { Terminal } from "./terminal.ts";
-
-/** Accumulates the values of a repeatable option. */
-function collect(value: string, previous: readonly string[]): readonly string[] {
-	return [...previous, value];
-}
 
 export function addAssignmentCommands(program: Command, terminal: Terminal, finish: (code: ExitCode) => void): void {
 	const assignment = program.command("assignment").description("make an assignment, or work on one without the window");
@@ -47,7 +43,7 @@ export function addAssignmentCommands(program: Command, terminal: Terminal, fini
 		.option("--case <n>", "only for students with this set of the lesson's numbers", Number)
 		.action((key: string, question: string | undefined, flags: CorrectFlags) => finish(correctCommand(key, question, flags, terminal)));
 
-	program
+	const mark = program
 		.command("mark")
 		.argument("[folder]", "folder or archive with hand-ins")
 		.description("run hand-ins again and mark them")
@@ -59,12 +55,8 @@ export function addAssignmentCommands(program: Command, terminal: Terminal, fini
 		.option("--overwrite", "replace points that were entered by hand in --fill")
 		.option("--roster <file>", "the class list: a downloaded gradebook, or a table with name and number")
 		.option("--assign <file=student>", "say whose hand-in a file is; can be repeated", collect, [])
-		.option("--set <student=points>", "override a total, or with student:lesson/question one answer; can be repeated", collect, [])
-		.option("--part <n/of>", "mark only a part, such as 3/16")
-		.option("--merge", "join the parts that were marked with the same --key and --out")
-		.option("--threads <n>", "hand-ins marked at once (default: one for each core)")
-		.option("--time-limit <duration>", "time for each hand-in", "5min")
-		.option("--memory-mb <n>", "memory for each hand-in", "1024")
+		.option("--set <student=points>", "override a total, or with student:lesson/question one answer; can be repeated", collect, []);
+	addPoolOptions(mark, "hand-in")
 		.hook("preAction", requireAnswersOn)
 		.action(async (folder: string | undefined, flags: MarkFlags) => finish(await markCommand(folder, flags, terminal)));
 }

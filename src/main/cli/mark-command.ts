@@ -1,26 +1,27 @@
 /** `quorate mark`: replays every hand-in in a folder and writes the marks. */
 import { join, parse, resolve } from "node:path";
+import { type Part, parsePart } from "../../shared/batch/part.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { type ClassResults, fileStatuses, formatStatusCounts, studentLabel, studentStatuses } from "../../shared/marking/class-results.ts";
 import { gradebookNames } from "../../shared/marking/gradebooks.ts";
 import { readPlatformTable, readRoster } from "../../shared/marking/platform-tables.ts";
 import { platforms } from "../../shared/marking/records.ts";
-import { formatCount, parseDurationUs } from "../../shared/units.ts";
-import { type WorkLimits, WorkPool } from "../assignment/work-pool.ts";
-import { ClassMarking, type MarkOptions, type Shard } from "../marking/class-marking.ts";
+import { formatCount } from "../../shared/units.ts";
+import { WorkPool } from "../assignment/work-pool.ts";
+import type { WorkLimits } from "../batch/task-pool.ts";
+import { ClassMarking, type MarkOptions } from "../marking/class-marking.ts";
 import { exportGradebook } from "../marking/gradebook-export.ts";
 import { readKeyFile } from "../marking/key-file.ts";
 import { locateDatabase, writeOutputs } from "../marking/output-files.ts";
 import { readTable } from "../marking/tables.ts";
+import { type PoolFlags, parseWorkLimits, withBatchControls } from "./batch-flags.ts";
 import { reportCrash } from "./crash-report.ts";
 import { type ExitCode, exitCodes } from "./exit-codes.ts";
-import { Interrupts } from "./interrupts.ts";
 import { applyDecisions } from "./mark-decisions.ts";
-import { Progress } from "./progress.ts";
 import { parseChoice } from "./run-flags.ts";
 import type { Terminal } from "./terminal.ts";
 
-export interface MarkFlags {
+export interface MarkFlags extends PoolFlags {
 	readonly key: string;
 	readonly out: string;
 	readonly for: string;
@@ -30,31 +31,12 @@ export interface MarkFlags {
 	readonly roster?: string;
 	readonly assign: readonly string[];
 	readonly set: readonly string[];
-	readonly part?: string;
-	readonly merge?: boolean;
-	readonly threads?: string;
-	readonly timeLimit: string;
-	readonly memoryMb: string;
 }
 
 export type PoolFactory = (limits: WorkLimits) => MarkOptions["pool"] & Pick<WorkPool, "close">;
 
 /** Names are untrusted, so control and bidirectional characters are removed before printing. */
 const printable = (text: string): string => text.replaceAll(/[\p{Cc}\u202a-\u202e\u2066-\u2069]+/gu, " ");
-
-function parsePart(text: string | undefined): Shard | null {
-	if (text === undefined) return null;
-	const [, part, parts] = (/^(\d{1,5})\/(\d{1,5})$/.exec(text) ?? []).map(Number);
-	if (part === undefined || parts === undefined || part < 1 || part > parts)
-		throw new QuorateError("usage", `"${text}" is no part; write 3/16 for the third of 16`);
-	return { part, parts };
-}
-
-function parsePositiveInteger(option: string, text: string): number {
-	const number = /^\d{1,7}$/.test(text) ? Number(text) : 0;
-	if (number < 1) throw new QuorateError("usage", `"${text}" is not possible for ${option}`);
-	return number;
-}
 
 /** The folder for all other output: `marks` next to `marks.csv`. */
 function detailsFolderOf(out: string): string {
@@ -71,7 +53,7 @@ export async function markCommand(
 ): Promise<ExitCode> {
 	const key = readKeyFile(flags.key);
 	const gradebook = parseChoice("for", flags.for, gradebookNames);
-	const part = parsePart(flags.part);
+	const part = flags.part === undefined ? null : parsePart(flags.part);
 	if (flags.merge !== true && path === undefined) throw new QuorateError("usage", "Expected a folder with hand-ins");
 	if (part !== null && flags.assign.length + flags.set.length > 0) throw new QuorateError("usage", "Use --assign and --set with --merge, not with --part");
 	if ([flags.key, path].some((input) => input !== undefined && resolve(input) === resolve(flags.out)))
@@ -111,45 +93,31 @@ export async function markCommand(
 
 interface MarkInputOptions {
 	readonly path: string;
-	readonly part: Shard | null;
+	readonly part: Part | null;
 	readonly flags: MarkFlags;
 	readonly createPool: PoolFactory;
 }
 
 /** @returns the number of hand-ins; null if interrupted */
-async function markInput(marking: ClassMarking, { path, part, flags, createPool }: MarkInputOptions, terminal: Terminal): Promise<number | null> {
-	const pool = createPool({
-		threads: flags.threads === undefined ? undefined : parsePositiveInteger("--threads", flags.threads),
-		heapMb: parsePositiveInteger("--memory-mb", flags.memoryMb),
-		timeMs: Math.max(1, Math.round(parseDurationUs(flags.timeLimit) / 1_000)),
-	});
-	const progress = new Progress(terminal, "marked");
-	const abortController = new AbortController();
-	const interrupts = new Interrupts(
-		terminal,
-		() => abortController.abort(),
-		(text) => terminal.note(`\n${text}`),
-	);
-	try {
+function markInput(marking: ClassMarking, { path, part, flags, createPool }: MarkInputOptions, terminal: Terminal): Promise<number | null> {
+	const pool = createPool(parseWorkLimits(flags));
+	return withBatchControls({ terminal, label: "marked", pool }, async ({ signal, progress }) => {
 		const { done, total } = await marking.mark(path, {
 			pool,
 			part,
 			ownPaths: [flags.key, flags.out, flags.fill, flags.roster].filter((ownPath) => ownPath !== undefined),
-			signal: abortController.signal,
+			signal,
 			onProgress: (done, total) => progress.show(done, total),
 			onBug: (error) => terminal.note(`quorate: ${reportCrash(error)}`),
 		});
 		progress.end();
-		if (abortController.signal.aborted) {
+		if (signal.aborted) {
 			terminal.note(`Stopped: ${done} of ${total} are marked. To continue, give the same command again.`);
 			return null;
 		}
 		if (marking.scannedFiles()?.some(({ content, uploader }) => content.kind !== "skipped" || uploader !== null)) return total;
 		throw new QuorateError("session-not-found", `No hand-ins in ${path}`, { advice: "Their names usually end in .quorate." });
-	} finally {
-		interrupts.release();
-		await pool.close();
-	}
+	});
 }
 
 function printSummary(marking: ClassMarking, results: ClassResults, out: string, terminal: Terminal): void {

@@ -1,25 +1,39 @@
-/** A self-overwriting progress line ("3 of 10 ..."). Prints nothing unless stdout is a terminal. */
+/** A self-overwriting progress bar with a count ("3 of 10 ...") and the time left. Prints nothing unless stdout is a terminal. */
+import { bar, formatCount, formatWallTime } from "./format.ts";
 import type { Terminal } from "./terminal.ts";
+
+const barWidth = 20;
+const redrawMs = 100;
+/** An earlier estimate would mostly measure the start of the threads. */
+const estimateAfterMs = 2_000;
 
 export class Progress {
 	readonly #terminal: Terminal;
 	readonly #label: string;
-	#isShown = false;
+	/** The first report. Work done before it was resumed, and says nothing about the speed. */
+	#start: { readonly atMs: number; readonly done: number } | null = null;
+	#drawnMs = Number.NEGATIVE_INFINITY;
 
 	constructor(terminal: Terminal, label: string) {
 		this.#terminal = terminal;
 		this.#label = label;
 	}
 
-	show(done: number, total: number): void {
-		if (!this.#terminal.isInteractive) return;
-		this.#isShown = true;
-		this.#terminal.write(`\r${done} of ${total} ${this.#label}`);
+	show(done: number, total: number, nowMs = performance.now()): void {
+		if (!this.#terminal.isInteractive || (done < total && nowMs - this.#drawnMs < redrawMs)) return;
+		this.#drawnMs = nowMs;
+		this.#start ??= { atMs: nowMs, done };
+		const [elapsedMs, doneSince] = [nowMs - this.#start.atMs, done - this.#start.done];
+		const secondsLeft = elapsedMs < estimateAfterMs || doneSince <= 0 ? 0 : Math.ceil(((total - done) * elapsedMs) / doneSince / 1_000);
+		const estimate = secondsLeft > 0 ? `, about ${formatWallTime(secondsLeft * 1_000).replace(".0", "")} left` : "";
+		const line = `${bar(total === 0 ? 1 : done / total, barWidth)} ${formatCount(done)} of ${formatCount(total)} ${this.#label}${estimate}`;
+		// A wrapped line could not be overwritten.
+		this.#terminal.write(`\r${line.slice(0, this.#terminal.columns - 1)}\u001b[K`);
 	}
 
 	/** Erases the line. */
 	end(): void {
-		if (this.#isShown) this.#terminal.write("\r\u001b[K");
-		this.#isShown = false;
+		if (this.#start !== null) this.#terminal.write("\r\u001b[K");
+		this.#start = null;
 	}
 }

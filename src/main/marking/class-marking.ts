@@ -7,13 +7,15 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, statSync } fro
 import { dirname, join, relative, resolve } from "node:path";
 import type { AssignmentKey } from "../../shared/assignment/assignment.ts";
 import { type MarkedHandIn, markedHandIn } from "../../shared/assignment/marked-hand-in.ts";
+import { isInPart, type Part } from "../../shared/batch/part.ts";
 import { canonicalJson } from "../../shared/canonical-json.ts";
 import { z } from "../../shared/contract/schema.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { type ClassResults, deriveClassResults, studentLabel } from "../../shared/marking/class-results.ts";
 import { parseUploader } from "../../shared/marking/platform-names.ts";
 import { type MarkingRecords, type ReceivedFile, type Roster, receivedFile, type TotalChange } from "../../shared/marking/records.ts";
-import { inParallel, type WorkPool } from "../assignment/work-pool.ts";
+import type { WorkPool } from "../assignment/work-pool.ts";
+import { runBatch } from "../batch/runner.ts";
 import { hashContent, readCached, replaceFile } from "./durable-file.ts";
 import { belongsToOtherAssignment } from "./manifest.ts";
 import { ResultCache } from "./result-cache.ts";
@@ -22,18 +24,10 @@ import { TeacherStore } from "./teacher-store.ts";
 import { emptySheet, readTextsSheet, type TextsSheet, unreadSpreadsheetWarnings } from "./texts-file.ts";
 import { createTargetFinder, importTextsSheet } from "./texts-import.ts";
 
-/** One shard of a class's hand-ins: `--part 3/16` selects shard 3 of 16. */
-export interface Shard {
-	/** Shard number, 1-based. */
-	readonly part: number;
-	/** Number of shards. */
-	readonly parts: number;
-}
-
 export interface MarkOptions {
 	readonly pool: Pick<WorkPool, "threads" | "run">;
-	/** Marks only this shard; by default, all hand-ins. */
-	readonly part?: Shard | null;
+	/** Marks only this part; by default, all hand-ins. */
+	readonly part?: Part | null;
 	/** Paths to exclude from the scan for hand-ins, such as the answer key and the roster. */
 	readonly ownPaths?: readonly string[];
 	/** Stops after the hand-ins in progress. Finished results stay cached. */
@@ -100,18 +94,21 @@ export class ClassMarking {
 			const { files, paths } = await scanHandIns(inputPath, { scratch, signal, ownPaths: [...outputPaths, this.store.path, ...ownPaths] });
 			if (signal?.aborted === true) return { done: 0, total: paths.size };
 			replaceFile(join(this.folder, "files.json"), JSON.stringify(files));
-			const handInsOfShard = [...paths].filter((_, index) => part === null || index % part.parts === part.part - 1);
+			const handInsOfPart = [...paths].filter((_, index) => part === null || isInPart(index, part));
 			const cached = this.#resultCache.read();
-			const pending = handInsOfShard.filter(([hash]) => cached.get(hash)?.isFinal !== true);
-			let done = handInsOfShard.length - pending.length;
-			onProgress(done, handInsOfShard.length);
-			await inParallel(pending, { threads: pool.threads, signal }, async ([hash, path]) => {
+			const pending = handInsOfPart.filter(([hash]) => cached.get(hash)?.isFinal !== true);
+			let done = handInsOfPart.length - pending.length;
+			onProgress(done, handInsOfPart.length);
+			// The cache has no order, so each result is saved at once, without waiting for a slow hand-in before it.
+			const markAndCache = async (index: number): Promise<void> => {
+				const [hash, path] = pending[index] as (typeof pending)[number];
 				const result = await this.#markOne({ hash, path }, options);
 				if (result === null) return;
 				if (JSON.stringify(result) !== JSON.stringify(cached.get(hash)?.result)) this.#resultCache.add(result);
-				onProgress(++done, handInsOfShard.length);
-			});
-			return { done, total: handInsOfShard.length };
+				onProgress(++done, handInsOfPart.length);
+			};
+			await runBatch({ count: pending.length, threads: pool.threads, chunkSizeMax: 1, signal, runChunk: (indices) => Promise.all(indices.map(markAndCache)) });
+			return { done, total: handInsOfPart.length };
 		});
 	}
 

@@ -6,11 +6,10 @@
 import { randomBytes } from "node:crypto";
 import { appendFileSync, existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { engineVersion } from "../../core/event-log.ts";
-import { registry } from "../../os/registry.ts";
 import type { AssignmentKey } from "../../shared/assignment/assignment.ts";
 import { type MarkedHandIn, markedHandIn } from "../../shared/assignment/marked-hand-in.ts";
 import { canonicalJson } from "../../shared/canonical-json.ts";
+import { simulatorVersions } from "../batch/identity.ts";
 import { hashContent, parseCached } from "./durable-file.ts";
 
 /** The legacy format 1 has one result for each path. Its files are read, never written. */
@@ -23,9 +22,8 @@ export class ResultCache {
 	readonly #appendPath: string;
 
 	constructor(folder: string, key: AssignmentKey) {
-		const versions = [...registry.values()].map(({ name, version }) => `${name} ${version}`).sort();
 		this.#folder = folder;
-		this.#fingerprint = hashContent(canonicalJson({ key, engineVersion, versions }));
+		this.#fingerprint = hashContent(canonicalJson({ key, ...simulatorVersions() }));
 		this.#fileNamePrefix = `results-${this.#fingerprint.slice(0, 12)}-`;
 		this.#appendPath = join(folder, `${this.#fileNamePrefix}${randomBytes(6).toString("hex")}.jsonl`);
 	}

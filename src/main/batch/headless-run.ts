@@ -1,0 +1,60 @@
+/** Executes one whole run on a pool thread, without pacing or recording. Its digest equals that of `quorate run`. */
+import type { Executor } from "../../core/executor.ts";
+import { InlineExecutor } from "../../core/inline-executor.ts";
+import { Kernel } from "../../core/kernel.ts";
+import type { EventObserver } from "../../core/log-sink.ts";
+import { registry } from "../../os/registry.ts";
+import type { Plan } from "../../shared/plan.ts";
+import { defaultTask } from "../run/options.ts";
+import { sha256 } from "../session-store/seal.ts";
+import { ThreadsExecutor } from "../threads/nodes/threads-executor.ts";
+import { nodeThreadFiles } from "../threads/thread-entry.ts";
+
+export interface RunLimits {
+	/** A count, so that the same runs exceed it on every computer. */
+	readonly eventsMax: number;
+	/** Real time after which a handler of a service with `needsOwnThread` counts as hung. Defaults to that of `quorate run`. */
+	readonly watchdogMs?: number | undefined;
+}
+
+export const runLimitsDefault: RunLimits = { eventsMax: 50_000_000 };
+
+export interface HeadlessRun {
+	readonly plan: Plan;
+	readonly seed: number;
+	readonly observers: readonly EventObserver[];
+	readonly limits: RunLimits;
+}
+
+/** Windows between two checks of the event limit. */
+const windowsPerSlice = 64;
+
+type RunEnd = { readonly digest: string; readonly events: number } | null;
+
+function runOn(executor: Executor, { plan, seed, observers, limits }: HeadlessRun): RunEnd {
+	try {
+		const kernel = new Kernel({ plan, seed, executor, sha256 });
+		const { log } = kernel;
+		for (const observer of observers) log.observe(observer);
+		while (log.eventCount <= limits.eventsMax && kernel.advance({ untilUs: plan.untilUs, windowsMax: windowsPerSlice }) !== "until");
+		return log.eventCount > limits.eventsMax ? null : { digest: log.digest(), events: log.eventCount };
+	} finally {
+		executor.close();
+	}
+}
+
+/**
+ * Runs to `plan.untilUs`. Labs whose programs may hang or exhaust memory get a thread for each node, so that only that node stops.
+ * @returns null if the run has more than `eventsMax` events
+ */
+export async function runHeadless(run: HeadlessRun): Promise<RunEnd> {
+	const { name, watchdogMs, heapMb } = defaultTask(run).executor;
+	if (name !== "threads") return runOn(new InlineExecutor(registry), run);
+	const executor = new ThreadsExecutor({ files: nodeThreadFiles(), handlerMsMax: run.limits.watchdogMs ?? watchdogMs, heapMbMax: heapMb });
+	try {
+		return runOn(executor, run);
+	} finally {
+		// Otherwise the threads of finished runs would pile up.
+		await executor.closed;
+	}
+}

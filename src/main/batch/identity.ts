@@ -1,0 +1,40 @@
+/** Identifies a batch, so that saved results are never mixed with those of another lab, other options or another simulator. */
+import { hash } from "node:crypto";
+import { engineVersion } from "../../core/event-log.ts";
+import { registry } from "../../os/registry.ts";
+import { canonicalJson } from "../../shared/canonical-json.ts";
+import { type Infer, z } from "../../shared/contract/schema.ts";
+import { programVersion } from "../run/program-folder.ts";
+
+/** Separate hashes, so that a message can name the difference. */
+export const batchIdentity = z.strictObject({ kind: z.string(), lab: z.string(), options: z.string(), simulator: z.string() });
+export type BatchIdentity = Infer<typeof batchIdentity>;
+
+export const hashJson = (value: unknown): string => hash("sha256", canonicalJson(value));
+
+/** The versions that determine the events of a run. */
+export function simulatorVersions(): { readonly engineVersion: number; readonly versions: readonly string[] } {
+	return { engineVersion, versions: [...registry.values()].map(({ name, version }) => `${name} ${version}`).sort() };
+}
+
+/**
+ * @param kind the command, such as `sweep`
+ * @param options everything else that a result depends on, as JSON
+ */
+export function identifyBatch(kind: string, { labText, options }: { readonly labText: string; readonly options: unknown }): BatchIdentity {
+	// Checks and measures have no version of their own, so the program's version counts too.
+	return { kind, lab: hashJson(labText), options: hashJson(options), simulator: hashJson([programVersion(), simulatorVersions()]) };
+}
+
+const differenceTexts: { readonly [field in keyof BatchIdentity]: string } = {
+	kind: "another command",
+	lab: "a different lab file",
+	options: "other options",
+	simulator: "another version of Quorate",
+};
+
+/** @returns a phrase such as `other options`; null if the identities are equal */
+export function identityDifference(first: BatchIdentity, second: BatchIdentity): string | null {
+	const field = (Object.keys(differenceTexts) as (keyof BatchIdentity)[]).find((name) => first[name] !== second[name]);
+	return field === undefined ? null : differenceTexts[field];
+}

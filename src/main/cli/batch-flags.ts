@@ -1,0 +1,95 @@
+/** The options, signal handling and progress bar that all batch commands share. */
+import type { Command } from "commander";
+import { type Part, parsePart } from "../../shared/batch/part.ts";
+import { QuorateError } from "../../shared/errors.ts";
+import { type RunLimits, runLimitsDefault } from "../batch/headless-run.ts";
+import type { WorkLimits } from "../batch/task-pool.ts";
+import { Interrupts } from "./interrupts.ts";
+import { Progress } from "./progress.ts";
+import { parsePositiveDuration, parseWholeNumber } from "./run-flags.ts";
+import type { Terminal } from "./terminal.ts";
+
+export interface PoolFlags {
+	readonly part?: string;
+	readonly merge?: boolean;
+	readonly threads?: string;
+	readonly timeLimit: string;
+	readonly memoryMb: string;
+}
+
+export interface RunLimitFlags {
+	readonly maxEvents: string;
+	readonly watchdog?: string;
+}
+
+/** Accumulates the values of a repeatable option. */
+export function collect(value: string, previous: readonly string[]): readonly string[] {
+	return [...previous, value];
+}
+
+/** @param job what the command does many of, such as `run` */
+export function addPoolOptions(command: Command, job: string): Command {
+	return command
+		.option("--part <n/of>", `do only a part of the ${job}s, such as 3/16`)
+		.option("--merge", "join the parts that were made with the same --out")
+		.option("--threads <n>", `${job}s at once (default: one for each core)`)
+		.option("--time-limit <duration>", `time for each ${job}`, "5min")
+		.option("--memory-mb <n>", `memory for each ${job}`, "1024");
+}
+
+export function addRunLimitOptions(command: Command): Command {
+	return command
+		.option("--max-events <n>", "events for each run", String(runLimitsDefault.eventsMax))
+		.option("--watchdog <duration>", "in labs with faulty programs, stop a node that does not respond for this time (default: 5s)");
+}
+
+const parseMilliseconds = (option: string, text: string): number => Math.max(1, Math.round(parsePositiveDuration(option, text) / 1_000));
+
+export function parseWorkLimits({ threads, timeLimit, memoryMb }: PoolFlags): WorkLimits {
+	return {
+		threads: threads === undefined ? undefined : parseWholeNumber("--threads", threads, { min: 1 }),
+		heapMb: parseWholeNumber("--memory-mb", memoryMb, { min: 1, max: 9_999_999 }),
+		timeMs: parseMilliseconds("--time-limit", timeLimit),
+	};
+}
+
+export function parseRunLimits({ maxEvents, watchdog }: RunLimitFlags): RunLimits {
+	return {
+		eventsMax: parseWholeNumber("--max-events", maxEvents, { min: 1 }),
+		watchdogMs: watchdog === undefined ? undefined : parseMilliseconds("--watchdog", watchdog),
+	};
+}
+
+/** For commands whose parts are journals next to `--out`. @returns null without `--part` */
+export function parsePartFlags({ part, merge, out }: Pick<PoolFlags, "part" | "merge"> & { readonly out?: string }): Part | null {
+	if (part !== undefined && merge === true) throw new QuorateError("usage", "Use --part or --merge, not both");
+	if ((part !== undefined || merge === true) && out === undefined) throw new QuorateError("usage", "--part and --merge need --out FILE");
+	return part === undefined ? null : parsePart(part);
+}
+
+export interface BatchControls {
+	/** Aborted by Ctrl-C, SIGTERM and SIGHUP. */
+	readonly signal: AbortSignal;
+	readonly progress: Progress;
+}
+
+/** Runs `work` with a progress bar and signal handling, and closes the pool afterwards. */
+export async function withBatchControls<Result>(
+	{ terminal, label, pool }: { readonly terminal: Terminal; readonly label: string; readonly pool: { close(): Promise<void> } },
+	work: (controls: BatchControls) => Promise<Result>,
+): Promise<Result> {
+	const progress = new Progress(terminal, label);
+	const abortController = new AbortController();
+	const interrupts = new Interrupts(
+		terminal,
+		() => abortController.abort(),
+		(text) => terminal.note(`\n${text}`),
+	);
+	try {
+		return await work({ signal: abortController.signal, progress });
+	} finally {
+		progress.end();
+		interrupts.release();
+		await pool.close();
+	}
+}
