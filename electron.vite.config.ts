@@ -28,6 +28,7 @@ const mainEntries = {
 	"progress-thread": resolve(root, "src/main/progress/progress-thread.ts"),
 	"group-thread": resolve(root, "src/main/threads/nodes/group-thread.ts"),
 	"coupling-thread": resolve(root, "src/main/threads/coupling/coupling-thread.ts"),
+	"batch-thread": resolve(root, "src/main/batch/batch-thread.ts"),
 	"work-thread": resolve(root, "src/main/assignment/work-thread.ts"),
 };
 

@@ -26,6 +26,7 @@ describe("the build output", () => {
 		"coupling-thread",
 		"group-thread",
 		"work-thread",
+		"batch-thread",
 	])("has the entry point %s", (name) => {
 		expect(existsSync(join(outDirectory, "main", `${name}.js`))).toBe(true);
 	});

@@ -149,6 +149,7 @@ export const entryPoints = [
 	"src/main/log-queries/reader-thread.ts",
 	"src/main/progress/progress-thread.ts",
 	"src/main/assignment/work-thread.ts",
+	"src/main/batch/batch-thread.ts",
 	"src/preload/index.ts",
 	"src/renderer/main.tsx",
 ];

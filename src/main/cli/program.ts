@@ -5,6 +5,7 @@ import { lessonFormatInfo, lessonFormats } from "../../shared/lesson/lesson-form
 import { requireAnswersOn } from "../run/answer-policy.ts";
 import { programVersion } from "../run/program-folder.ts";
 import { addAssignmentCommands } from "./assignment-program.ts";
+import { collect } from "./batch-flags.ts";
 import { benchCommand } from "./bench-command.ts";
 import { type CouplingFlags, couplingCommand } from "./coupling-command.ts";
 import { printRunError } from "./crash-report.ts";
@@ -19,6 +20,7 @@ import { runCommand } from "./run-command.ts";
 import type { RunFlags } from "./run-flags.ts";
 import { type ServeFlags, serveCommand } from "./serve-command.ts";
 import type { FilterFlags, ReadFlags } from "./sessions.ts";
+import { addSweepCommand } from "./sweep-command.ts";
 import { Terminal } from "./terminal.ts";
 import { type VerifyFlags, verifyCommand } from "./verify-command.ts";
 
@@ -33,6 +35,7 @@ Examples:
   quorate run front-door --speed 1x                the same run in real time
   quorate run front-door --seed 7 --save a.quorate another run, saved in a file
   quorate run ping --at "3s cut client-1 server-1" add a fault
+  quorate sweep split-brain --set guard=none,lease count failures over 100 seeds
   quorate replay a.quorate --node web-3 --from 5s  list the events of web-3
   quorate verify a.quorate                         run again and compare all events
 
@@ -40,11 +43,6 @@ Exit codes: 0 done and every check passed, 1 a check failed, 2 invalid arguments
 3 verify found a difference, 4 a check was not decided, 5 a program of the lab failed,
 6 verify could not run everything again, 70 internal error.
 Set NO_COLOR=1 for output without colours.`;
-
-/** Accumulates the values of a repeatable option. */
-function collect(value: string, previous: readonly string[]): readonly string[] {
-	return [...previous, value];
-}
 
 function buildProgram(terminal: Terminal, finish: (code: ExitCode) => void): Command {
 	const program = new Command("quorate");
@@ -108,6 +106,8 @@ function buildProgram(terminal: Terminal, finish: (code: ExitCode) => void): Com
 		.option("--heap-mb <n>", "memory of each node with --executor threads (default: 64), or of each thread that nodes share (default: 512)")
 		.option("--ring-bytes <n>", "size of the buffers between threads, a power of two; only changes the speed")
 		.action(async (lab: string | undefined, flags: RunFlags) => finish(await runCommand(lab, flags, terminal)));
+
+	addSweepCommand(program, terminal, finish);
 
 	program
 		.command("replay")

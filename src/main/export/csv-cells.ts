@@ -27,3 +27,6 @@ export function quoted(value: string): string {
 export function quoteIfNeeded(value: string): string {
 	return /[",;\t\r\n]/.test(value) ? quoted(value) : value;
 }
+
+/** A text cell of a comma-separated file, which no spreadsheet evaluates. */
+export const csvTextCell = (value: string): string => quoteIfNeeded(escapeFormulas(value, (text) => !formulaStart.test(text)));

@@ -14,7 +14,7 @@
  */
 import { eventKinds, eventSchema } from "../../shared/event-schema.ts";
 import { NameResolver } from "../../shared/projection/named-fields.ts";
-import { escapeFormulas, escapeJsonFormulas, formulaStart, quoted, quoteIfNeeded } from "./csv-cells.ts";
+import { csvTextCell, escapeFormulas, escapeJsonFormulas, quoted, quoteIfNeeded } from "./csv-cells.ts";
 import { buildMetadata } from "./metadata.ts";
 import { type ExportFilter, type ExportSource, filteredEvents, secondsText } from "./source.ts";
 import { bodyValue, valueJson } from "./value-json.ts";
@@ -47,7 +47,7 @@ const csvDialect: Dialect = {
 	separator: ",",
 	time: secondsText,
 	number: String,
-	text: (value) => quoteIfNeeded(escapeFormulas(value, (text) => !formulaStart.test(text))),
+	text: csvTextCell,
 	json: (value) => quoteIfNeeded(escapeJsonFormulas(value)),
 };
 

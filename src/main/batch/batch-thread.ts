@@ -1,0 +1,5 @@
+/** Entry point of a `BatchPool` thread. */
+import { batchTasks } from "./batch-tasks.ts";
+import { serveTasks } from "./serve-tasks.ts";
+
+serveTasks(batchTasks);

@@ -1,0 +1,64 @@
+import { readFileSync } from "node:fs";
+import { parse } from "csv-parse/sync";
+import { expect, onTestFinished, test } from "vitest";
+import { TempFolder } from "../../../test/support/command-line.ts";
+import type { SweepLayout, SweepRow } from "../../shared/batch/sweep-row.ts";
+import type { SweepSpec } from "../../shared/batch/sweep-spec.ts";
+import { readLab } from "../run/lab-catalog.ts";
+import { batchTasks } from "./batch-tasks.ts";
+import { prepareSweep, type SweepOptions, validateSweep } from "./sweep.ts";
+import { sweepRun } from "./sweep-job.ts";
+import { writeSweepCsv } from "./sweep-table.ts";
+
+const baseSpec: SweepSpec = { variant: "", firstSeed: 1, seeds: 1, settings: [], story: [], untilUs: null, exploreRaces: false, measures: [] };
+/** Runs the tasks on this thread. */
+const pool = { threads: 2, run: (task: keyof typeof batchTasks, input: never) => batchTasks[task](input) } as SweepOptions["pool"];
+
+test("a command or measure that is invalid in a later combination is refused, with that combination", async () => {
+	const settings = [{ name: "servers", values: "5,4" }];
+	const setup = prepareSweep(readLab("front-door"), { ...baseSpec, settings, measures: ["requests to web-5"] });
+	await expect(validateSweep(setup, { pool })).rejects.toThrow(/^With servers=4: measure "requests to web-5": .*web-5/);
+	await expect(validateSweep(prepareSweep(readLab("front-door"), { ...baseSpec, settings, story: ["1s crash web-5"] }), { pool })).rejects.toThrow(
+		"With servers=4",
+	);
+});
+
+test("a run may have exactly the limit of events, and one more makes a row that says so", async () => {
+	const rowWith = (eventsMax: number): Promise<SweepRow> => sweepRun(prepareSweep(readLab("ping"), { ...baseSpec, untilUs: 1_000_000 }, { eventsMax }), 0);
+	const row = await rowWith(1_000_000);
+	const events = row.status === "finished" ? row.events : expect.unreachable(row.reason);
+	expect(await rowWith(events)).toEqual(row);
+	expect(await rowWith(events - 1)).toEqual({ status: "overLimit", reason: `It has more than ${events - 1} events` });
+});
+
+test("the table has a row for each run, and no cell that a spreadsheet would evaluate", async () => {
+	const folder = new TempFolder();
+	onTestFinished(() => folder.remove());
+	const layout: SweepLayout = {
+		grid: { axes: [{ name: "mode", values: ["=1+1", "-2"] }], firstSeed: 7, seeds: 2 },
+		parameters: [
+			{ name: "seed", value: "a,b" },
+			{ name: "mode", value: "" },
+		],
+		checks: ["safe"],
+		measures: [{ expression: "p99 of visit", unit: "us" }],
+	};
+	const finished = { status: "finished", digest: "d", events: 5 } as const;
+	const summary = await writeSweepCsv(folder.file("runs.csv"), layout, [
+		{ ...finished, checks: ["passed"], measures: [-3] },
+		{ ...finished, checks: ["failed"], measures: [9] },
+		{ ...finished, checks: ["undecided"], measures: ["@text"] },
+		{ status: "overLimit", reason: "Too long" },
+	]);
+	expect(parse(readFileSync(folder.file("runs.csv")))).toEqual([
+		["parameter seed", "mode", "seed", "digest", "events", "result", "check safe", "p99 of visit (us)", "note"],
+		["a,b", "'=1+1", "7", "d", "5", "passed", "passed", "-3", ""],
+		["a,b", "'=1+1", "8", "d", "5", "failed", "failed", "9", ""],
+		["a,b", "-2", "7", "d", "5", "not decided", "not decided", "'@text", ""],
+		["a,b", "-2", "8", "", "", "over limit", "", "", "Too long"],
+	]);
+	expect(summary.combinations).toMatchObject([
+		{ runs: 2, results: { passed: 1, failed: 1 }, failuresByCheck: [1], measures: [{ count: 2, sum: 6, min: -3, max: 9 }] },
+		{ runs: 2, results: { failed: 0, undecided: 1, overLimit: 1 }, failuresByCheck: [0], measures: [{ count: 0 }] },
+	]);
+});

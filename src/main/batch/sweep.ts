@@ -1,0 +1,76 @@
+/** Prepares a sweep and runs it on a pool. Shared by the command line and the window. Thread: main. */
+import { builtInCheck } from "../../core/checks/program-errors.ts";
+import { indexInBatch, type Part, partSize, wholeBatch } from "../../shared/batch/part.ts";
+import type { SweepLayout, SweepRow } from "../../shared/batch/sweep-row.ts";
+import { combinationCount, resolveGrid, runCount, type SweepSpec, sweepLimits } from "../../shared/batch/sweep-spec.ts";
+import { QuorateError } from "../../shared/errors.ts";
+import { describeLab } from "../../shared/lab/compile.ts";
+import type { LabText } from "../run/lab-catalog.ts";
+import type { BatchPool } from "./batch-pool.ts";
+import { type RunLimits, runLimitsDefault } from "./headless-run.ts";
+import { hashJson } from "./identity.ts";
+import { type Batch, type BatchOutcome, runBatch } from "./runner.ts";
+import { compileCombination, type SweepSetup } from "./sweep-job.ts";
+
+/**
+ * Validates the specification and the first combination. Starts no run.
+ * @throws QuorateError `usage`, `lab-invalid`, `command-invalid`, `check-invalid`
+ */
+export function prepareSweep(lab: LabText, spec: SweepSpec, limits: RunLimits = runLimitsDefault): SweepSetup {
+	if (spec.measures.length > sweepLimits.measures) throw new QuorateError("usage", `A sweep can have at most ${sweepLimits.measures} measures`);
+	const grid = resolveGrid(spec, describeLab(lab.text, lab.fileName).parameters);
+	const { plan, measures } = compileCombination({ lab, spec }, grid, 0);
+	const layout: SweepLayout = {
+		grid,
+		parameters: Object.entries(plan.parameters).map(([name, value]) => ({ name, value: String(value) })),
+		checks: [...plan.checks, builtInCheck(plan)].flatMap((check) => check?.id ?? []),
+		measures: measures.map(({ unit, comparison }, position) => ({ expression: spec.measures[position] as string, unit: comparison === null ? unit : "count" })),
+	};
+	return { id: hashJson([lab.text, spec]), lab: { ...lab, guide: "" }, spec, layout, limits };
+}
+
+interface PoolOptions extends Pick<Batch<unknown>, "signal" | "onProgress"> {
+	readonly pool: Pick<BatchPool, "threads" | "run">;
+}
+
+const warningsMax = 5;
+
+/**
+ * Compiles every combination, so that an invalid one is refused before the first run. Returns early if cancelled.
+ * @returns the first few distinct warnings
+ * @throws the error of the first invalid combination, as `prepareSweep` does
+ */
+export async function validateSweep(setup: SweepSetup, { pool, ...options }: PoolOptions): Promise<readonly string[]> {
+	const warnings = new Set<string>();
+	await runBatch({
+		...options,
+		count: combinationCount(setup.layout.grid),
+		threads: pool.threads,
+		runChunk: (indices) => pool.run("combinationWarnings", { setup, indices }),
+		// Its runs will exceed the limit too, and get rows that say so.
+		overLimit: () => [],
+		onResult(found) {
+			for (const warning of found) if (warnings.size < warningsMax) warnings.add(warning);
+		},
+	});
+	return [...warnings];
+}
+
+export interface SweepOptions extends PoolOptions, Pick<Batch<unknown>, "resumeAt"> {
+	/** Progress, `resumeAt` and the outcome count only the runs of this part. */
+	readonly part?: Part;
+	/** Called in order. `index` is the run's index in the whole sweep. */
+	onRow(row: SweepRow, index: number): void;
+}
+
+/** Call `validateSweep` first. */
+export function runSweep(setup: SweepSetup, { pool, part = wholeBatch, onRow, ...options }: SweepOptions): Promise<BatchOutcome> {
+	return runBatch<SweepRow>({
+		...options,
+		count: partSize(runCount(setup.layout.grid), part),
+		threads: pool.threads,
+		runChunk: (positions) => pool.run("sweepRuns", { setup, indices: positions.map((position) => indexInBatch(position, part)) }),
+		overLimit: ({ message }) => ({ status: "overLimit", reason: message }),
+		onResult: (row, position) => onRow(row, indexInBatch(position, part)),
+	});
+}

@@ -1,0 +1,102 @@
+/** The summary that `quorate sweep` prints: how often each combination fails, its measures, and a command that repeats a failure. */
+import { sweepLayout } from "../../shared/batch/sweep-row.ts";
+import { combinationAt, runAt, sweepSpec } from "../../shared/batch/sweep-spec.ts";
+import type { CombinationTally, SweepSummary } from "../../shared/batch/sweep-summary.ts";
+import { valueText } from "../../shared/check/value-text.ts";
+import { type Infer, z } from "../../shared/contract/schema.ts";
+import { joinShellWords } from "../../shared/shell-words.ts";
+import { formatDurationUs } from "../../shared/units.ts";
+import { formatCount, pluralise } from "./format.ts";
+import { ownCommand } from "./own-command.ts";
+
+/** Saved with each part, so that a merge needs no other input. */
+export const sweepDetails = z.strictObject({ labName: z.string(), spec: sweepSpec, layout: sweepLayout });
+export type SweepDetails = Infer<typeof sweepDetails>;
+
+interface Column {
+	readonly heading: string;
+	cell(tally: CombinationTally, combination: number): string;
+}
+
+/** Never rounds a rare failure to 0%, or a rare success to 100%. */
+function formatShare(count: number, total: number): string {
+	const percent = Math.round((count / total) * 1_000) / 10;
+	return percent === 0 && count > 0 ? "<0.1%" : percent === 100 && count < total ? ">99.9%" : `${percent}%`;
+}
+
+const roundMean = (value: number): number => Number(value.toFixed(Math.abs(value) >= 100 ? 0 : 2));
+
+function measureColumns({ layout }: SweepSummary): readonly Column[] {
+	return layout.measures.map(({ expression, unit }, position) => {
+		const format = (value: number): string => valueText(unit === "count" || unit === "number" ? roundMean(value) : value, unit);
+		return {
+			heading: `${expression}: mean (range)`,
+			cell({ measures }) {
+				const measure = measures[position];
+				if (measure === undefined || measure.count === 0) return "-";
+				return `${format(measure.sum / measure.count)} (${format(measure.min)} to ${format(measure.max)})`;
+			},
+		};
+	});
+}
+
+function columnsOf(summary: SweepSummary): readonly Column[] {
+	const { grid, checks } = summary.layout;
+	const otherResults = [
+		["undecided", "not decided"],
+		["overLimit", "over limit"],
+		["error", "errors"],
+	] as const;
+	const failedChecks = ({ failuresByCheck }: CombinationTally): string =>
+		failuresByCheck.flatMap((count, check) => (count === 0 ? [] : `${checks[check]} ${formatCount(count)}`)).join(", ");
+	return [
+		...grid.axes.map(({ name }): Column => ({ heading: name, cell: (_, combination) => combinationAt(grid, combination)[name] ?? "" })),
+		{ heading: "failed", cell: ({ runs, results: { failed } }) => `${formatCount(failed)} of ${formatCount(runs)} (${formatShare(failed, runs)})` },
+		...otherResults.flatMap(([result, heading]): readonly Column[] =>
+			summary.total(result) === 0 ? [] : [{ heading, cell: ({ results }) => formatCount(results[result]) }],
+		),
+		...measureColumns(summary),
+		...(summary.total("failed") === 0 ? [] : [{ heading: "failed checks", cell: failedChecks }]),
+	];
+}
+
+function tableLines(summary: SweepSummary): readonly string[] {
+	const columns = columnsOf(summary);
+	const rows = [
+		columns.map(({ heading }) => heading),
+		...summary.combinations.map((tally, combination) => columns.map(({ cell }) => cell(tally, combination))),
+	];
+	const widths = columns.map((_, column) => rows.reduce((width, row) => Math.max(width, row[column]?.length ?? 0), 0));
+	return rows.map((row) => `  ${row.map((cell, column) => cell.padEnd(widths[column] ?? 0)).join("  ")}`.trimEnd());
+}
+
+function runCommandAt({ labName, spec, layout }: SweepDetails, index: number): string {
+	const { combination, seed } = runAt(layout.grid, index);
+	return joinShellWords([
+		...ownCommand(),
+		...["run", labName, "--seed", String(seed)],
+		...(spec.variant === "" ? [] : ["--variant", spec.variant]),
+		...(spec.untilUs === null ? [] : ["--until", formatDurationUs(spec.untilUs)]),
+		...Object.entries(combinationAt(layout.grid, combination)).flatMap(([name, value]) => ["--set", `${name}=${value}`]),
+		...spec.story.flatMap((line) => ["--at", line]),
+		...(spec.exploreRaces ? ["--explore-races"] : []),
+	]);
+}
+
+const firstRunTexts = [
+	["failed", "failed"],
+	["overLimit", "went over a limit"],
+	["error", "ended with an internal error of Quorate"],
+] as const;
+
+export function sweepReportLines(summary: SweepSummary, details: SweepDetails): readonly string[] {
+	const findings = firstRunTexts.flatMap(([result, text]) => {
+		const first = summary.firstRuns.get(result);
+		if (first === undefined) return [];
+		const reason = first.row.status === "finished" ? "" : ` (${first.row.reason})`;
+		return [`${pluralise(summary.total(result), "run")} ${text}. The first${reason}:`, `  ${runCommandAt(details, first.index)}`];
+	});
+	const lines = ["", ...tableLines(summary), "", ...(findings.length > 0 ? findings : ["No run failed. Other seeds or faults can still fail."])];
+	// Labs and parts can come from strangers.
+	return lines.map((line) => line.replaceAll(/\p{Cc}/gu, " "));
+}
