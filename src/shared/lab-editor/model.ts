@@ -20,6 +20,7 @@ export type Point = readonly [x: number, y: number];
 /** The part of a service definition that the editor needs. */
 export interface ServiceDescription {
 	readonly name: string;
+	readonly summary?: string | undefined;
 	readonly settings?: readonly Setting[] | undefined;
 	/** Message, span, measurement and fact names, for completing checks. */
 	readonly names?: readonly string[] | undefined;

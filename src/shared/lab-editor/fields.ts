@@ -1,0 +1,109 @@
+/** Describes the forms of the lab editor. Keys, types and help come from the lab's schema and the services' settings. Pure. */
+import type { Path } from "../lab/problems.ts";
+import { headKeys, scenarioLine } from "../lab/schema.ts";
+import type { Setting } from "../lab/settings.ts";
+import { formatInput } from "./field-input.ts";
+import type { Catalogue, EntryKind, Field, FieldGroup, FieldType, Outline, OutlineEntry } from "./model.ts";
+import { paletteServices } from "./palette.ts";
+import { asMap, rawAt } from "./raw-data.ts";
+import { type SchemaKey, schemaKeysAt } from "./schema-fields.ts";
+
+/** Labels of the keys that are not plain words. Other labels are the capitalised key. */
+const labels: ReadonlyMap<string, string> = new Map(
+	Object.entries({
+		shows: "Description",
+		place: "Position in the topic",
+		exploreRaces: "Explore races",
+		count: "Number of nodes",
+		bootDelay: "Time to restart",
+		offset: "Clock skew",
+		between: "Ends",
+		duplicate: "Duplicates",
+		corrupt: "Corrupted messages",
+		fifo: "Keep the order",
+		queue: "Queue size",
+		write: "Time to write",
+		read: "Time to read",
+		sync: "Time to sync",
+		readErrors: "Read errors",
+		torn: "Half-written writes",
+		annualFailures: "Failures per year",
+		startFailures: "Failures at a restart",
+		expression: "Condition",
+		min: "Minimum",
+		max: "Maximum",
+		breaks: "Check that fails",
+		addScenario: "Added commands",
+	}),
+);
+
+const basicKeys: readonly string[] = ["count", "cores", "region", "jitter", "loss", "offset", "drift", "drives", "capacity", "breaks"];
+/** Keys that have a form of their own, are set in the drawing, or are best edited as text. */
+const hiddenKeys: readonly string[] = ["format", "services", "clock", "disk", "position", "positions", "links", "story", "addStory"];
+
+const titles: { readonly [kind in EntryKind]: string } = {
+	node: "Node",
+	switch: "Switch",
+	region: "Region",
+	link: "Link",
+	parameter: "Parameter",
+	scenario: "Command",
+	check: "Check",
+	variant: "Variant",
+};
+
+const labelOf = (key: string): string => labels.get(key) ?? key.charAt(0).toUpperCase() + key.slice(1);
+
+function toField({ data }: Outline, path: Path, description: Omit<Field, "path" | "input">): Field {
+	return { ...description, path, input: formatInput(rawAt(data, path), description.type) };
+}
+
+/** Narrows the type of a key whose valid values are defined elsewhere in the lab. */
+function typeIn({ entries }: Outline, { key, type }: SchemaKey): FieldType {
+	const choiceOf = (kind: EntryKind): FieldType => ({ kind: "choice", choices: entries.filter((entry) => entry.kind === kind).map(({ label }) => label) });
+	if (key === "region") return choiceOf("region");
+	if (key === "breaks") return choiceOf("check");
+	return key === "choices" ? { kind: "texts" } : type;
+}
+
+/** Nested maps are flattened: `swing: { period }` becomes the field "Swing: period". */
+function schemaFields(outline: Outline, path: Path, parent?: Pick<Field, "key" | "label" | "help">): readonly Field[] {
+	return schemaKeysAt(outline.data, path).flatMap((schemaKey) => {
+		const { key: ownKey, form } = schemaKey;
+		if (hiddenKeys.includes(ownKey) || (path.length === 0 && !headKeys.includes(ownKey))) return [];
+		const key = parent === undefined ? ownKey : `${parent.key}.${ownKey}`;
+		const label = parent === undefined ? labelOf(ownKey) : `${parent.label}: ${labelOf(ownKey).toLowerCase()}`;
+		const help = schemaKey.help || (parent?.help ?? "");
+		if (form === "map") return schemaFields(outline, [...path, ownKey], { key, label, help });
+		const isRequired = parent === undefined && (schemaKey.isRequired || (key === "latency" && path[0] === "links"));
+		const isBasic = isRequired || basicKeys.includes(key) || (key === "latency" && path[0] === "regions");
+		const defaultText = /[Dd]efault:? ([^.,]+)[.,]/.exec(help)?.[1];
+		const type = typeIn(outline, schemaKey);
+		return [toField(outline, [...path, ownKey], { key, label, help, type, isRequired, isBasic, ...(defaultText === undefined ? {} : { defaultText }) })];
+	});
+}
+
+/** Keys that the service does not declare get a field too, so that they can be corrected or cleared. */
+function serviceGroup(outline: Outline, { service, path }: OutlineEntry["services"][number], catalogue: Catalogue): FieldGroup {
+	const settings: readonly Setting[] = catalogue.find(({ name }) => name === service)?.settings ?? [];
+	const unknownKeys = Object.keys(asMap(rawAt(outline.data, [...path, "config"]))).filter((key) => !settings.some((setting) => setting.key === key));
+	const unknown = unknownKeys.map((key) => ({ key, label: key, help: "", type: { kind: "yaml" } as const, isBasic: true }));
+	const title = paletteServices.find((item) => item.service === service)?.label ?? labelOf(service);
+	return { kind: "service", title, path, fields: [...settings, ...unknown].map((setting) => toField(outline, [...path, "config", setting.key], setting)) };
+}
+
+/** The forms of an entry, or of the lab itself. A node has one for itself, each service, its clock and its disk. */
+export function fieldGroups(outline: Outline, entry: OutlineEntry | undefined, catalogue: Catalogue): readonly FieldGroup[] {
+	const group = (kind: FieldGroup["kind"], title: string, path: Path): FieldGroup => ({ kind, title, path, fields: schemaFields(outline, path) });
+	if (entry === undefined) return [group("lab", "Lab", [])];
+	const { kind, path, services } = entry;
+	if (kind === "scenario") {
+		const help = scenarioLine.description ?? "";
+		const field = toField(outline, path, { key: "line", label: "Time and command", help, type: { kind: "text" }, isRequired: true, isBasic: true });
+		return [{ kind, title: titles[kind], path, fields: [field] }];
+	}
+	const own = group(kind, titles[kind], path);
+	if (kind !== "node") return [own];
+	const hardware = [group("clock", "Clock", [...path, "clock"]), group("disk", "Disk", [...path, "disk"])];
+	return [own, ...services.map((service) => serviceGroup(outline, service, catalogue)), ...hardware];
+}

@@ -1,0 +1,48 @@
+/** The parts and services that the editor's palette offers, and their defaults. Pure. */
+import type { PartKind } from "./model.ts";
+
+export interface PalettePart {
+	readonly kind: PartKind;
+	readonly label: string;
+	/** Selects the symbol, and is the `role` of a new node. */
+	readonly role: string;
+	/** The first part of generated names. */
+	readonly stem: string;
+	/** Whether the first such part already gets a number. */
+	readonly isNumbered: boolean;
+	readonly service?: string;
+}
+
+export const paletteParts: readonly PalettePart[] = [
+	{ kind: "client", label: "Client", role: "client", stem: "crowd", isNumbered: false, service: "crowd" },
+	{ kind: "balancer", label: "Balancer", role: "balancer", stem: "balancer", isNumbered: false, service: "balancer" },
+	{ kind: "server", label: "Server", role: "web", stem: "web", isNumbered: true, service: "web-server" },
+	{ kind: "database", label: "Database", role: "database", stem: "db", isNumbered: true, service: "store" },
+	{ kind: "monitor", label: "Monitor", role: "monitor", stem: "monitor", isNumbered: false, service: "ping" },
+	{ kind: "switch", label: "Switch", role: "switch", stem: "switch", isNumbered: false },
+	{ kind: "group", label: "Group of servers", role: "web", stem: "web", isNumbered: false, service: "web-server" },
+	{ kind: "region", label: "Region", role: "region", stem: "region", isNumbered: true },
+];
+
+export const paletteServices: readonly { readonly service: string; readonly label: string }[] = [
+	{ service: "crowd", label: "Visitors" },
+	{ service: "web-server", label: "Web server" },
+	{ service: "store", label: "File store" },
+	{ service: "elections", label: "Election" },
+	{ service: "cart-server", label: "Carts" },
+];
+
+/** Services that answer web requests, in the order in which clients prefer them. A node can run only one of them. */
+export const webServices: readonly string[] = ["balancer", "web-server", "cart-server"];
+
+/** For each client service, the setting that names its server, and the services that this server may run. */
+export const serverSettings: ReadonlyMap<string, { readonly key: string; readonly services: readonly string[] }> = new Map([
+	["crowd", { key: "target", services: webServices }],
+	["shoppers", { key: "target", services: ["balancer", "cart-server"] }],
+	["ticket-client", { key: "server", services: ["ticket-server"] }],
+	["drives", { key: "coordinator", services: ["drives-coordinator"] }],
+	["coupling-worker", { key: "lead", services: ["coupling-lead"] }],
+]);
+
+/** Services whose instances form one cluster and must all reach each other. */
+export const clusterServices: readonly string[] = ["store", "elections"];
