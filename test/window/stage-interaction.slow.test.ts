@@ -1,5 +1,6 @@
 /** Direct interaction with the topology and the timeline, and comparing two branches. */
 import { beforeEach, expect, test } from "vitest";
+import { eventually } from "../e2e/window-driver.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";
 
 const { driver } = setUpWindow();
@@ -27,6 +28,16 @@ test("Shift-drag selects the enclosed nodes, and Shift-click adds another node t
 	await driver.keyboard.up("Shift");
 	await driver.button("Partition 3 nodes from the rest").click();
 	await driver.page.getByText("partition {web-3 web-4 web-5} {crowd balancer web-1 web-2}").first().waitFor();
+});
+
+test("the timeline zooms to single messages, while playing and when paused", async () => {
+	await driver.keyboard.press("3");
+	const status = driver.page.locator(".timeline-bar [role=status]");
+	await driver.keyboard.press(" ");
+	await status.getByText("Latest messages, once a second").waitFor();
+	await driver.keyboard.press(" ");
+	// The lab has about 6,000 events per second.
+	await expect.poll(() => status.textContent(), eventually).toMatch(/^[1-4]?\d\d events$/);
 });
 
 test("a cut link appears in the timeline as a bar with a text alternative, and clicking the bar selects the link", async () => {

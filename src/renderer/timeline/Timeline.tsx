@@ -65,7 +65,9 @@ export function Timeline(): ReactElement {
 
 	// Refetch on commit: a paused run's last events reach the file later, much later on a slow disk.
 	useEffect(() => {
-		if (committedCount >= 0) diagram?.requestData();
+		if (committedCount < 0) return;
+		diagram?.requestData();
+		diagram?.refit();
 	}, [diagram, committedCount]);
 
 	const zoom = (factor: number): void => diagram?.zoomAtCursor(factor);
@@ -81,7 +83,7 @@ export function Timeline(): ReactElement {
 					))}
 				</select>
 				<span className="soft number" role="status">
-					{visible && formatEventCount(visible, diagram.part, playing)}
+					{visible && (diagram.isJumping ? labels.latest : formatEventCount(visible, diagram.part, playing))}
 				</span>
 				{visible && visible.bandsOmitted > 0 && (
 					<span className="chip warning" title={labels.bandsOmittedHint}>

@@ -13,28 +13,17 @@ import { CanvasSurface } from "../drawing/canvas-surface.ts";
 import type { Drawing } from "../drawing/frame-scheduler.ts";
 import { frameScheduler } from "../drawing/page-frames.ts";
 import { orderedEventsMax, pannedUs, zoomedRange } from "../maths/causal-order-window.ts";
+import { cursorRatio, defaultSpanUs } from "../maths/readable-span.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { isPlaying, shownUs, type TimeBase } from "../state/run-state.ts";
 import { readPalette } from "../state/theme.ts";
+import { AutoZoom } from "./auto-zoom.ts";
 import { LaneScroll, type LaneViewport } from "./lane-scroll.ts";
 import { SearchMatches } from "./search-matches.ts";
 import { type EventSubset, TimelineModel } from "./timeline-model.ts";
 import { timelineRegistry } from "./timeline-registry.ts";
 
-const initialSpanUs = 600_000;
-/**
- * Visible span during play, in wall-clock time. The session file lags half a second behind the run and responses add latency; this
- * span keeps the unloaded part small.
- */
-const playSpanMs = 4_000;
-/** Horizontal position of the time cursor during play, as a fraction of the width. */
-const cursorRatio = 0.78;
 const hitRadiusPx = 12;
-/** Auto zoom: from this many visible events, zoom in to about `autoZoomTargetEvents`; below `sparseEventsMax`, zoom out. */
-const crowdedEventsMin = 700;
-const autoZoomTargetEvents = 260;
-const sparseEventsMax = 12;
-const zoomOutFactor = 4;
 /** Largest factor by which the range is widened to fit skewed node clocks. */
 const spreadRatioMax = 40;
 /** Maximum rows of network faults above the lanes; further concurrent faults are only counted. */
@@ -56,11 +45,8 @@ export class Diagram implements Drawing {
 	/** The user changed the viewport, so paint in the next frame. */
 	#isUserDriven = false;
 	#size = { width: 0, height: 0, scale: 1 };
-	/** The diagram chooses the zoom until the user zooms. */
-	isAutoZoom = true;
+	readonly #autoZoom: AutoZoom;
 	#lastCursor = { shownUs: -1, headUs: -1, isPlaying: false };
-	/** Auto zoom has zoomed in at this cursor time, so it must not zoom out again. */
-	#hasZoomedIn = false;
 	#hasLocalClocks = false;
 	/** On a logical time axis with too many events: the time that the user panned to. Null to follow the cursor. */
 	#pannedToUs: number | null = null;
@@ -80,15 +66,17 @@ export class Diagram implements Drawing {
 		const widthPx = Math.max(50, this.#size.width - nameColumnPx);
 		const atUs = shownUs(run.state);
 		this.scale = clampScale(
-			{ fromUs: atUs - initialSpanUs * cursorRatio, toUs: atUs + initialSpanUs * (1 - cursorRatio), widthPx },
+			{ fromUs: atUs - defaultSpanUs * cursorRatio, toUs: atUs + defaultSpanUs * (1 - cursorRatio), widthPx },
 			{ startUs: 0, endUs: run.state.run.virtualUs },
 		);
 		this.model = new TimelineModel(run.client, run.id, run.plan, () => {
 			this.#isDirty = true;
-			this.#autoZoom();
-			this.#revealLocalCursors();
+			const hadLocalClocks = this.#hasLocalClocks;
+			this.#hasLocalClocks = this.#localClocks !== null;
+			if (!hadLocalClocks) this.#revealLocalCursors();
 			this.onChange();
 		});
+		this.#autoZoom = new AutoZoom(run, (anchorUs) => this.#onSample(anchorUs));
 		this.#searchMatches = new SearchMatches(run.plan);
 		const viewport = (): LaneViewport => ({ heightPx: this.#size.height, topPx: axisPx + stripHeightPx(this.strip) });
 		this.lanes = new LaneScroll(run, viewport, () => {
@@ -104,21 +92,39 @@ export class Diagram implements Drawing {
 	dispose(): void {
 		this.#unregisterDrawing();
 		this.model.dispose();
+		this.#autoZoom.dispose();
 		this.#unregisterViewport();
 	}
 
-	/** Zooms in on a crowded range and out of a sparse one. */
-	#autoZoom(): void {
-		const { scale, bounds } = this;
-		const eventCount = this.model.visible?.eventCount ?? 0;
-		if (!this.isAutoZoom || this.#lastCursor.isPlaying) return;
-		// The whole recorded range is visible, so zooming out would add nothing.
-		const showsEverything = scale.fromUs <= bounds.startUs && scale.toUs >= this.#axisBounds({ startUs: 0, endUs: this.#run.state.run.virtualUs }).endUs;
-		const isSparse = eventCount < sparseEventsMax && !this.#hasZoomedIn && !showsEverything;
-		if (!isSparse && eventCount < crowdedEventsMin) return;
-		this.#hasZoomedIn ||= !isSparse;
-		const anchorPx = Math.min(scale.widthPx, Math.max(0, xOf(scale, this.#axisUs(shownUs(this.#run.state)))));
-		this.setScale(zoomAt(scale, { factor: isSparse ? 1 / zoomOutFactor : eventCount / autoZoomTargetEvents, anchorPx }, bounds));
+	/** Derives the automatic zoom again, because the log has grown. */
+	refit(): void {
+		this.#autoZoom.sample(this.scale.widthPx);
+	}
+
+	/** During play, the view is too narrow to scroll and jumps to the latest messages instead. */
+	get isJumping(): boolean {
+		return this.#autoZoom.isJumping(this.#spanUs);
+	}
+
+	get #spanUs(): number {
+		return this.scale.toUs - this.scale.fromUs;
+	}
+
+	#onSample(anchorUs: number): void {
+		const spanUs = this.#autoZoom.spanUs(this.#spanUs);
+		if (this.#autoZoom.isJumping(spanUs)) {
+			// Later messages are not saved yet, so the anchor goes near the right edge.
+			this.#place(anchorUs - spanUs * (0.95 - cursorRatio), spanUs);
+		} else if (spanUs !== this.#spanUs) {
+			this.#place(shownUs(this.#run.state), spanUs);
+			this.#revealLocalCursors();
+		}
+	}
+
+	/** Shows `spanUs` with `atUs` at the cursor's usual position. */
+	#place(atUs: number, spanUs: number): void {
+		const axisUs = this.#axisUs(atUs);
+		this.setScale({ ...this.scale, fromUs: axisUs - spanUs * cursorRatio, toUs: axisUs + spanUs * (1 - cursorRatio) });
 	}
 
 	/** Zooms around the time cursor if it is visible, otherwise around the centre. */
@@ -132,16 +138,13 @@ export class Diagram implements Drawing {
 		this.zoom(factor, x >= 0 && x <= this.scale.widthPx ? x : this.scale.widthPx / 2);
 	}
 
-	/** On switching to node clocks, widens the range once to show the cursor on every lane, unless the skew is too large. */
+	/** With node clocks, widens the automatic range to show the cursor on every lane, unless the skew is too large. */
 	#revealLocalCursors(): void {
 		const clocks = this.#localClocks;
-		const isNew = clocks !== null && !this.#hasLocalClocks;
-		this.#hasLocalClocks = clocks !== null;
-		if (!isNew || !this.isAutoZoom || this.#lastCursor.isPlaying) return;
+		if (clocks === null || !this.#autoZoom.isOn || this.#lastCursor.isPlaying) return;
 		const { fromUs, toUs } = clocks.spreadUs(shownUs(this.#run.state));
-		const currentSpanUs = this.scale.toUs - this.scale.fromUs;
-		if ((fromUs >= this.scale.fromUs && toUs <= this.scale.toUs) || toUs - fromUs > currentSpanUs * spreadRatioMax) return;
-		const spanUs = Math.max(currentSpanUs, (toUs - fromUs) * 1.4);
+		if ((fromUs >= this.scale.fromUs && toUs <= this.scale.toUs) || toUs - fromUs > Math.max(this.#spanUs, defaultSpanUs) * spreadRatioMax) return;
+		const spanUs = Math.max(this.#spanUs, (toUs - fromUs) * 1.4);
 		this.setScale({ ...this.scale, fromUs: (fromUs + toUs - spanUs) / 2, toUs: (fromUs + toUs + spanUs) / 2 });
 	}
 
@@ -152,13 +155,13 @@ export class Diagram implements Drawing {
 			this.#zoomIntoPart(part, factor, this.timeAt(anchorPx + nameColumnPx) ?? part.lastUs);
 			return;
 		}
-		this.isAutoZoom = false;
+		this.#autoZoom.isOn = false;
 		this.moveTo(zoomAt(this.scale, { factor, anchorPx }, this.bounds));
 	}
 
 	/** Zooms into the drawn subset of events, rather than into the whole visible range. */
 	#zoomIntoPart(part: EventSubset, factor: number, atUs: number): void {
-		this.isAutoZoom = false;
+		this.#autoZoom.isOn = false;
 		this.moveTo({ ...this.scale, ...zoomedRange(part, { atUs, factor }) });
 	}
 
@@ -173,7 +176,7 @@ export class Diagram implements Drawing {
 		const middleUs = events[events.length >> 1]?.atUs ?? part.firstUs;
 		const atUs = pannedUs(this.#pannedToUs ?? middleUs, deltaPx, part, this.scale.widthPx);
 		this.#pannedToUs = Math.min(Math.max(0, atUs), this.#run.state.run.virtualUs);
-		this.isAutoZoom = false;
+		this.#autoZoom.isOn = false;
 		this.moveTo(reveal(this.scale, this.#pannedToUs, bounds));
 	}
 
@@ -195,7 +198,7 @@ export class Diagram implements Drawing {
 
 	/** Fits the whole recorded range. */
 	showAll(): void {
-		this.isAutoZoom = false;
+		this.#autoZoom.isOn = false;
 		this.#pannedToUs = null;
 		const { startUs, endUs } = this.#axisBounds({ startUs: 0, endUs: this.#run.state.run.virtualUs });
 		this.moveTo({ ...this.scale, fromUs: startUs, toUs: endUs + (endUs - startUs) * 0.02 });
@@ -265,27 +268,15 @@ export class Diagram implements Drawing {
 		const headUs = state.run.virtualUs;
 		const playing = isPlaying(state);
 		if (atUs === this.#lastCursor.shownUs && headUs === this.#lastCursor.headUs && playing === this.#lastCursor.isPlaying) return;
-		const spanUs = this.#nextSpanUs(playing);
-		this.#hasZoomedIn = false;
+		const wasPlaying = this.#lastCursor.isPlaying;
 		this.#pannedToUs = null;
 		this.#lastCursor = { shownUs: atUs, headUs, isPlaying: playing };
-		const axisUs = this.#axisUs(atUs);
-		const next =
-			playing || spanUs !== this.scale.toUs - this.scale.fromUs
-				? { ...this.scale, fromUs: axisUs - spanUs * cursorRatio, toUs: axisUs + spanUs * (1 - cursorRatio) }
-				: reveal(this.scale, axisUs, this.bounds);
-		this.setScale(next);
-	}
-
-	/** The span to show next. With auto zoom, it follows the speed during play and shrinks again on pause. */
-	#nextSpanUs(playing: boolean): number {
-		const currentSpanUs = this.scale.toUs - this.scale.fromUs;
-		if (!this.isAutoZoom || (!playing && !this.#lastCursor.isPlaying)) return currentSpanUs;
-		if (!playing) return Math.min(currentSpanUs, initialSpanUs);
-		const { speed, paceRatio } = this.#run.state;
-		// At full speed the pace fluctuates, so round it to a power of two.
-		const ratio = speed === "max" ? 2 ** Math.round(Math.log2(Math.max(1, paceRatio))) : speed;
-		return ratio * playSpanMs * 1_000;
+		this.refit();
+		// A paused view keeps its span until the next sample, which may be for a distant time.
+		const spanUs = playing || wasPlaying ? this.#autoZoom.spanUs(this.#spanUs) : this.#spanUs;
+		if (this.#autoZoom.isJumping(spanUs)) return;
+		if (playing || wasPlaying) this.#place(atUs, spanUs);
+		else this.setScale(reveal(this.scale, this.#axisUs(atUs), this.bounds));
 	}
 
 	/** Rows of network faults above the lanes. A logical time axis cannot position them and shows a note instead. */

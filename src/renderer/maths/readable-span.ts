@@ -1,0 +1,61 @@
+/** Derives the timeline's automatic zoom from the messages around the time cursor. Pure. */
+
+/** Horizontal position of the time cursor, as a fraction of the width. */
+export const cursorRatio = 0.78;
+/** The span of a run in which too little has happened to derive one. */
+export const defaultSpanUs = 600_000;
+/** Average distance between arrows below which they blur together. */
+const arrowGapPx = 12;
+/** Preferred horizontal length of a typical arrow, so that its direction is visible. */
+const arrowLengthPx = 24;
+/** The view widens until it has this many messages, even if their arrows become steep. */
+const messagesMin = 4;
+const marginFactor = 1.1;
+
+export interface TrafficSample {
+	/** The time that is placed at `cursorRatio`. */
+	readonly anchorUs: number;
+	/** Send times of the nearest messages on both sides of the anchor; event times if the run has no messages. */
+	readonly timesUs: readonly number[];
+	/** Travel times of the delivered messages among them. */
+	readonly latenciesUs: readonly number[];
+}
+
+export interface ReadableSpan {
+	/** The best span for a view that does not scroll. */
+	readonly spanUs: number;
+	/** The widest span in which arrows can be told apart; infinite if the run has too few to fill the view. */
+	readonly spanUsMax: number;
+}
+
+/** Number of messages that fit a view of this width. */
+export function messagesMaxFor(widthPx: number): number {
+	return Math.max(2 * messagesMin, Math.round(widthPx / arrowGapPx));
+}
+
+/** The narrowest span that includes `atUs`. Near the start of the run, the view begins at 0 and reaches further ahead. */
+function spanToInclude(atUs: number, anchorUs: number): number {
+	return atUs <= anchorUs ? (anchorUs - atUs) / cursorRatio : Math.min((atUs - anchorUs) / (1 - cursorRatio), atUs);
+}
+
+export function readableSpan({ anchorUs, timesUs, latenciesUs }: TrafficSample, widthPx: number): ReadableSpan {
+	const spansUs = timesUs.map((atUs) => spanToInclude(atUs, anchorUs)).sort((a, b) => a - b);
+	const crowdedUs = spansUs[messagesMaxFor(widthPx) - 1] ?? Number.POSITIVE_INFINITY;
+	const populatedUs = (spansUs[Math.min(messagesMin, spansUs.length) - 1] ?? 0) * marginFactor;
+	const sortedUs = latenciesUs.filter((us) => us > 0).sort((a, b) => a - b);
+	const [shortUs, medianUs] = [sortedUs[sortedUs.length >> 2], sortedUs[sortedUs.length >> 1]];
+	if (shortUs === undefined || medianUs === undefined) {
+		const isFull = crowdedUs > 0 && Number.isFinite(crowdedUs);
+		const spanUs = isFull ? crowdedUs * marginFactor : Math.max(defaultSpanUs, (spansUs.at(-1) ?? 0) * marginFactor);
+		return { spanUs, spanUsMax: isFull ? spanUs : Number.POSITIVE_INFINITY };
+	}
+	// However dense the traffic, both ends of the shorter arrows must fit.
+	const spanUsMin = Math.max(populatedUs, 2 * shortUs);
+	const spanUsMax = Math.max(spanUsMin, crowdedUs);
+	return { spanUs: Math.min(spanUsMax, Math.max(spanUsMin, (medianUs * widthPx) / arrowLengthPx)), spanUsMax };
+}
+
+/** Keeps the current span while it is close to the wanted one, so that stepping does not change the zoom each time. */
+export function steadySpanUs({ currentUs, wantedUs }: { readonly currentUs: number; readonly wantedUs: number }): number {
+	return currentUs >= wantedUs / marginFactor && currentUs <= wantedUs * 1.5 ? currentUs : wantedUs;
+}
