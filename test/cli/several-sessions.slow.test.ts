@@ -49,9 +49,9 @@ describe("with several sessions", () => {
 		const { code, out } = await quorate(["info", handInPath("ada/run.quorate"), handInPath("broken.quorate"), handInPath("bob")]);
 		expect(code).toBe(2);
 		expect(splitLines(out)).toEqual([
-			expect.stringMatching(/ada.run\.quorate: ping, seed 1, by Ada Lovelace, \d+ events up to 2s, \d of 2 checks passed$/),
+			expect.stringMatching(/ada.run\.quorate: ping, seed 1, by Ada Lovelace, \d+ events up to 2s, \d of 2 checks passed(, \d not decided)?$/),
 			expect.stringMatching(/broken\.quorate: ERROR: /),
-			expect.stringMatching(/bob.run\.quorate: ping, seed 1, \d+ events up to 2s, \d of 2 checks passed$/),
+			expect.stringMatching(/bob.run\.quorate: ping, seed 1, \d+ events up to 2s, \d of 2 checks passed(, \d not decided)?$/),
 		]);
 	});
 

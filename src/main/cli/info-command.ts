@@ -33,6 +33,7 @@ function summaryLine(session: Session): string {
 	const { header, branches } = session;
 	const { eventCount, untilUs, finished, verdicts } = session.head();
 	const passed = verdicts.filter((verdict) => readStoredResult(verdict, finished) === "passed").length;
+	const undecided = verdicts.filter((verdict) => readStoredResult(verdict, finished) === "undecided").length;
 	const person = personOf(session);
 	return [
 		`${header.labId}, seed ${header.seed}`,
@@ -40,6 +41,7 @@ function summaryLine(session: Session): string {
 		`${pluralise(eventCount, "event")} up to ${formatDurationUs(untilUs)}${finished ? "" : ", not finished"}`,
 		...(branches.length === 1 ? [] : [pluralise(branches.length, "branch", "branches")]),
 		...(verdicts.length === 0 ? [] : [`${passed} of ${pluralise(verdicts.length, "check")} passed`]),
+		...(undecided === 0 ? [] : [`${undecided} ${checkStatusLabels[finished ? "undecided" : "open"]}`]),
 	].join(", ");
 }
 

@@ -218,8 +218,10 @@ function sumColumn({ rows }: MessageTable, column: "sent" | "delivered" | "lost"
 /** Six headline numbers of the run. */
 function summaryTiles({ branch, messages, finalSnapshot: { view }, verdicts }: ReportData): string {
 	const passedCount = verdicts.filter(({ ok }) => ok).length;
+	const openCount = verdicts.filter((verdict) => readStoredResult(verdict, branch.head.finished) === "undecided").length;
+	const openNote = openCount === 0 ? "" : `, ${openCount} ${branch.head.finished ? "not decided" : "open"}`;
 	const numbers: readonly (readonly [name: string, value: string])[] = [
-		[branch.head.finished ? "checks passed" : "checks OK so far", verdicts.length === 0 ? "none" : `${passedCount} of ${verdicts.length}`],
+		[`${branch.head.finished ? "checks passed" : "checks OK so far"}${openNote}`, verdicts.length === 0 ? "none" : `${passedCount} of ${verdicts.length}`],
 		["simulation time", shortDuration(branch.head.untilUs)],
 		["events", formatThousands(branch.head.eventCount)],
 		["messages delivered", formatThousands(sumColumn(messages, "delivered"))],

@@ -10,7 +10,7 @@ export interface CheckBadge {
 	readonly text: string;
 }
 
-const badgeStyles: { readonly [status in CheckStatus]: Pick<CheckBadge, "tone" | "Icon"> } = {
+export const badgeStyles: { readonly [status in CheckStatus]: Pick<CheckBadge, "tone" | "Icon"> } = {
 	passed: { tone: "good", Icon: CircleCheck },
 	failed: { tone: "bad", Icon: CircleX },
 	undecided: { tone: "warning", Icon: CircleQuestionMark },

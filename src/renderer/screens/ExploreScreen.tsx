@@ -1,8 +1,9 @@
 /** The "Explore with all tools" screen: tool rail, one or two views, side panel and playback controls. */
 import * as Tabs from "@radix-ui/react-tabs";
-import { ArrowLeft, CircleCheck, CircleQuestionMark, CircleX, Copy, Dices, Download, LoaderCircle, SquareTerminal, Undo2 } from "lucide-react";
+import { ArrowLeft, Copy, Dices, Download, LoaderCircle, SquareTerminal, Undo2 } from "lucide-react";
 import { type ComponentType, lazy, type ReactElement, type ReactNode, Suspense, useEffect } from "react";
 import { Checks } from "../panels/Checks.tsx";
+import { summariseChecks } from "../panels/check-summary.ts";
 import { Events } from "../panels/Events.tsx";
 import { Inspector } from "../panels/inspect/Inspector.tsx";
 import { Notes } from "../panels/Notes.tsx";
@@ -11,10 +12,9 @@ import { RunContext, useApp, useRun, useRunState } from "../parts/context.ts";
 import { focusPanel, isFocusLost, refocusStageAfterClick } from "../parts/focus.ts";
 import { HeaderButtons } from "../parts/HeaderButtons.tsx";
 import { NoteLine, NoticeRows } from "../parts/Notices.tsx";
-import type { CheckResultView } from "../state/contract-types.ts";
 import { canBeResumed } from "../state/run-commands.ts";
 import type { RunController } from "../state/run-controller.ts";
-import { isAtEnd, isPlaying, type RunState, type SidePanelTab, type StageView, sideTabs } from "../state/run-state.ts";
+import { isAtEnd, isPlaying, type SidePanelTab, type StageView, sideTabs } from "../state/run-state.ts";
 import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
 import { Timeline } from "../timeline/Timeline.tsx";
@@ -175,18 +175,12 @@ function BusyChip({ operation }: { readonly operation: "forking" | "reading" }):
 
 function CheckPill(): ReactElement | null {
 	const run = useRun();
-	const selectCount = (predicate: (check: CheckResultView) => boolean) => (state: RunState) => state.listed?.checks.filter(predicate).length ?? 0;
-	const total = useRunState(selectCount(() => true));
-	const okCount = useRunState(selectCount((check) => check.ok));
-	const failedCount = useRunState(selectCount(({ result }) => result === "failed"));
-	const hasEnded = useRunState(isAtEnd);
-	if (total === 0) return null;
-	const undecidedCount = hasEnded ? total - okCount - failedCount : 0;
-	const Icon = failedCount > 0 ? CircleX : undecidedCount > 0 ? CircleQuestionMark : CircleCheck;
-	const tone = failedCount > 0 ? "tone-bad" : undecidedCount > 0 ? "tone-warning" : "tone-good";
+	const checks = useRunState((state) => state.listed?.checks);
+	const summary = summariseChecks(checks ?? [], useRunState(isAtEnd));
+	if (summary === null) return null;
 	return (
-		<button type="button" className={`button quiet check-pill ${tone}`} onClick={() => run.setSide("checks")}>
-			<Icon size={18} aria-hidden="true" /> {strings.checks.summary({ failed: failedCount, undecided: undecidedCount, ok: okCount, all: total })}
+		<button type="button" className={`button quiet check-pill tone-${summary.tone}`} onClick={() => run.setSide("checks")}>
+			<summary.Icon size={18} aria-hidden="true" /> {summary.text}
 		</button>
 	);
 }

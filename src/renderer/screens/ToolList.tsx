@@ -20,9 +20,10 @@ import {
 } from "lucide-react";
 import { type ReactElement, useMemo } from "react";
 import { type WindowActionEntry, windowActions } from "../../shared/window-actions.ts";
+import { summariseChecks } from "../panels/check-summary.ts";
 import { useApp, useRun, useRunState } from "../parts/context.ts";
 import { comparisonStages } from "../state/app-state.ts";
-import { type RunState, type SidePanelTab, type StageView, sideTabs, stageViews } from "../state/run-state.ts";
+import { isAtEnd, type SidePanelTab, type StageView, sideTabs, stageViews } from "../state/run-state.ts";
 import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
 import { viewsForPlan } from "../views/registry.ts";
@@ -126,12 +127,12 @@ function PanelTab({ tab }: { readonly tab: SidePanelTab }): ReactElement {
 }
 
 function CheckCount(): ReactElement | null {
-	const selectCount = (isCounted: (check: { readonly ok: boolean }) => boolean) => (state: RunState) => state.listed?.checks.filter(isCounted).length ?? 0;
-	const total = useRunState(selectCount(() => true));
-	const okCount = useRunState(selectCount((check) => check.ok));
-	return total === 0 ? null : (
-		<span className="tool-count number" title={labels.checks(okCount, total)}>
-			{okCount}/{total}
+	const checks = useRunState((state) => state.listed?.checks);
+	const summary = summariseChecks(checks ?? [], useRunState(isAtEnd));
+	return summary === null ? null : (
+		<span className={`tool-count number tone-${summary.tone}`} role="img" aria-label={summary.text} title={summary.text}>
+			<summary.Icon aria-hidden="true" />
+			{summary.count}
 		</span>
 	);
 }

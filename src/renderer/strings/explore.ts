@@ -9,6 +9,5 @@ export const exploreStrings = {
 		more: "More…",
 		toLesson: "Lesson",
 		toLabs: "Labs",
-		checks: (ok: number, all: number) => `${ok} of ${all} OK`,
 	},
 } as const;

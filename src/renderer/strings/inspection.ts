@@ -127,10 +127,13 @@ export const inspectionStrings = {
 		observed: "Observed",
 		undecidedBecause: "Not decided because",
 		moreEvidence: (count: number) => plural(count, "more event"),
-		/** `undecided` is 0 until the run ends. */
-		summary: ({ failed, undecided, ok, all }: { readonly failed: number; readonly undecided: number; readonly ok: number; readonly all: number }) => {
-			if (failed > 0) return `${plural(failed, "check")} failed`;
-			return undecided > 0 ? `${plural(undecided, "check")} not decided` : `${ok} of ${plural(all, "check")} OK`;
+		/** By the most urgent status among the checks. */
+		summaries: {
+			failed: (count: number) => `${plural(count, "check")} failed`,
+			undecided: (count: number) => `${plural(count, "check")} not decided`,
+			open: (count: number, ok: number) => (ok === 0 ? `${plural(count, "check")} open` : `${plural(ok, "check")} OK, ${count} open`),
+			soFar: (count: number) => `${plural(count, "check")} OK so far`,
+			passed: (count: number) => `${plural(count, "check")} passed`,
 		},
 	},
 	timeline: {
@@ -141,6 +144,7 @@ export const inspectionStrings = {
 		zoomOut: "Zoom out",
 		fit: "Show all",
 		density: (count: number) => `${plural(count, "event")}. Zoom in to see each one.`,
+		latest: "Latest messages, once a second",
 		exact: (count: number) => plural(count, "event"),
 		/** In causal order, when there are too many events to show all. */
 		part: ({
