@@ -152,7 +152,7 @@ test("a duplicate message has its own symbol and is labelled in the legend, the 
 	await driver.page.locator(".timeline-legend", { hasText: "duplicate" }).waitFor();
 });
 
-test("the scrubber has different marks for faults and repairs", async () => {
+test("the scrubber has labels and different marks for faults and repairs", async () => {
 	const readMarkCounts = async () => {
 		const { fills, lines } = await scrubber();
 		return { faults: countOccurrences(fills, colours.bad), repairs: countOccurrences(lines, colours.good) };
@@ -160,6 +160,7 @@ test("the scrubber has different marks for faults and repairs", async () => {
 	expect(await readMarkCounts()).toEqual({ faults: 0, repairs: 0 });
 	await driver.command("crash web-3");
 	await expect.poll(readMarkCounts, eventually).toEqual({ faults: 1, repairs: 0 });
+	expect(textsOf(await scrubber())).toContain("web-3 crashes");
 	await driver.command("restart web-3");
 	await expect.poll(async () => (await readMarkCounts()).repairs, eventually).toBeGreaterThan(0);
 	await driver.command("cut balancer web-1");

@@ -2,6 +2,7 @@
 import { Gauge, Pause, Play, RotateCcw } from "lucide-react";
 import { type CSSProperties, Fragment, type ReactElement, type RefObject, useEffect, useMemo, useRef, useState } from "react";
 import { measureTextWidth, sansFont } from "../drawing/canvas.ts";
+import { centredLayout, labelMarks, tickTimes } from "../parts/fault-marks.ts";
 import { clockText, timeText } from "../parts/time-text.ts";
 import { isPlaybackLocked, paces } from "../state/lesson/lesson-state.ts";
 import type { RunController } from "../state/run-controller.ts";
@@ -9,7 +10,6 @@ import { isPlaying, shownUs } from "../state/run-state.ts";
 import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
 import { useLesson, useLessonState } from "./context.ts";
-import { labelMarks, tickTimes } from "./fault-marks.ts";
 import { useDrawnRun } from "./use-drawn-run.ts";
 
 const labels = strings.lesson.time;
@@ -37,12 +37,11 @@ function Bar({ run }: { readonly run: RunController }): ReactElement {
 	const metrics = useBarMetrics(sliderRef);
 	const labelled = useMemo(
 		() =>
-			labelMarks(marks, run.plan, (text, { fromUs, toUs }) => {
-				const widthUs = Math.min(lengthUs, ((measureTextWidth(text, metrics.font) + gapPx) / metrics.widthPx) * lengthUs);
-				// Centre the label over its marks, clamped to the bar.
-				const startUs = Math.max(0, Math.min(lengthUs - widthUs, (fromUs + toUs - widthUs) / 2));
-				return { fromUs: startUs, toUs: startUs + widthUs };
-			}),
+			labelMarks(
+				marks,
+				run.plan,
+				centredLayout(lengthUs, (text) => ((measureTextWidth(text, metrics.font) + gapPx) / metrics.widthPx) * lengthUs),
+			),
 		[marks, run, lengthUs, metrics],
 	);
 	const ticks = useMemo(() => tickTimes(lengthUs), [lengthUs]);
@@ -70,7 +69,7 @@ function Bar({ run }: { readonly run: RunController }): ReactElement {
 				{labelled.map(({ text, fromUs, toUs, markers }) => (
 					<Fragment key={fromUs}>
 						<span
-							className={markers[0]?.isHealed ? "lesson-mark-words is-healed" : "lesson-mark-words"}
+							className={markers.every(({ isHealed }) => isHealed) ? "lesson-mark-words is-healed" : "lesson-mark-words"}
 							style={percentStyle("--at", (fromUs + toUs) / 2 / lengthUs)}
 						>
 							{text}

@@ -1,16 +1,21 @@
 /**
- * Paints the scrubber: elapsed and recorded ranges, fault markers and the time cursor. Checks the run every frame and repaints once
+ * Paints the scrubber: elapsed and recorded ranges, labelled fault markers and the time cursor. Checks the run every frame and repaints once
  * something has moved by half a pixel.
  */
 
 import { computeTicks, xOf } from "../../shared/drawing/time-scale.ts";
 import { type RunMark, runMarkOf } from "../../shared/drawing/timeline/run-marks.ts";
-import { monoFont, prepareCanvas, scaledCanvasSize } from "../drawing/canvas.ts";
+import { measureTextWidth, monoFont, prepareCanvas, sansFont, scaledCanvasSize } from "../drawing/canvas.ts";
 import type { Drawing } from "../drawing/frame-scheduler.ts";
+import { centredLayout, type LabelledMarks, labelAllMarks } from "../parts/fault-marks.ts";
 import { type RunState, shownUs } from "../state/run-state.ts";
 import type { Store } from "../state/store.ts";
 import { readPalette } from "../state/theme.ts";
 
+/** Height of the row of fault labels. The other vertical positions are measured from its bottom. */
+const labelRowPx = 14;
+const labelGapPx = 10;
+const labelFont = `650 12px ${sansFont}`;
 const trackY = 15;
 const marginPx = 8;
 const tickFont = `11px ${monoFont}`;
@@ -21,6 +26,7 @@ export class ScrubberPainter implements Drawing {
 	/** Cached, because measuring on every frame would force a layout. */
 	#size = { width: 0, height: 0, scale: 1 };
 	#paintedInputs: readonly unknown[] = [];
+	#labelCache: { readonly key: string; readonly labels: readonly LabelledMarks[] } | null = null;
 
 	constructor(store: Store<RunState>, canvas: HTMLCanvasElement) {
 		this.#store = store;
@@ -53,13 +59,33 @@ export class ScrubberPainter implements Drawing {
 		return { fromUs: 0, toUs: Math.max(1, this.#store.get().run.untilUs), widthPx: this.#size.width - marginPx * 2 };
 	}
 
+	/** Memoised by content: a running run replaces `marks` twice a second, mostly with an equal list. */
+	get #labels(): readonly LabelledMarks[] {
+		const { marks, plan } = this.#store.get();
+		const { toUs, widthPx } = this.#scale;
+		const key = [marks.length, marks.at(-1)?.index, toUs, widthPx].join();
+		if (this.#labelCache?.key !== key) {
+			const layout = centredLayout(toUs, (text) => ((measureTextWidth(text, labelFont) + labelGapPx) / Math.max(1, widthPx)) * toUs);
+			const drawn = marks.filter(({ kind }) => runMarkOf(kind) !== null);
+			this.#labelCache = { key, labels: labelAllMarks(drawn, plan, layout) };
+		}
+		return this.#labelCache.labels;
+	}
+
 	paint(): void {
 		const context = prepareCanvas(this.#canvas, this.#size);
 		if (context === null) return;
 		const state = this.#store.get();
 		const { untilUs, virtualUs, forkUs } = state.run;
-		const { width, height } = this.#size;
+		const [width, height] = [this.#size.width, this.#size.height - labelRowPx];
 		const palette = readPalette();
+		context.font = labelFont;
+		context.textAlign = "center";
+		for (const { text, fromUs, toUs, markers } of this.#labels) {
+			context.fillStyle = markers.every(({ isHealed }) => isHealed) ? palette.good : palette.bad;
+			context.fillText(text, this.#xAt((fromUs + toUs) / 2), labelRowPx - 3);
+		}
+		context.translate(0, labelRowPx);
 		const drawTrack = (toUs: number, colour: string): void => {
 			context.strokeStyle = colour;
 			context.lineWidth = 7;
@@ -74,7 +100,6 @@ export class ScrubberPainter implements Drawing {
 		drawTrack(shownUs(state), palette.ink);
 		context.font = tickFont;
 		context.fillStyle = palette.soft;
-		context.textAlign = "center";
 		for (const tick of computeTicks(this.#scale, 110)) context.fillText(tick.label, Math.min(width - 16, Math.max(12, marginPx + tick.xPx)), height - 1);
 		if (forkUs > 0) paintFork(context, this.#xAt(forkUs), palette.accent);
 		if (state.divergence !== null) paintDivergence(context, this.#xAt(state.divergence.atUs), palette.bad);

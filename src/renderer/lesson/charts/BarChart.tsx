@@ -6,6 +6,7 @@ import type { BlockOf } from "../../../shared/lesson/lesson.ts";
 import { stripMarkdown } from "../../../shared/lesson/lesson-text.ts";
 import { formatThousands } from "../../../shared/units.ts";
 import { measureTextWidth, sansFont } from "../../drawing/canvas.ts";
+import { labelMarks } from "../../parts/fault-marks.ts";
 import { timeText } from "../../parts/time-text.ts";
 import { LatestRequest } from "../../state/latest-request.ts";
 import type { RunController } from "../../state/run-controller.ts";
@@ -13,7 +14,6 @@ import { isPlaying } from "../../state/run-state.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { useDrawingSize } from "../../views/drawing/use-drawing-size.ts";
-import { labelMarks } from "../fault-marks.ts";
 import { useSharedAxisMax } from "./ChartScale.tsx";
 import { axisMax, type ChartSpan, chooseChartSpan, stack, withCommonUnit } from "./chart-bars.ts";
 
@@ -176,9 +176,11 @@ function Bars({ run, data: { span, reply }, width, height, unitName }: BarsProps
 						{timeText(point * span.stepUs, 2)}
 					</text>
 				))}
-			{faultLabels.map(({ text, markers: [first] }) => {
+			{faultLabels.map(({ text, markers }) => {
+				const [first] = markers;
 				if (first === undefined || first.atUs > span.toUs) return null;
-				const { atUs, isHealed } = first;
+				const { atUs } = first;
+				const isHealed = markers.every((marker) => marker.isHealed);
 				const gap = isNearEnd(atUs, span) ? -markGap : markGap;
 				return (
 					<g key={atUs}>

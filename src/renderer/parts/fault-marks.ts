@@ -1,4 +1,4 @@
-/** Lays out the fault labels on a lesson's time bar and charts. Pure. */
+/** Lays out the fault labels on the time bars and on a lesson's charts. Pure. */
 import type { Plan } from "../../shared/plan.ts";
 import type { FaultMark } from "../state/run-state.ts";
 import { strings } from "../strings.ts";
@@ -19,9 +19,9 @@ export interface LabelledMarks extends TimeRange {
 }
 
 const labels = strings.lesson.marks;
-/** Mark kinds without a label. Drive failures are too frequent; where they matter, a chart counts them. */
+/** Mark kinds that lessons do not show. Drive failures are too frequent; where they matter, a chart counts them. */
 const unlabelledKinds = ["commandApplied", "commandRefused", "asked", "nodeRestarting", "diskLost", "driveFailed"];
-const healingKinds = ["nodeBooted", "nodeResumed", "linkHealed", "networkHealed"];
+const healingKinds = ["nodeBooted", "nodeRestarting", "nodeResumed", "linkHealed", "networkHealed"];
 
 function markLabel({ kind, node }: FaultMark, plan: Pick<Plan, "nodes">): string {
 	const name = plan.nodes[node]?.name ?? "";
@@ -30,8 +30,17 @@ function markLabel({ kind, node }: FaultMark, plan: Pick<Plan, "nodes">): string
 		case "nodeBooted":
 		case "nodePaused":
 		case "nodeResumed":
+		case "nodeRestarting":
+		case "nodeSlowed":
+		case "diskWiped":
+		case "diskLost":
+		case "driveFailed":
+		case "clockStepped":
+		case "clockDriftChanged":
 			return labels[kind](name);
 		case "linkCut":
+		case "linkClogged":
+		case "linkChanged":
 		case "linkHealed":
 		case "networkPartitioned":
 		case "networkHealed":
@@ -46,13 +55,26 @@ export type LabelLayout = (text: string, at: TimeRange) => TimeRange;
 
 const timeRangeOf = (marks: readonly FaultMark[]): TimeRange => ({ fromUs: marks[0]?.atUs ?? 0, toUs: marks.at(-1)?.atUs ?? 0 });
 
-/** Labels the marks, merging those whose labels would overlap. */
+/** Centres each label over its marks, clamped to a bar from 0 to `lengthUs`. @param widthUsOf a label's width, with the gap to the next */
+export function centredLayout(lengthUs: number, widthUsOf: (text: string) => number): LabelLayout {
+	return (text, { fromUs, toUs }) => {
+		const widthUs = Math.min(lengthUs, widthUsOf(text));
+		const startUs = Math.max(0, Math.min(lengthUs - widthUs, (fromUs + toUs - widthUs) / 2));
+		return { fromUs: startUs, toUs: startUs + widthUs };
+	};
+}
+
+/** Labels the marks that a lesson shows. Skips the initial boots at time 0. */
 export function labelMarks(marks: readonly FaultMark[], plan: Pick<Plan, "nodes">, layOutLabel: LabelLayout): readonly LabelledMarks[] {
+	const visible = marks.filter(({ kind, atUs }) => atUs > 0 && !unlabelledKinds.includes(kind));
+	return labelAllMarks(visible, plan, layOutLabel);
+}
+
+/** Labels every mark, merging those whose labels would overlap. */
+export function labelAllMarks(marks: readonly FaultMark[], plan: Pick<Plan, "nodes">, layOutLabel: LabelLayout): readonly LabelledMarks[] {
 	const labelExtent = (group: readonly FaultMark[]): TimeRange => layOutLabel(groupLabel(group, plan), timeRangeOf(group));
-	// Skips the initial boots at time 0.
-	const visible = marks.filter(({ kind, atUs }) => atUs > 0 && !unlabelledKinds.includes(kind)).sort((a, b) => a.atUs - b.atUs);
 	const groups: (readonly FaultMark[])[] = [];
-	for (const mark of visible) {
+	for (const mark of marks.toSorted((a, b) => a.atUs - b.atUs)) {
 		let group: readonly FaultMark[] = [mark];
 		// A merged group has a new label, which may overlap the previous group in turn.
 		for (let last = groups.at(-1); last !== undefined && labelExtent(group).fromUs < labelExtent(last).toUs; last = groups.at(-1)) {
@@ -68,17 +90,17 @@ export function labelMarks(marks: readonly FaultMark[], plan: Pick<Plan, "nodes"
 	}));
 }
 
-/** A count for several crashes or link cuts; otherwise the first mark's label, with "+n" for the others. */
+/** A count for several crashes or link cuts; otherwise the label of the first fault or, without one, repair, with "+n" for the others. */
 function groupLabel(group: readonly FaultMark[], plan: Pick<Plan, "nodes">): string {
-	const texts = group.map((mark) => markLabel(mark, plan));
-	const [text = ""] = texts;
 	const countKind = (targetKind: string): number => group.filter(({ kind }) => kind === targetKind).length;
 	const crashCount = countKind("nodeCrashed");
 	// Disk wipes and reboots are part of the crash, not separate faults.
 	if (crashCount > 1 && group.every(({ kind }) => ["nodeCrashed", "diskWiped", "nodeBooted"].includes(kind))) return labels.crashes(crashCount);
 	if (group.length > 1 && countKind("linkCut") === group.length) return labels.cuts(group.length);
-	const otherCount = texts.filter((other) => other !== text).length;
-	return otherCount === 0 ? text : text + labels.more(otherCount);
+	const first = group.find(({ kind }) => !healingKinds.includes(kind)) ?? group[0];
+	if (first === undefined) return "";
+	const otherCount = group.filter(({ kind, node }) => kind !== first.kind || node !== first.node).length;
+	return markLabel(first, plan) + (otherCount === 0 ? "" : labels.more(otherCount));
 }
 
 /** Tick times for the time bar: round values, at most five intervals. */

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Plan } from "../../shared/plan.ts";
-import { type LabelLayout, labelMarks, tickTimes } from "./fault-marks.ts";
+import { centredLayout, type LabelLayout, labelAllMarks, labelMarks, tickTimes } from "./fault-marks.ts";
 
 const plan = { nodes: [{ name: "web-1" }, { name: "web-2" }] } as unknown as Plan;
 const mark = (atUs: number, kind: string, node = 0) => ({ index: atUs, atUs, kind, node, text: "" });
@@ -25,6 +25,7 @@ test("marks whose labels would overlap share one label", () => {
 	const crashes = [mark(6, "nodeCrashed"), mark(7, "nodeCrashed", 1)];
 	expect(labelTexts([...crashes, mark(8, "linkCut")], 5)).toEqual(["web-1 crashes +2"]);
 	expect(labelTexts(crashes, 5)).toEqual(["2 nodes crash"]);
+	expect(labelTexts([mark(5, "linkHealed"), mark(6, "nodeCrashed")], 5)).toEqual(["web-1 crashes +1"]);
 	const restarts = [mark(7, "diskWiped"), mark(8, "diskWiped", 1), mark(9, "nodeBooted"), mark(9, "nodeBooted", 1)];
 	expect(labelTexts([...crashes, ...restarts], 5)).toEqual(["2 nodes crash"]);
 	expect(labelTexts([mark(6, "linkCut"), mark(6, "linkCut"), mark(6, "linkCut")], 5)).toEqual(["3 links cut"]);
@@ -40,6 +41,21 @@ test("labels never overlap, even if a merged label is longer", () => {
 	const labelled = labelMarks(marks, plan, centred);
 	for (const [index, { toUs }] of labelled.entries()) expect(labelled[index + 1]?.fromUs ?? Infinity).toBeGreaterThanOrEqual(toUs);
 	expect(labelled.flatMap(({ markers }) => markers)).toHaveLength(4);
+});
+
+test("a thousand faults get a few labels that stay on the bar, do not overlap and cover every mark", () => {
+	const kinds = ["driveFailed", "clockStepped", "nodeRestarting"];
+	const marks = Array.from({ length: 1_000 }, (_, index) => mark(index, kinds[index % 3] ?? "", index % 2));
+	const labelled = labelAllMarks(
+		marks,
+		plan,
+		centredLayout(1_000, (text) => text.length * 7),
+	);
+	expect(labelled.length).toBeGreaterThan(2);
+	expect(labelled[0]).toMatchObject({ text: expect.stringMatching(/^web-1 drive fails \+\d+$/) });
+	for (const [index, { fromUs }] of labelled.entries()) expect(fromUs).toBeGreaterThanOrEqual(labelled[index - 1]?.toUs ?? 0);
+	expect(labelled.at(-1)?.toUs).toBeLessThanOrEqual(1_000);
+	expect(labelled.flatMap(({ markers }) => markers)).toHaveLength(1_000);
 });
 
 test("the time bar has a few ticks at round times", () => {
