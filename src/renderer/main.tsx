@@ -8,6 +8,7 @@ import { App } from "./App.tsx";
 import { loadFonts } from "./drawing/load-fonts.ts";
 import { UnexpectedError } from "./parts/UnexpectedError.tsx";
 import { AppController } from "./state/app-controller.ts";
+import { removeStaleNotices } from "./state/stale-notices.ts";
 import { applyTextSize, savedTextSize } from "./state/text-size.ts";
 import { viewsForPlan } from "./views/registry.ts";
 import "./style/tokens.css";
@@ -29,6 +30,7 @@ const app = new AppController({ initialStage: (plan) => (viewsForPlan(plan).leng
 // An error event without an error is a benign browser warning, such as a ResizeObserver loop.
 window.addEventListener("error", ({ error }) => (error == null ? undefined : app.fail(error)));
 window.addEventListener("unhandledrejection", ({ reason }) => app.fail(reason));
+removeStaleNotices(app.store, window);
 applyTextSize(savedTextSize());
 // Canvases measure text, so the fonts must load first.
 void loadFonts().then(() =>

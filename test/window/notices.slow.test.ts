@@ -84,13 +84,15 @@ test("an error from a dialog's action is shown inside the dialog", async () => {
 	expect(await driver.page.locator(".notice").count()).toBe(0);
 });
 
-test("a warning covers nothing on the start page", async () => {
+test("a warning covers nothing on the start page, and is removed on leaving the page", async () => {
 	await driver.toLabs();
 	await driver.page.locator(".card").first().waitFor();
 	await driver.drop(invalidFile, "main");
 	const warning = driver.page.locator(".notice.warning");
 	await warning.waitFor();
 	expect(await findOverlapped(warning, [".top-bar", ".section-head", ".topic-head", ".input", ".card", ".drop"])).toEqual([]);
+	await driver.page.locator(".home").click();
+	await warning.waitFor({ state: "detached" });
 });
 
 test("a warning changes neither the stage's size nor its zoom", async () => {
