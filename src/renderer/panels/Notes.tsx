@@ -1,10 +1,11 @@
 /** The notes panel: user notes, attached to an event or to the session. */
 import { Pencil, Pin, StickyNote, Trash2 } from "lucide-react";
-import { type ReactElement, useEffect, useState } from "react";
+import { type ReactElement, useEffect } from "react";
 import { useRun, useRunState } from "../parts/context.ts";
 import { Scroll } from "../parts/Scroll.tsx";
 import type { NoteView } from "../state/contract-types.ts";
 import { strings } from "../strings.ts";
+import { useDraft } from "./use-draft.ts";
 
 const labels = strings.notes;
 const editLabels = strings.noteChanges;
@@ -13,7 +14,8 @@ export function Notes(): ReactElement {
 	const run = useRun();
 	const notes = useRunState((state) => state.notes);
 	const selection = useRunState((state) => state.selection);
-	const [text, setText] = useState("");
+	const [draft, setText] = useDraft("new note");
+	const text = draft ?? "";
 	const eventIndex = selection?.kind === "event" ? selection.index : -1;
 	useEffect(() => {
 		void run.notes.refresh();
@@ -45,7 +47,7 @@ export function Notes(): ReactElement {
 function Note({ note }: { readonly note: NoteView }): ReactElement {
 	const run = useRun();
 	const { eventIndex, text } = note;
-	const [draft, setDraft] = useState<string | null>(null);
+	const [draft, setDraft] = useDraft(`note ${note.id}`);
 	const save = async (): Promise<void> => {
 		const newText = draft?.trim() ?? "";
 		if (newText !== "" && (newText === text || (await run.notes.change(note, newText)))) setDraft(null);

@@ -6,6 +6,7 @@ import { type KeyboardEvent, type ReactElement, useCallback, useState } from "re
 import { ActionMenu, type MenuAnchor } from "../../actions/ActionMenu.tsx";
 import { useApp, useRun } from "../../parts/context.ts";
 import { strings } from "../../strings.ts";
+import { useDraft } from "../use-draft.ts";
 import { GroupTable } from "./GroupTable.tsx";
 import { LinkTable } from "./LinkTable.tsx";
 import { MessageTable } from "./MessageTable.tsx";
@@ -31,7 +32,8 @@ function moveFocus(event: KeyboardEvent): void {
 export function NodesPanel(): ReactElement {
 	const app = useApp();
 	const run = useRun();
-	const [filter, setFilter] = useState("");
+	const [draft, setFilter] = useDraft("node filter");
+	const filter = draft ?? "";
 	const [menu, setMenu] = useState<MenuAnchor | null>(null);
 	const onMenu = useCallback<OpenMenu>((target, at) => setMenu({ target, ...at }), []);
 	const tableProps: TableProps = { filter: filter.trim(), onMenu };
