@@ -99,6 +99,9 @@ for (const { name, skipReason, open } of browserEngines) {
 			await driver.waitFor("[role=combobox]:focus");
 			await driver.session.type("crash server-1\n");
 			await driver.waitFor("tr", /server-1.*down/);
+			// WebKit draws its scrollbar over the content.
+			const gutterPx = `innerWidth - Math.max(...[...document.querySelectorAll(".workspace .row-more")].map((button) => button.getBoundingClientRect().right))`;
+			expect(await driver.session.evaluate(gutterPx)).toBeGreaterThanOrEqual(14);
 			await driver.click("button", /^Go to end$/);
 			await driver.waitFor(".lab *", /^Ended$/);
 			await driver.session.type(",");

@@ -90,6 +90,27 @@ test("the panels, views and dialogs of a run fit every viewport", async () => {
 	}
 });
 
+test("long names and states in the node table, and the rows of branches, fit every viewport", async () => {
+	await driver.start("movie-night", "Start paused");
+	await driver.runUntil("300ms");
+	for (const command of ["pause viewers-chicago", "clog chicago viewers-chicago"]) await driver.command(command);
+	await driver.waitForRowState("chicago – viewers-chicago", "holds messages");
+	await driver.row("chicago – viewers-chicago").scrollIntoViewIfNeeded();
+	await driver.keyboard.press("f");
+	await driver.page.locator(".lab-head .chip", { hasText: "branch 1" }).waitFor();
+	await driver.keyboard.press("5");
+	await driver.button("Show main branch").waitFor();
+	for (const [name, size] of Object.entries(viewportSizes)) {
+		await driver.page.setViewportSize(size);
+		expect.soft(await findClipped(driver.page), name).toEqual([]);
+		const overflowsPx = await driver.page
+			.locator(".workspace .scroll, .branch-words")
+			.evaluateAll((elements) => elements.map((element) => element.scrollWidth - element.clientWidth));
+		expect.soft(overflowsPx, name).toEqual([0, 0, 0]);
+	}
+	await driver.page.setViewportSize(viewportSizes["a laptop"]);
+});
+
 test("the first step of a lesson fits every viewport", async () => {
 	await driver.home();
 	await driver.page.locator(".home").click();

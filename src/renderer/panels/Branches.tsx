@@ -9,8 +9,8 @@ import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
 
 const labels = strings.branches;
-const rowPx = 62;
-const widthPx = 250;
+const rowPx = 68;
+const widthPx = 180;
 const leftPx = 12;
 /** Leaves room for the marker of a new branch that starts at the end of its parent. */
 const rightPx = 28;

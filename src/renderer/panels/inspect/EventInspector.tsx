@@ -48,7 +48,7 @@ export function EventInspector(): ReactElement | null {
 					</button>
 				</div>
 				{causality !== null && (
-					<div className="inspect-actions">
+					<div className="inspect-cone">
 						<span className="chip accent">◀ {labels.past(causality.past.size, causality.past.size >= causalEventsMax)}</span>
 						<span className="chip warning">{labels.future(causality.future.size, causality.future.size >= causalEventsMax)} ▶</span>
 					</div>

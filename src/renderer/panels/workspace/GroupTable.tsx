@@ -37,7 +37,7 @@ function Row({ group, onMenu }: { readonly group: GroupTarget } & Pick<TableProp
 	const menu = rowMenu(group, group.name, onMenu);
 	return (
 		<tr onContextMenu={menu.onContextMenu}>
-			<td>
+			<td className="name-cell">
 				<button type="button" className="row-name" onClick={() => run.pick(group.nodes)} onKeyDown={menu.onKeyDown} title={strings.actions.pickAll}>
 					{group.name}
 				</button>

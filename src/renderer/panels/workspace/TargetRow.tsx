@@ -50,7 +50,7 @@ export function TargetRow({ rowIndex, target, name, isSelected, leadingCell, chi
 	return (
 		<tr aria-rowindex={rowIndex + 2} aria-selected={isSelected} className={side === undefined ? undefined : `cone-${side}`} onContextMenu={menu.onContextMenu}>
 			{leadingCell}
-			<td>
+			<td className="name-cell">
 				<button type="button" className="row-name" onClick={select} onFocus={onFocus} onDoubleClick={() => run.inspect(target)} onKeyDown={onKey}>
 					{name}
 				</button>
