@@ -20,7 +20,8 @@ const reviewLesson = {
 		},
 	],
 } as unknown as Lesson;
-const readLesson = async (id: string) => (id === "review" ? reviewLesson : undefined);
+const libraryLesson = { ...reviewLesson, labs: { "shopping-cart": "format: 1\nid: my-carts\n" } };
+const readLesson = async (id: string) => ({ review: reviewLesson, mine: libraryLesson })[id];
 const run = { hasHiddenFault: true, labId: "shopping-cart" };
 
 type Logs = { readonly [lesson: string]: ActionLog };
@@ -47,6 +48,11 @@ test("a run is not blocked if the lesson is not started, uses another lab, or no
 	expect(await findBlocking(run, {})).toBeNull();
 	expect(await findBlocking({ ...run, hasHiddenFault: false }, { review: [] })).toBeNull();
 	expect(await findBlocking({ ...run, labId: "ping" }, { review: [] })).toBeNull();
+});
+
+test("a lesson blocks the runs of its own lab, whose id differs from the name of its folder", async () => {
+	expect(await findBlocking({ ...run, labId: "my-carts" }, { mine: [] })).toMatchObject({ title: "Review" });
+	expect(await findBlocking({ ...run, labId: "ping" }, { mine: [] })).toBeNull();
 });
 
 test("a lesson that exists only in an assignment blocks the run until the lesson is finished", async () => {

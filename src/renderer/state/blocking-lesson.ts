@@ -14,6 +14,9 @@ export interface BlockingLesson {
 	readonly title: string | null;
 }
 
+/** Also matches the ids of checks and variants; at worst, that blocks one more run until the question is answered. */
+const idPattern = /\bid["']?\s*:\s*["']?([a-z0-9-]+)/gi;
+
 interface Sources {
 	/** @returns undefined if there is no such lesson */
 	readLesson(lesson: string): Promise<Lesson | undefined>;
@@ -36,11 +39,16 @@ export async function findBlockingLesson(
 		const lesson = await readLesson(id);
 		if (lesson === undefined) {
 			if (logs.some(({ key, isDone }) => key.work !== null && !isDone)) return { title: null };
-		} else if (lesson.steps.some(({ blocks }) => blocks.some((block) => "lab" in block && block.lab === labId))) {
+		} else if (lesson.steps.some(({ blocks }) => blocks.some((block) => "lab" in block && isSameLab(lesson, block.lab, labId)))) {
 			for (const { key } of logs) if (hasOpenFaultQuestion(lesson, await readLog(key))) return lesson;
 		}
 	}
 	return null;
+}
+
+/** A lesson names a lab of its own after the file or folder, and a run after the id in the lab's text. */
+function isSameLab({ labs = {} }: Lesson, lab: string, labId: string): boolean {
+	return lab === labId || (Object.hasOwn(labs, lab) && [...(labs[lab] ?? "").matchAll(idPattern)].some(([, id]) => id === labId));
 }
 
 function hasOpenFaultQuestion({ steps }: Lesson, log: ActionLog): boolean {
