@@ -17,15 +17,16 @@ import { backUp, makeOutputFolder, writeJson } from "../assignment/output-files.
 import { saveHandIn } from "../assignment/save-hand-in.ts";
 import { WorkPool } from "../assignment/work-pool.ts";
 import { applyAnswerSheet } from "../assignment/work-through.ts";
-import { createPlanCache, lessonIds, lessonsFolder, readLessonText } from "../run/lesson-catalog.ts";
+import { createPlanCache, lessonIds } from "../run/lesson-catalog.ts";
 import { LessonSimulator } from "../run/lesson-simulator.ts";
 import { programVersion } from "../run/program-folder.ts";
 import { readTextFile } from "../run/text-file.ts";
 import { type ExitCode, exitCodes } from "./exit-codes.ts";
+import { type LibraryFlag, readLessonArgument } from "./library-flag.ts";
 import { Progress } from "./progress.ts";
 import type { Terminal } from "./terminal.ts";
 
-export interface NewAssignmentFlags {
+export interface NewAssignmentFlags extends LibraryFlag {
 	readonly title?: string;
 	readonly seeds: string;
 	readonly points: readonly string[];
@@ -34,10 +35,10 @@ export interface NewAssignmentFlags {
 }
 
 /** Parses a lesson argument: `load-balancer`, `./mine/lesson.md`, or either with questions: `load-balancer:spare,balancer`. */
-function parseLessonArgument(argument: string): AssignedLesson {
+function parseLessonArgument(argument: string, flags: LibraryFlag, terminal: Terminal): AssignedLesson {
 	const [, name = argument, list = ""] = /^(.+?)(?::([a-z0-9,-]+))?$/.exec(argument) ?? [];
 	const isOpen = lessonIds().includes(name);
-	const text = readLessonText(isOpen ? join(lessonsFolder(), name, "lesson.md") : name);
+	const text = readLessonArgument(name, flags, terminal);
 	return { text, isOpen, questions: list.split(",").filter((question) => question !== "") };
 }
 
@@ -92,7 +93,7 @@ const slugify = (title: string): string =>
 
 /** @throws QuorateError `usage`, `lab-invalid` */
 export async function newAssignmentCommand(names: readonly string[], flags: NewAssignmentFlags, terminal: Terminal): Promise<ExitCode> {
-	const lessons = withDistinctIds(names.map(parseLessonArgument));
+	const lessons = withDistinctIds(names.map((name) => parseLessonArgument(name, flags, terminal)));
 	const seeds = parseIntegerOption("--seeds", flags.seeds, 1_000);
 	const title = resolveTitle(lessons, flags.title);
 	const [assignmentFile, keyFile] = ["assignment", "key"].map((kind) => join(flags.out, `${slugify(title)}.${kind}.json`)) as [string, string];

@@ -2,24 +2,27 @@
 
 import type { LabDescription } from "../../shared/lab/describe.ts";
 import { formatDurationUs } from "../../shared/units.ts";
-import { describeLabs } from "../run/lab-catalog.ts";
+import { type Catalogue, describeLabs } from "../run/lab-catalog.ts";
 import { type ExitCode, exitCodes } from "./exit-codes.ts";
+import { type LibraryFlag, libraryOf } from "./library-flag.ts";
 import type { Terminal } from "./terminal.ts";
 
-export function labsCommand({ json }: { readonly json?: boolean }, terminal: Terminal): ExitCode {
-	const { labs, invalid } = describeLabs();
+export function labsCommand({ json, ...flags }: LibraryFlag & { readonly json?: boolean }, terminal: Terminal): ExitCode {
+	const { labs, invalid } = describeLabs({ library: libraryOf(flags) });
 	if (json === true) terminal.line(JSON.stringify({ labs: labs.map(toJson), invalid }));
 	else for (const lab of labs) printLab(lab, terminal);
 	if (json !== true) for (const { file, problem } of invalid) terminal.note(`quorate: ${file} cannot be used:\n  ${problem.replaceAll("\n", "\n  ")}`);
 	return exitCodes.ok;
 }
 
-function toJson({ id, title, shows, topic, durationUs, parameters, checks, variants }: LabDescription): object {
-	return { id, title, shows, topic, durationUs, parameters, checks, variants };
+type ListedLab = Catalogue<LabDescription>["labs"][number];
+
+function toJson({ id, title, shows, topic, durationUs, parameters, checks, variants, isOwn }: ListedLab): object {
+	return { id, title, shows, topic, durationUs, parameters, checks, variants, isOwn };
 }
 
-function printLab({ id, title, shows, durationUs, parameters, variants }: LabDescription, terminal: Terminal): void {
-	terminal.line(`${terminal.style(id, "bold")}  ${title} (${formatDurationUs(durationUs)})`);
+function printLab({ id, title, shows, durationUs, parameters, variants, isOwn }: ListedLab, terminal: Terminal): void {
+	terminal.line(`${terminal.style(id, "bold")}  ${title} (${formatDurationUs(durationUs)}${isOwn ? ", in your library" : ""})`);
 	for (const line of wrapText(shows.trim(), terminal.columns - 4)) terminal.line(`    ${line}`);
 	for (const parameter of parameters) {
 		terminal.line(`${`    --set ${parameter.name}=${String(parameter.default)}`.padEnd(40)} ${parameter.title}${rangeText(parameter)}`);

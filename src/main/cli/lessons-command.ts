@@ -1,14 +1,14 @@
 /** `quorate lessons`: lists the lessons, or checks a lesson's claims against its runs. */
-import { join } from "node:path";
 import { QuorateError } from "../../shared/errors.ts";
 import { defaultLessonSeed } from "../../shared/lesson/simulation.ts";
 import { formatCount } from "../../shared/units.ts";
-import { createPlanCache, lessonIds, lessonsFolder, listLessons, readLessonFile } from "../run/lesson-catalog.ts";
+import { createPlanCache, listLessons, parseWithLabs } from "../run/lesson-catalog.ts";
 import { type Finding, walkLesson } from "../run/lesson-walk.ts";
 import { type ExitCode, exitCodes } from "./exit-codes.ts";
+import { type LibraryFlag, libraryOf, readLessonArgument } from "./library-flag.ts";
 import type { Terminal } from "./terminal.ts";
 
-export interface LessonsFlags {
+export interface LessonsFlags extends LibraryFlag {
 	readonly seeds?: string;
 	readonly json?: boolean;
 }
@@ -20,10 +20,12 @@ export function lessonsCommand(file: string | undefined, flags: LessonsFlags, te
 	return file === undefined ? printLessonList(flags, terminal) : checkLesson(file, flags, terminal);
 }
 
-function printLessonList({ json }: LessonsFlags, terminal: Terminal): ExitCode {
-	const { lessons, invalid } = listLessons("en");
+function printLessonList({ json, ...flags }: LessonsFlags, terminal: Terminal): ExitCode {
+	const { lessons, invalid } = listLessons("en", { library: libraryOf(flags) });
 	if (json === true) terminal.line(JSON.stringify({ lessons, invalid }));
-	else for (const { id, title, minutes, summary } of lessons) terminal.line(`${terminal.style(id, "bold")}  ${title} (${minutes} min)\n    ${summary}`);
+	else
+		for (const { id, title, minutes, summary, isOwn } of lessons)
+			terminal.line(`${terminal.style(id, "bold")}  ${title} (${minutes} min${isOwn ? ", in your library" : ""})\n    ${summary}`);
 	if (json !== true) for (const { file, problem } of invalid) terminal.note(`quorate: ${file} cannot be used:\n  ${problem.replaceAll("\n", "\n  ")}`);
 	return exitCodes.ok;
 }
@@ -35,17 +37,17 @@ function parseSeedsOption(text: string | undefined): readonly number[] {
 }
 
 /** @throws QuorateError `lab-invalid` listing the errors in the file */
-function checkLesson(name: string, { seeds: seedCount, json }: LessonsFlags, terminal: Terminal): ExitCode {
+function checkLesson(name: string, { seeds: seedCount, json, ...flags }: LessonsFlags, terminal: Terminal): ExitCode {
 	const seeds = parseSeedsOption(seedCount);
-	const file = lessonIds().includes(name) ? join(lessonsFolder(), name, "lesson.md") : name;
-	const parsed = readLessonFile(file);
+	const text = readLessonArgument(name, flags, terminal);
+	const parsed = parseWithLabs(text);
 	const { steps } = parsed.lesson;
 	const planOf = createPlanCache();
 	const findings: (Finding & { readonly seed: number })[] = [];
 	for (const seed of seeds) findings.push(...walkLesson(parsed, { seed, planOf }).map((finding) => ({ ...finding, seed })));
 	if (json === true) terminal.line(JSON.stringify({ steps: steps.length, words: parsed.requiredWords, seeds, findings }));
 	else {
-		for (const { line, message, seed } of findings) terminal.line(`${file}:${line}: ${message} (seed ${seed})`);
+		for (const { line, message, seed } of findings) terminal.line(`${text.fileName}:${line}: ${message} (seed ${seed})`);
 		const size = `${formatCount(steps.length, "step")}, ${formatCount(parsed.requiredWords, "word")} before the optional part`;
 		if (findings.length === 0) terminal.line(`PASS: ${size}; every claim is true with ${formatCount(seeds.length, "seed")}`);
 	}

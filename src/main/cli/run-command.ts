@@ -6,6 +6,7 @@ import { lateCommandWarnings } from "../../shared/lab/compile.ts";
 import { sessionDetails } from "../../shared/session.ts";
 import { joinShellWords } from "../../shared/shell-words.ts";
 import { formatDurationUs, parseDurationUs } from "../../shared/units.ts";
+import { resolveLabName, takenLabNameWarnings } from "../run/lab-catalog.ts";
 import { LabRun } from "../run/lab-run.ts";
 import { defaultTask, newSession, parseSeed, parseSpeed, prepareLab } from "../run/options.ts";
 import { requireNewSessionPath } from "../run/session-file.ts";
@@ -16,6 +17,7 @@ import { type CrashContext, printRunError } from "./crash-report.ts";
 import { printError } from "./errors.ts";
 import { type ExitCode, exitCodeOf, exitCodeOfChecks, exitCodes } from "./exit-codes.ts";
 import { Interrupts } from "./interrupts.ts";
+import { type LibraryFlag, libraryOf } from "./library-flag.ts";
 import { LiveView } from "./live-view.ts";
 import { ownCommand } from "./own-command.ts";
 import { type RunIdentity, reportLines, reportObject } from "./report.ts";
@@ -109,12 +111,20 @@ async function prepareRun(lab: string | undefined, flags: RunFlags): Promise<Pre
 	return prepareFromLab(lab, flags);
 }
 
-function prepareFromLab(name: string, flags: RunFlags): PreparedRun {
+function prepareFromLab(name: string, flags: RunFlags & LibraryFlag): PreparedRun {
 	const seed = parseSeed(flags.seed);
 	const detail = parseChoice("detail", flags.detail ?? "full", sessionDetails);
 	const untilUs = flags.until === undefined ? undefined : parsePositiveDuration("--until", flags.until);
+	const library = libraryOf(flags);
 	const { lab, plan, warnings } = prepareLab(
-		{ lab: name, variant: flags.variant, parameters: parseSettings(flags.set), untilUs, story: flags.at, exploreRaces: flags.exploreRaces },
+		{
+			lab: resolveLabName(name, library),
+			variant: flags.variant,
+			parameters: parseSettings(flags.set),
+			untilUs,
+			story: flags.at,
+			exploreRaces: flags.exploreRaces,
+		},
 		registry,
 	);
 	const savedPath = flags.save ?? null;
@@ -131,7 +141,7 @@ function prepareFromLab(name: string, flags: RunFlags): PreparedRun {
 	return {
 		task,
 		title,
-		warnings,
+		warnings: [...takenLabNameWarnings(name, library), ...warnings],
 		identity: { lab: plan.labId, variant, seed, executor, checks: plan.checks, savedPath, reproCommand },
 		newSessionPath: savedPath,
 	};
