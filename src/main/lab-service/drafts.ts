@@ -1,4 +1,4 @@
-/** The editor's unsaved labs, one JSON file each in the library's `.drafts` folder. The format is in docs/lab-editor.md. */
+/** The editor's unsaved labs, one JSON file each in the library's `.drafts` folder. The format is in docs/library.md. */
 import { readdir, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
 import type { CallReply, CallRequest } from "../../shared/contract/calls.ts";

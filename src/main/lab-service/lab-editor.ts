@@ -3,7 +3,6 @@ import { registry } from "../../os/registry.ts";
 import type { CallName, CallReply } from "../../shared/contract/calls.ts";
 import { guideCharsMax, type LabDocument, type LabOrigin, newLabDocument } from "../../shared/contract/editor-calls.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import type { ServiceInfo } from "../../shared/lab/services.ts";
 import { ReaderClient } from "../log-queries/reader-client.ts";
 import { libraryLabsFolder } from "../run/lab-catalog.ts";
 import { libraryLessonsFolder } from "../run/lesson-catalog.ts";
@@ -36,7 +35,7 @@ function describeServices(): CallReply<"editor.services">["services"] {
 	return [...registry.values()].map((service) => ({
 		name: service.name,
 		summary: service.summary,
-		settings: (service as ServiceInfo).settings ?? [],
+		settings: service.settings ?? [],
 		names: service.names,
 		invariants: (service.invariants ?? []).map(({ name }) => name),
 	}));

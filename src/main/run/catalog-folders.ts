@@ -27,7 +27,7 @@ export function listEntries(folder: string): readonly Dirent[] {
 }
 
 /** False for a pipe or a device, whose reader could wait forever. An unreadable file counts, so that its reader reports the error. */
-function mayBeFile(path: string): boolean {
+export function mayBeFile(path: string): boolean {
 	try {
 		return statSync(path).isFile();
 	} catch (error) {

@@ -8,7 +8,7 @@ import type { LabDescription } from "../../shared/lab/describe.ts";
 import { suggestionHint } from "../../shared/nearest.ts";
 import { guideFile } from "../../shared/session.ts";
 import { normaliseText } from "../../shared/typed-text.ts";
-import { type CatalogFolders, folderNameProblem, foldersWith, type InvalidFile, listEntries, takenNameProblem } from "./catalog-folders.ts";
+import { type CatalogFolders, folderNameProblem, foldersWith, type InvalidFile, listEntries, mayBeFile, takenNameProblem } from "./catalog-folders.ts";
 import { readTextFile } from "./text-file.ts";
 
 export const labFile = "lab.yaml";
@@ -70,7 +70,7 @@ export function readLabFile(path: string, fileName: string): LabText {
 }
 
 function readGuide(path: string): string {
-	if (statSync(path, { throwIfNoEntry: false })?.isFile() !== true) return "";
+	if (!mayBeFile(path)) return "";
 	try {
 		return normaliseText(readTextFile(path, { fileName: guideFile, bytesMax: guideBytesMax })).text;
 	} catch (error) {
