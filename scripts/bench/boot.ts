@@ -1,6 +1,5 @@
 /**
- * Start-up time of 200 node threads compared with 200 bare workers. A node is ready once it has run its first handler. Run alone:
- * `node scripts/bench/boot.ts`.
+ * Start-up time of 200 node threads compared with 200 bare workers. A node is ready once it has run its first handler.
  */
 import { once } from "node:events";
 import { Worker } from "node:worker_threads";
@@ -11,10 +10,9 @@ import { compileLab } from "../../src/shared/lab/compile.ts";
 import type { NodePlan, Plan } from "../../src/shared/plan.ts";
 import { builtThreads } from "../../test/support/built-threads.ts";
 import { heartbeatText } from "./lab-child.ts";
-import { type BenchResult, median, printResult, rounded } from "./result.ts";
+import { type BenchResult, rounded } from "./result.ts";
 
 const threadCount = 200;
-const repetitions = 3;
 const targetRatio = 1.3;
 
 interface Cost {
@@ -78,23 +76,19 @@ async function bootNodes(): Promise<Cost> {
 }
 
 export async function benchBoot(): Promise<BenchResult> {
-	const bareCosts: Cost[] = [];
-	const nodeCosts: Cost[] = [];
-	for (let repetition = 0; repetition < repetitions; repetition++) {
-		bareCosts.push(await bootBare());
-		nodeCosts.push(await bootNodes());
-	}
-	const ratioToBare = (metric: keyof Cost): number => rounded(median(nodeCosts.map((cost, index) => cost[metric] / (bareCosts[index] as Cost)[metric])));
-	const metrics = { wall: ratioToBare("wallMs"), cpu: ratioToBare("cpuMs") };
-	const formatCosts = (costs: readonly Cost[]): string =>
-		`${Math.round(median(costs.map(({ wallMs }) => wallMs)))} ms wall, ${Math.round(median(costs.map(({ cpuMs }) => cpuMs)))} ms cpu`;
+	const bare = await bootBare();
+	const nodes = await bootNodes();
+	const metrics = {
+		wall: rounded(nodes.wallMs / bare.wallMs),
+		cpu: rounded(nodes.cpuMs / bare.cpuMs),
+		cpuMsPerNodeThread: rounded(nodes.cpuMs / threadCount),
+	};
+	const formatCost = ({ wallMs, cpuMs }: Cost): string => `${Math.round(wallMs)} ms wall, ${Math.round(cpuMs)} ms cpu`;
 	return {
 		name: "boot",
 		metrics,
 		target: `${threadCount} node threads within ${targetRatio}x of ${threadCount} bare workers`,
 		isTargetMet: metrics.wall <= targetRatio,
-		note: `nodes ${formatCosts(nodeCosts)}; bare ${formatCosts(bareCosts)}; medians of ${repetitions} interleaved repetitions`,
+		note: `nodes ${formatCost(nodes)}; bare ${formatCost(bare)}`,
 	};
 }
-
-if (import.meta.main) printResult(await benchBoot());

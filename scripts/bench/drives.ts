@@ -1,9 +1,9 @@
 /**
  * Simulates one year of 10,000 drives inline, with all repair traffic on the simulated network: triple replication, a 6+3 erasure
- * code, and copysets. Run alone: `node scripts/bench/drives.ts`.
+ * code, and copysets.
  */
 import { runLab } from "./lab-child.ts";
-import { type BenchResult, printResult, rounded } from "./result.ts";
+import { type BenchResult, rounded } from "./result.ts";
 
 const secondsMax = 60;
 const configurations: readonly (readonly [name: string, settings: readonly string[]])[] = [
@@ -19,10 +19,9 @@ export async function benchDrives(): Promise<BenchResult> {
 		const args = ["ten-thousand-drives", "--executor", "inline", "--detail", "summary", ...settings.flatMap((setting) => ["--set", setting])];
 		costs.push({ name, ...(await runLab(args)) });
 	}
-	const baseline = costs[0] as (typeof costs)[number];
 	return {
 		name: "drives",
-		metrics: Object.fromEntries(costs.map(({ name, cpuMs }) => [`${name} over 3 copies`, rounded(cpuMs / baseline.cpuMs)])),
+		metrics: Object.fromEntries(costs.map(({ name, cpuMs }) => [`${name}: CPU seconds`, rounded(cpuMs / 1_000)])),
 		target: `one simulated year of 10,000 drives in under ${secondsMax} s on one core`,
 		isTargetMet: costs.every(({ cpuMs }) => cpuMs < secondsMax * 1_000),
 		note: costs
@@ -33,5 +32,3 @@ export async function benchDrives(): Promise<BenchResult> {
 			.join("; "),
 	};
 }
-
-if (import.meta.main) printResult(await benchDrives());

@@ -1,9 +1,9 @@
 /**
  * Events per second with the inline and threads executors as nodes and messages grow, and the simulation speed of a small cluster
- * that exchanges heartbeats. Run alone: `node scripts/bench/events.ts`.
+ * that exchanges heartbeats.
  */
 import { runLab, withTempFolder, writeHeartbeatLab } from "./lab-child.ts";
-import { type BenchResult, printResult, rounded } from "./result.ts";
+import { type BenchResult, rounded } from "./result.ts";
 
 const executors = ["inline", "threads"] as const;
 
@@ -29,6 +29,7 @@ export async function benchEvents(): Promise<BenchResult> {
 				rates[executor] = (events / wallMs) * 1_000;
 			}
 			metrics[`${name}: inline over threads`] = rounded(rates.inline / rates.threads);
+			metrics[`${name}: inline events per second`] = Math.round(rates.inline);
 			notes.push(`${name} ${Math.round(rates.inline / 1_000)}k/s inline, ${Math.round(rates.threads / 1_000)}k/s threads`);
 		}
 	});
@@ -51,9 +52,4 @@ export async function benchVirtualSpeed(): Promise<BenchResult> {
 		isTargetMet: starSpeed > 1_000,
 		note: `${Math.round(starEventRate)} events per simulated second; all to all through a switch (no target): ${Math.round(allToAllEventRate)}`,
 	};
-}
-
-if (import.meta.main) {
-	printResult(await benchEvents());
-	printResult(await benchVirtualSpeed());
 }

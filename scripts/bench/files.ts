@@ -1,13 +1,13 @@
 /**
  * Read and write throughput of the file service, per simulated second and per CPU second: nine storage nodes, eight concurrent
- * users, replication against Reed-Solomon. Run alone: `node scripts/bench/files.ts`.
+ * users, replication against Reed-Solomon.
  */
 import { InlineExecutor } from "../../src/core/inline-executor.ts";
 import { Kernel } from "../../src/core/kernel.ts";
 import { registry } from "../../src/os/registry.ts";
 import { kindId, offsetOf, readUs, recordAtWord } from "../../src/shared/event-record.ts";
 import { compileLab } from "../../src/shared/lab/compile.ts";
-import { type BenchResult, printResult, rounded } from "./result.ts";
+import { type BenchResult, rounded } from "./result.ts";
 
 const virtualSeconds = 2;
 /** Covers leader election and the registration of storage nodes. */
@@ -94,5 +94,3 @@ export async function benchFiles(): Promise<BenchResult> {
 			.join("; "),
 	};
 }
-
-if (import.meta.main) printResult(await benchFiles());

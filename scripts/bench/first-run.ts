@@ -14,7 +14,7 @@ const secondsMax = 10;
 const memoryMbMax = 4_096;
 
 /** Sum of the peak resident memory of all descendant processes. Shared pages count once per process. */
-function peakMb(): number {
+export function peakMb(): number {
 	const statuses = readdirSync("/proc").flatMap((name) => {
 		if (!/^\d+$/.test(name)) return [];
 		try {
@@ -38,7 +38,7 @@ export async function benchFirstRun(): Promise<BenchResult> {
 		try {
 			const page = await (await browser.newContext({ viewport })).newPage();
 			await page.goto(url);
-			await page.locator(".card").first().waitFor();
+			await page.locator(".to-labs").waitFor();
 			const shownMs = performance.now();
 			await startLab(page, {});
 			await page.locator(".clock", { hasText: /00:0[1-9]/ }).waitFor();
@@ -46,7 +46,7 @@ export async function benchFirstRun(): Promise<BenchResult> {
 			const memoryMb = process.platform === "linux" ? peakMb() : 0;
 			return {
 				name: "first-run",
-				metrics: { "seconds to the start page": startSeconds, "seconds from the first click to the first second of a run": runSeconds },
+				metrics: { "seconds to the start page": startSeconds, "seconds from the first click to the first second of a run": runSeconds, memoryMb },
 				target: `at most ${secondsMax} seconds from the first click, with less than ${memoryMbMax} MB`,
 				isTargetMet: runSeconds <= secondsMax && memoryMb < memoryMbMax,
 				note: `load average ${rounded(loadavg()[0] ?? 0)}; peak memory of host and browser ${memoryMb} MB`,

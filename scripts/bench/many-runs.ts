@@ -1,9 +1,8 @@
 /**
- * Latency of a timeline query on the watched run, alone and beside seven other runs at full speed. Run alone: `node
- * scripts/bench/many-runs.ts`.
+ * Latency of a timeline query on the watched run, alone and beside seven other runs at full speed.
  */
 import { withTempFolder } from "./lab-child.ts";
-import { type BenchResult, printResult, rounded } from "./result.ts";
+import { type BenchResult, rounded } from "./result.ts";
 import { measure } from "./service.ts";
 
 const otherRunCount = 7;
@@ -30,5 +29,3 @@ export async function benchManyRuns(): Promise<BenchResult> {
 		};
 	});
 }
-
-if (import.meta.main) printResult(await benchManyRuns());

@@ -1,6 +1,6 @@
 /**
  * Marks 200 hand-ins of ten simulated minutes (25 runs) each through the CLI. A first pass with 50 shows whether memory grows with
- * their number. Run alone: `node scripts/bench/marking.ts`.
+ * their number.
  */
 import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { availableParallelism, tmpdir } from "node:os";
@@ -13,7 +13,7 @@ import { assignCases } from "../../src/shared/assignment/student.ts";
 import { stableHash } from "../../src/shared/lesson/shuffle.ts";
 import { createHandIn, makeTestAssignment } from "../../test/support/assignment.ts";
 import { runProgram } from "./lab-child.ts";
-import { type BenchResult, printResult, rounded } from "./result.ts";
+import { type BenchResult, rounded } from "./result.ts";
 
 const cli = join(import.meta.dirname, "..", "..", "out", "main", "cli.js");
 const [smallCount, largeCount] = [50, 200];
@@ -76,7 +76,7 @@ export async function benchMarking(): Promise<BenchResult> {
 		const growth = large.peakBytes / small.peakBytes;
 		return {
 			name: "marking",
-			metrics: { [`memory for ${largeCount} over ${smallCount} hand-ins`]: rounded(growth) },
+			metrics: { [`memory for ${largeCount} over ${smallCount} hand-ins`]: rounded(growth), seconds: rounded(large.seconds), peakMb: Math.round(large.peakBytes / 1e6) },
 			target: `memory that does not grow with the number of hand-ins (at most ${growthMax})`,
 			isTargetMet: growth <= growthMax,
 			note: `${largeCount} hand-ins of ten simulated minutes: ${rounded(large.seconds)} s on ${availableParallelism()} cores, ${rounded(large.cpuMs / 1_000)} s CPU, ${Math.round(large.peakBytes / 1e6)} MB`,
@@ -85,5 +85,3 @@ export async function benchMarking(): Promise<BenchResult> {
 		rmSync(folder, { recursive: true, force: true });
 	}
 }
-
-if (import.meta.main) printResult(await benchMarking());

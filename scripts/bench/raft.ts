@@ -1,12 +1,11 @@
 /**
- * Raft commit throughput per simulated, wall and CPU second, with 3, 5 and 7 servers and closed-loop clients. Run alone: `node
- * scripts/bench/raft.ts`.
+ * Raft commit throughput per simulated, wall and CPU second, with 3, 5 and 7 servers and closed-loop clients.
  */
 import { InlineExecutor } from "../../src/core/inline-executor.ts";
 import { Kernel } from "../../src/core/kernel.ts";
 import { registry } from "../../src/os/registry.ts";
 import { compileLab } from "../../src/shared/lab/compile.ts";
-import { type BenchResult, printResult, rounded } from "./result.ts";
+import { type BenchResult, rounded } from "./result.ts";
 
 const virtualSeconds = 10;
 /** Covers leader election. */
@@ -74,5 +73,3 @@ export function benchRaft(): Promise<BenchResult> {
 			.join("; "),
 	});
 }
-
-if (import.meta.main) printResult(await benchRaft());

@@ -1,5 +1,6 @@
 /** The result format of all benchmarks, and shared statistics helpers. */
 
+/** One run of a benchmark. It measures each of the things that it compares once, so that repeated runs alternate between them. */
 export interface BenchResult {
 	readonly name: string;
 	/** Headline numbers: mostly ratios of measurements taken side by side, otherwise with a unit in the name. */
@@ -22,7 +23,28 @@ export function rounded(value: number): number {
 	return Math.round(value * 100) / 100;
 }
 
-/** Output of a benchmark that is run alone. */
-export function printResult(result: BenchResult): void {
-	process.stdout.write(`${JSON.stringify(result, null, "\t")}\n`);
+export interface Spread {
+	readonly median: number;
+	readonly min: number;
+	readonly max: number;
+}
+
+export interface BenchSummary extends Omit<BenchResult, "metrics"> {
+	readonly runs: number;
+	readonly metrics: { readonly [name: string]: Spread };
+}
+
+/** Combines the runs of one benchmark. The target is met if most runs met it; the note is that of the last run. */
+export function summarise(results: readonly BenchResult[]): BenchSummary {
+	const last = results.at(-1) as BenchResult;
+	const spreadOf = (metric: string): Spread => {
+		const values = results.flatMap(({ metrics }) => metrics[metric] ?? []);
+		return { median: rounded(median(values)), min: Math.min(...values), max: Math.max(...values) };
+	};
+	return {
+		...last,
+		runs: results.length,
+		metrics: Object.fromEntries(Object.keys(last.metrics).map((metric) => [metric, spreadOf(metric)])),
+		isTargetMet: results.filter(({ isTargetMet }) => isTargetMet).length * 2 > results.length,
+	};
 }

@@ -1,6 +1,6 @@
 /**
- * Runs the benchmarks in sequence, prints each with its target and writes the results as JSON. Needs an idle machine. `node
- * scripts/bench/run.ts [--out FILE] [NAME...]`.
+ * Runs each benchmark several times, prints the median and range of its metrics, and writes them as JSON. Needs an idle machine.
+ * `npm run bench -- [--runs N] [--out FILE] [NAME...]`.
  */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -8,6 +8,7 @@ import { parseArgs } from "node:util";
 import { benchBoot } from "./boot.ts";
 import { benchDrives } from "./drives.ts";
 import { benchEvents, benchVirtualSpeed } from "./events.ts";
+import { benchExecutors } from "./executors.ts";
 import { benchFiles } from "./files.ts";
 import { benchFirstRun } from "./first-run.ts";
 import { benchManyRuns } from "./many-runs.ts";
@@ -15,7 +16,8 @@ import { benchMarking } from "./marking.ts";
 import { benchMillion } from "./million.ts";
 import { benchRaft } from "./raft.ts";
 import { benchRecording } from "./recording.ts";
-import type { BenchResult } from "./result.ts";
+import { benchRealTime, busiestLabs } from "./real-time.ts";
+import { type BenchResult, type BenchSummary, summarise } from "./result.ts";
 import { benchRing } from "./ring.ts";
 import { benchService } from "./service.ts";
 import { benchSimulators } from "./simulators.ts";
@@ -29,6 +31,7 @@ const benchmarks: { readonly [name: string]: () => Promise<BenchResult> } = {
 	events: benchEvents,
 	"virtual-speed": benchVirtualSpeed,
 	recording: benchRecording,
+	executors: benchExecutors,
 	million: benchMillion,
 	simulators: benchSimulators,
 	raft: benchRaft,
@@ -39,29 +42,38 @@ const benchmarks: { readonly [name: string]: () => Promise<BenchResult> } = {
 	service: benchService,
 	"many-runs": benchManyRuns,
 	window: benchWindow,
-	"first-run": () => benchFirstRun(),
-	"window-memory": () => benchWindowMemory(),
+	"real-time": () => benchRealTime(busiestLabs),
+	"real-time-all": () => benchRealTime(),
+	"first-run": benchFirstRun,
+	"window-memory": benchWindowMemory,
 };
-/** Benchmarks that take too long (ten minutes) to run by default. */
-const onlyWhenNamed: ReadonlySet<string> = new Set(["window-memory"]);
+/** Benchmarks that take too long to run by default. */
+const onlyWhenNamed: ReadonlySet<string> = new Set(["real-time-all", "window-memory"]);
 
-function printSummary({ name, metrics, target, isTargetMet, note }: BenchResult): void {
-	process.stdout.write(`${name}: ${isTargetMet ? "met" : "MISSED"}\n  target  ${target}\n`);
-	for (const [metric, value] of Object.entries(metrics)) process.stdout.write(`  metric  ${metric}: ${value}\n`);
+function printSummary({ name, runs, metrics, target, isTargetMet, note }: BenchSummary): void {
+	process.stdout.write(`${name}: ${isTargetMet ? "met" : "MISSED"}, ${runs} runs\n  target  ${target}\n`);
+	for (const [metric, { median, min, max }] of Object.entries(metrics)) process.stdout.write(`  metric  ${metric}: ${median} (${min} to ${max})\n`);
 	process.stdout.write(`  note    ${note}\n\n`);
 }
 
 const defaultOut = join(import.meta.dirname, "..", "..", "bench-results", "bench.json");
-const { values, positionals } = parseArgs({ allowPositionals: true, options: { out: { type: "string", default: defaultOut } } });
+const { values, positionals } = parseArgs({ allowPositionals: true, options: { out: { type: "string", default: defaultOut }, runs: { type: "string", default: "5" } } });
+const runCount = Number(values.runs);
+if (!Number.isInteger(runCount) || runCount < 1) {
+	process.stderr.write(`--runs must be a whole number from 1; got ${values.runs}\n`);
+	process.exit(2);
+}
 const unknown = positionals.filter((name) => !Object.hasOwn(benchmarks, name));
 if (unknown.length > 0) {
 	process.stderr.write(`unknown benchmark: ${unknown.join(", ")}; available: ${Object.keys(benchmarks).join(", ")}\n`);
 	process.exit(2);
 }
-const results: BenchResult[] = [];
+const results: BenchSummary[] = [];
 for (const [name, measure] of Object.entries(benchmarks)) {
 	if (positionals.length > 0 ? !positionals.includes(name) : onlyWhenNamed.has(name)) continue;
-	const result = await measure();
+	const runs: BenchResult[] = [];
+	while (runs.length < runCount) runs.push(await measure());
+	const result = summarise(runs);
 	printSummary(result);
 	results.push(result);
 }

@@ -1,7 +1,7 @@
 /**
  * Responsiveness of the lab service: time to open a session of a million events, time to seek in it, and the longest event loop
  * stall while a run executes at full speed. A seek replays events from the nearest cached state; the first seek to the end has to
- * replay them all. Run alone: `node scripts/bench/service.ts`.
+ * replay them all.
  */
 
 import { join } from "node:path";
@@ -9,7 +9,7 @@ import { monitorEventLoopDelay } from "node:perf_hooks";
 import { MessageChannel, Worker } from "node:worker_threads";
 import { LabService } from "../../src/main/lab-service/lab-service.ts";
 import { runLab, withTempFolder } from "./lab-child.ts";
-import { type BenchResult, printResult, rounded } from "./result.ts";
+import { type BenchResult, rounded } from "./result.ts";
 import type { ClientMetrics, WindowTask } from "./service-window.ts";
 
 const openSecondsMax = 2;
@@ -135,5 +135,3 @@ export async function benchService(): Promise<BenchResult> {
 		};
 	});
 }
-
-if (import.meta.main) printResult(await benchService());

@@ -1,16 +1,15 @@
 /**
- * Compares the `front-door` workload with SimPy and SimGrid, if installed (on Debian: python3-simpy and libsimgrid-dev). Runs are
- * interleaved on one core. Run alone: `node scripts/bench/simulators.ts`.
+ * Compares the `front-door` workload with SimPy and SimGrid, if installed (on Debian: python3-simpy and libsimgrid-dev). All
+ * run on one core.
  */
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
-import { type LabCost, onOneCore, runLab, withTempFolder } from "./lab-child.ts";
-import { type BenchResult, printResult, rounded } from "./result.ts";
+import { onOneCore, runLab, withTempFolder } from "./lab-child.ts";
+import { type BenchResult, rounded } from "./result.ts";
 
 const servers = 50;
 const visitors = 1_000_000;
 const ratePerSecond = 8_750;
-const rounds = 3;
 const ratioMax = 0.9;
 const sources = join(import.meta.dirname, "simulators");
 
@@ -55,28 +54,15 @@ function measureCpuMs({ name, command }: Simulator): number {
 export async function benchSimulators(): Promise<BenchResult> {
 	return withTempFolder(async (folder) => {
 		const simulators = installedSimulators(folder);
-		const runs: LabCost[] = [];
-		const cpuMsByName = new Map<string, number[]>(simulators.map(({ name }) => [name, []]));
-		for (let round = 0; round < rounds; round++) {
-			runs.push(await runLab([...frontDoorArgs(visitors), "--executor", "inline"], { isOnOneCore: true }));
-			for (const simulator of simulators) cpuMsByName.get(simulator.name)?.push(measureCpuMs(simulator));
-		}
-		// Noise only adds time, so take the minimum.
-		const quorateMs = Math.min(...runs.map(({ cpuMs }) => cpuMs));
-		const fastest = [...cpuMsByName].map(([name, ms]) => ({ name, ms: Math.min(...ms) }));
-		const metrics = Object.fromEntries(fastest.map(({ name, ms }) => [`cpuOver${name}`, rounded(quorateMs / ms)]));
+		const { cpuMs, peakBytes } = await runLab([...frontDoorArgs(visitors), "--executor", "inline"], { isOnOneCore: true });
+		const metrics: { [name: string]: number } = { cpuSeconds: rounded(cpuMs / 1_000), peakMb: Math.round(peakBytes / 1e6) };
+		for (const simulator of simulators) metrics[`cpuOver${simulator.name}`] = rounded(cpuMs / measureCpuMs(simulator));
 		return {
 			name: "simulators",
 			metrics,
 			target: "at most 0.9 of the CPU time of SimPy, whose model is simpler",
 			isTargetMet: (metrics.cpuOverSimPy ?? Number.POSITIVE_INFINITY) <= ratioMax,
-			note: [
-				`minimum of ${rounds} runs: Quorate ${rounded(quorateMs / 1_000)} s`,
-				...fastest.map(({ name, ms }) => `${name} ${rounded(ms / 1_000)} s`),
-				...(simulators.length === 0 ? ["neither SimPy nor SimGrid is installed"] : []),
-			].join(", "),
+			note: simulators.length === 0 ? "neither SimPy nor SimGrid is installed" : `${visitors} visitors on ${servers} servers`,
 		};
 	});
 }
-
-if (import.meta.main) printResult(await benchSimulators());

@@ -1,6 +1,6 @@
 /**
  * Overhead of request tracing: interleaved runs with and without spans. Users cannot disable spans, so this benchmark patches them
- * out. Run alone: `node scripts/bench/tracing.ts`.
+ * out.
  */
 import { InlineExecutor } from "../../src/core/inline-executor.ts";
 import { Kernel } from "../../src/core/kernel.ts";
@@ -10,9 +10,8 @@ import { registry } from "../../src/os/registry.ts";
 import { compileLab } from "../../src/shared/lab/compile.ts";
 import type { Plan } from "../../src/shared/plan.ts";
 import { labText } from "../../test/support/lab-run.ts";
-import { type BenchResult, median, printResult, rounded } from "./result.ts";
+import { type BenchResult, rounded } from "./result.ts";
 
-const pairCount = 7;
 const overheadMax = 0.15;
 const labs: readonly (readonly [lab: string, untilUs: number])[] = [
 	["front-door", 20_000_000],
@@ -41,19 +40,15 @@ export function benchTracing(): Promise<BenchResult> {
 		const { plan } = compileLab({ text: labText(lab), fileName: `${lab}.yaml`, services: registry.values(), overrides: { untilUs } });
 		measureRun(plan, realStartSpan);
 		measureRun(plan, noopStartSpan);
-		const costs = Array.from({ length: pairCount }, () => ({ on: measureRun(plan, realStartSpan), off: measureRun(plan, noopStartSpan) }));
-		const ratio = median(costs.map(({ on, off }) => on.cpuMs / off.cpuMs));
-		metrics[`${lab}: spans on over off`] = rounded(ratio);
-		const first = costs[0] as (typeof costs)[number];
-		notes.push(`${lab} ${first.on.events} events with spans, ${first.off.events} without`);
+		const [on, off] = [measureRun(plan, realStartSpan), measureRun(plan, noopStartSpan)];
+		metrics[`${lab}: spans on over off`] = rounded(on.cpuMs / off.cpuMs);
+		notes.push(`${lab} ${on.events} events with spans, ${off.events} without`);
 	}
 	return Promise.resolve({
 		name: "tracing",
 		metrics,
 		target: "spans cost under 15 %",
 		isTargetMet: Object.values(metrics).every((ratio) => ratio < 1 + overheadMax),
-		note: `${notes.join("; ")}; CPU time, medians of ${pairCount} interleaved pairs, inline`,
+		note: `${notes.join("; ")}; CPU time, inline`,
 	});
 }
-
-if (import.meta.main) printResult(await benchTracing());

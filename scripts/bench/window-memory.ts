@@ -1,18 +1,16 @@
 /**
  * Checks the window for memory leaks during a ten-minute run of fifty nodes: heap after garbage collection, resident memory of the
- * renderer, DOM nodes and listeners. Runs only when named: `npm run bench -- window-memory`, or `node scripts/bench/window-memory.ts
- * [--minutes 10]`.
+ * renderer, DOM nodes and listeners. Runs only when named: `npm run bench -- window-memory`.
  */
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
-import { parseArgs } from "node:util";
 import type { CDPSession, Page } from "playwright-core";
 import { openBrowser } from "../../test/support/browser.ts";
 import { withTempFolder } from "./lab-child.ts";
-import { type BenchResult, printResult, rounded } from "./result.ts";
+import { type BenchResult, rounded } from "./result.ts";
 import { serve, startLab, viewport } from "./window.ts";
 
-const defaultMinutes = 10;
+const minutes = 10;
 const sampleCount = 40;
 /** Simulated duration of the lab. */
 const labSeconds = 20;
@@ -60,14 +58,13 @@ const mean = (values: readonly number[]): number => values.reduce((sum, value) =
 const growthRatio = (values: readonly number[]): number =>
 	rounded(mean(values.slice(-Math.floor(values.length / 4))) / mean(values.slice(Math.floor(values.length / 4), Math.floor(values.length / 2))));
 
-export async function benchWindowMemory(minutes = defaultMinutes): Promise<BenchResult> {
+export async function benchWindowMemory(): Promise<BenchResult> {
 	return withTempFolder(async (folder) => {
 		const { host, url } = await serve(folder);
 		const browser = await openBrowser();
 		try {
 			const page = await (await browser.newContext({ viewport })).newPage();
 			await page.goto(url);
-			await page.locator(".card").first().waitFor();
 			await startLab(page, { "Web servers": "48" });
 			// Slow the run down to last the whole measurement. State updates arrive at the same rate at any speed.
 			const slowDownSteps = Math.ceil(Math.log2((minutes * 60) / labSeconds)) + 1;
@@ -101,9 +98,4 @@ export async function benchWindowMemory(minutes = defaultMinutes): Promise<Bench
 			await once(host, "exit");
 		}
 	});
-}
-
-if (import.meta.main) {
-	const { values } = parseArgs({ options: { minutes: { type: "string", default: String(defaultMinutes) } } });
-	printResult(await benchWindowMemory(Number(values.minutes)));
 }

@@ -1,6 +1,6 @@
 /**
  * Window performance in a real browser with software rendering: time to first paint for a session of a million events, and frame
- * times while scrubbing and while fifty nodes run. Run alone: `node scripts/bench/window.ts`. For memory see `window-memory.ts`.
+ * times while scrubbing. For live runs see `real-time.ts`, for memory see `window-memory.ts`.
  */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -10,15 +10,14 @@ import type { Page } from "playwright-core";
 import { WindowDriver } from "../../test/e2e/window-driver.ts";
 import { openBrowser } from "../../test/support/browser.ts";
 import { runLab, withTempFolder } from "./lab-child.ts";
-import { type BenchResult, printResult, rounded } from "./result.ts";
+import { type BenchResult, rounded } from "./result.ts";
 
 const root = join(import.meta.dirname, "..", "..");
 const cli = join(root, "out", "main", "cli.js");
 export const viewport = { width: 1280, height: 720 };
 const firstPaintMsMax = 2_000;
-const frameMsMax = 33;
+export const frameMsMax = 33;
 const scrubMs = 8_000;
-const runMs = 12_000;
 
 interface FrameStats {
 	readonly p50Ms: number;
@@ -60,7 +59,7 @@ function pageTasks(trace: Buffer): readonly TraceEvent[] {
 }
 
 /** Records frame times and long tasks during `action`. */
-async function measureFrames(page: Page, action: () => Promise<void>): Promise<FrameStats> {
+export async function measureFrames(page: Page, action: () => Promise<void>): Promise<FrameStats> {
 	await page.evaluate(() => {
 		const global = globalThis as unknown as PageGlobal;
 		global.frameTimes = [];
@@ -110,6 +109,7 @@ export async function serve(library: string): Promise<{ readonly host: ChildProc
 
 /** Time from clicking a session until its nodes, timeline and clock are drawn. */
 async function measureOpenMs(page: Page): Promise<number> {
+	await new WindowDriver(page).toLabs();
 	await page.locator(".session-open").first().waitFor();
 	const startedMs = performance.now();
 	await page.locator(".session-open").first().click();
@@ -176,23 +176,12 @@ export async function benchWindow(): Promise<BenchResult> {
 			await page.goto(url);
 			const paintMs = await measureOpenMs(page);
 			const scrubbing = await measureFrames(page, () => scrub(page, scrubMs));
-			await page.locator(".home").click();
-			await startLab(page, { "Web servers": "48" });
-			const running = await measureFrames(page, () => page.waitForTimeout(runMs));
 			return {
 				name: "window",
-				metrics: {
-					"p95 frame over 33 ms, scrubbing": rounded(scrubbing.p95Ms / frameMsMax),
-					"p95 frame over 33 ms, 50 nodes at 1x": rounded(running.p95Ms / frameMsMax),
-				},
-				target: "a million events to first paint in 2 s; p95 of frames under 33 ms; no task over 50 ms at 1x",
-				isTargetMet: paintMs < firstPaintMsMax && scrubbing.p95Ms < frameMsMax && running.p95Ms < frameMsMax && running.longTasks === 0,
-				note: [
-					`load average ${loadavg().map(rounded).join(", ")}`,
-					`${recorded.events} events, first paint after ${Math.round(paintMs)} ms`,
-					`scrubbing: ${formatFrameStats(scrubbing)}`,
-					`50 nodes at 1x: ${formatFrameStats(running)}`,
-				].join("; "),
+				metrics: { firstPaintSeconds: rounded(paintMs / 1_000), scrubbingFrameP95Ms: scrubbing.p95Ms },
+				target: "a million events to first paint in 2 s; p95 of frames under 33 ms while scrubbing",
+				isTargetMet: paintMs < firstPaintMsMax && scrubbing.p95Ms < frameMsMax,
+				note: `load average ${loadavg().map(rounded).join(", ")}; ${recorded.events} events; ${formatFrameStats(scrubbing)}`,
 			};
 		} finally {
 			await browser.close();
@@ -201,5 +190,3 @@ export async function benchWindow(): Promise<BenchResult> {
 		}
 	});
 }
-
-if (import.meta.main) printResult(await benchWindow());
