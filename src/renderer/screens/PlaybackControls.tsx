@@ -79,7 +79,8 @@ function SpeedSlider(): ReactElement {
 	const run = useRun();
 	const speed = useRunState((state) => state.speed);
 	const actualSpeed = useRunState((state) => (isPlaying(state) && state.paceRatio > 0 ? Number(state.paceRatio.toPrecision(2)) : 0));
-	const isBehind = actualSpeed > 0 && speed !== "max" && actualSpeed < speed * 0.8;
+	const showsPace = actualSpeed > 0 && (speed === "max" || actualSpeed < speed * 0.8);
+	const isExecutorFallback = useRunState(({ run }) => run.kind === "live" && run.isExecutorFallback === true);
 	return (
 		<label className="speed">
 			<span className="label">{labels.speed}</span>
@@ -92,7 +93,12 @@ function SpeedSlider(): ReactElement {
 				onChange={(event) => void run.setSpeed(positionToSpeed(Number(event.target.value)))}
 			/>
 			<output>{speedText(speed)}</output>
-			{(isBehind || (speed === "max" && actualSpeed > 0)) && <span className="soft number">{labels.pace(speedText(actualSpeed))}</span>}
+			{showsPace && <span className="soft number">{labels.pace(speedText(actualSpeed))}</span>}
+			{!showsPace && isExecutorFallback && (
+				<span className="soft executor-fallback" title={strings.run.oneThreadReason}>
+					{strings.run.oneThread}
+				</span>
+			)}
 		</label>
 	);
 }
