@@ -76,7 +76,11 @@ export async function benchMarking(): Promise<BenchResult> {
 		const growth = large.peakBytes / small.peakBytes;
 		return {
 			name: "marking",
-			metrics: { [`memory for ${largeCount} over ${smallCount} hand-ins`]: rounded(growth), seconds: rounded(large.seconds), peakMb: Math.round(large.peakBytes / 1e6) },
+			metrics: {
+				[`memory for ${largeCount} over ${smallCount} hand-ins`]: rounded(growth),
+				seconds: rounded(large.seconds),
+				peakMb: Math.round(large.peakBytes / 1e6),
+			},
 			target: `memory that does not grow with the number of hand-ins (at most ${growthMax})`,
 			isTargetMet: growth <= growthMax,
 			note: `${largeCount} hand-ins of ten simulated minutes: ${rounded(large.seconds)} s on ${availableParallelism()} cores, ${rounded(large.cpuMs / 1_000)} s CPU, ${Math.round(large.peakBytes / 1e6)} MB`,

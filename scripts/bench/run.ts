@@ -15,8 +15,8 @@ import { benchManyRuns } from "./many-runs.ts";
 import { benchMarking } from "./marking.ts";
 import { benchMillion } from "./million.ts";
 import { benchRaft } from "./raft.ts";
-import { benchRecording } from "./recording.ts";
 import { benchRealTime, busiestLabs } from "./real-time.ts";
+import { benchRecording } from "./recording.ts";
 import { type BenchResult, type BenchSummary, summarise } from "./result.ts";
 import { benchRing } from "./ring.ts";
 import { benchService } from "./service.ts";
@@ -57,7 +57,10 @@ function printSummary({ name, runs, metrics, target, isTargetMet, note }: BenchS
 }
 
 const defaultOut = join(import.meta.dirname, "..", "..", "bench-results", "bench.json");
-const { values, positionals } = parseArgs({ allowPositionals: true, options: { out: { type: "string", default: defaultOut }, runs: { type: "string", default: "5" } } });
+const { values, positionals } = parseArgs({
+	allowPositionals: true,
+	options: { out: { type: "string", default: defaultOut }, runs: { type: "string", default: "5" } },
+});
 const runCount = Number(values.runs);
 if (!Number.isInteger(runCount) || runCount < 1) {
 	process.stderr.write(`--runs must be a whole number from 1; got ${values.runs}\n`);
