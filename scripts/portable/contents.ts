@@ -36,7 +36,16 @@ export const portableSystems: { readonly [system: string]: PortableSystem } = {
 };
 
 /** Paths in the checkout that are needed at run time. */
-const runtimePaths = ["out/main", "out/renderer", "resources/labs", "resources/lessons", "resources/lab.schema.json", "package.json", "LICENSE"];
+const runtimePaths = [
+	"out/main",
+	"out/renderer",
+	"resources/labs",
+	"resources/lessons",
+	"resources/slurm",
+	"resources/lab.schema.json",
+	"package.json",
+	"LICENSE",
+];
 
 function filesUnder(root: string, path: string): readonly string[] {
 	try {

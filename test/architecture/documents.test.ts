@@ -44,7 +44,7 @@ test("repository paths in inline code exist", () => {
 
 test("docs/command-line.md has every command, every exit code, and only options that exist", () => {
 	const page = documents.get("docs/command-line.md") ?? "";
-	const program = ["program.ts", "assignment-program.ts"].map((name) => readFileSync(join(rootDirectory, "src/main/cli", name), "utf8")).join("\n");
+	const program = [...readTree(rootDirectory, ["src/main/cli"], [".ts"]).values()].filter((text) => text.includes('from "commander"')).join("\n");
 	const commands = [...program.matchAll(/\bprogram\s*\.command\("(\w+)"\)/g)].map(([, name = ""]) => name);
 	expect(commands.length).toBeGreaterThan(5);
 	expect(commands.filter((name) => !new RegExp(`^\\| \`${name}\\b`, "m").test(page))).toEqual([]);

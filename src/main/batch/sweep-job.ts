@@ -20,6 +20,8 @@ export interface SweepSetup {
 	readonly spec: SweepSpec;
 	readonly layout: SweepLayout;
 	readonly limits: RunLimits;
+	/** Those of the first combination. */
+	readonly warnings: readonly string[];
 }
 
 export interface CompiledCombination {

@@ -19,14 +19,14 @@ import { compileCombination, type SweepSetup } from "./sweep-job.ts";
 export function prepareSweep(lab: LabText, spec: SweepSpec, limits: RunLimits = runLimitsDefault): SweepSetup {
 	if (spec.measures.length > sweepLimits.measures) throw new QuorateError("usage", `A sweep can have at most ${sweepLimits.measures} measures`);
 	const grid = resolveGrid(spec, describeLab(lab.text, lab.fileName).parameters);
-	const { plan, measures } = compileCombination({ lab, spec }, grid, 0);
+	const { plan, measures, warnings } = compileCombination({ lab, spec }, grid, 0);
 	const layout: SweepLayout = {
 		grid,
 		parameters: Object.entries(plan.parameters).map(([name, value]) => ({ name, value: String(value) })),
 		checks: [...plan.checks, builtInCheck(plan)].flatMap((check) => check?.id ?? []),
 		measures: measures.map(({ unit, comparison }, position) => ({ expression: spec.measures[position] as string, unit: comparison === null ? unit : "count" })),
 	};
-	return { id: hashJson([lab.text, spec]), lab: { ...lab, guide: "" }, spec, layout, limits };
+	return { id: hashJson([lab.text, spec]), lab: { ...lab, guide: "" }, spec, layout, limits, warnings };
 }
 
 interface PoolOptions extends Pick<Batch<unknown>, "signal" | "onProgress"> {
@@ -41,10 +41,12 @@ const warningsMax = 5;
  * @throws the error of the first invalid combination, as `prepareSweep` does
  */
 export async function validateSweep(setup: SweepSetup, { pool, ...options }: PoolOptions): Promise<readonly string[]> {
-	const warnings = new Set<string>();
+	const warnings = new Set(setup.warnings);
 	await runBatch({
 		...options,
 		count: combinationCount(setup.layout.grid),
+		// `prepareSweep` has compiled the first. A sweep over seeds alone thus starts all its threads at once, with its first runs.
+		resumeAt: 1,
 		threads: pool.threads,
 		runChunk: (indices) => pool.run("combinationWarnings", { setup, indices }),
 		// Its runs will exceed the limit too, and get rows that say so.
