@@ -19,6 +19,8 @@ export interface WorkLimits {
 }
 
 const defaultLimits = { heapMb: 1_024, timeMs: 300_000 } as const;
+/** V8's default lets the young generation grow to several times this size in a long batch, without making it faster. */
+const youngHeapMb = 32;
 /** Node's timers overflow above this, and then fire at once. */
 const timerMsMax = 2_147_483_647;
 
@@ -35,7 +37,7 @@ export class TaskPool<Tasks extends TaskTable> {
 		this.#pool = workerpool.pool(fileURLToPath(entry), {
 			workerType: "thread",
 			maxWorkers: threads,
-			workerThreadOpts: { resourceLimits: { maxOldGenerationSizeMb: heapMb } },
+			workerThreadOpts: { resourceLimits: { maxOldGenerationSizeMb: heapMb, maxYoungGenerationSizeMb: youngHeapMb } },
 		});
 	}
 
