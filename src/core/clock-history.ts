@@ -4,7 +4,7 @@
  */
 
 import type { Command } from "../shared/command.ts";
-import { parseCommand } from "../shared/command-grammar.ts";
+import { parseRule, plainCommand } from "../shared/command-rule.ts";
 import type { Infer } from "../shared/contract/schema.ts";
 import type { clockView } from "../shared/contract/views.ts";
 import type { Plan } from "../shared/plan.ts";
@@ -23,7 +23,7 @@ export class ClockHistory {
 	#appliedCount = 0;
 	#nowUs = Number.POSITIVE_INFINITY;
 
-	/** @param commands both scenario and user commands */
+	/** @param commands of every origin */
 	constructor(plan: Plan, seed: number, commands: Iterable<{ readonly atUs: number; readonly line: string }>) {
 		this.#plan = plan;
 		this.#seed = seed;
@@ -33,8 +33,9 @@ export class ClockHistory {
 	/** Adds a command; ignores those that do not affect clocks. */
 	add({ atUs, line }: { readonly atUs: number; readonly line: string }): void {
 		if (!line.startsWith("clock ") && !line.startsWith("drift ")) return; // cheap filter: lines are canonical, and few affect clocks
-		const command = parseCommand(line, this.#plan);
-		if (command.kind !== "clockStep" && command.kind !== "clockDrift") return;
+		// Any other rule is followed by the plain commands that were derived from it.
+		const command = plainCommand(parseRule(line, this.#plan), this.#plan);
+		if (command?.kind !== "clockStep" && command?.kind !== "clockDrift") return;
 		let index = this.#commands.length;
 		while (index > 0 && (this.#commands[index - 1] as ClockCommand).atUs > atUs) index--;
 		this.#commands.splice(index, 0, { ...command, atUs });

@@ -13,7 +13,7 @@ import { blockEvents, type EventObserver, type LogSink } from "./log-sink.ts";
 const blockWordsInitial = 16_384;
 
 /** Increment whenever the kernel produces different events for the same plan, seed, commands and services. */
-export const engineVersion = 2;
+export const engineVersion = 3;
 
 /**
  * Identifies the run in its digest. "engine 1 events 3" is frozen regardless of the real versions, so that identical events keep

@@ -20,6 +20,18 @@ export interface DriveImage {
 	readonly files: readonly { readonly path: string; readonly records: readonly Uint8Array[]; readonly appendable: boolean }[];
 }
 
+/** Degradations of a node that outlast a restart. */
+export interface NodeFaults {
+	/** Disk operations take this many times as long; a whole number. */
+	readonly diskFactor: number;
+	/** Writes that need more space fail. */
+	readonly isDiskFull: boolean;
+	/** The share of requests, in millionths, that get an immediate error. */
+	readonly errorPpm: number;
+}
+
+export const noNodeFaults: NodeFaults = { diskFactor: 1, isDiskFull: false, errorPpm: 0 };
+
 export interface BootInput {
 	readonly node: number;
 	readonly plan: NodePlan;
@@ -34,6 +46,8 @@ export interface BootInput {
 	readonly clock: ClockState | null;
 	/** Slowdown factor in thousandths; 1,000 is normal speed. */
 	readonly factorMilli: number;
+	/** Default: none. */
+	readonly faults?: NodeFaults;
 	readonly drives: readonly DriveImage[];
 	/** Handler step at which to crash instead of running (replays a watchdog halt); -1 for none. */
 	readonly haltAtStep: number;
@@ -80,6 +94,7 @@ export interface Delivery {
 export type NodeControl =
 	| { readonly kind: "pause" | "resume"; readonly atUs: number }
 	| { readonly kind: "slow"; readonly atUs: number; readonly factorMilli: number }
+	| ({ readonly kind: "faults"; readonly atUs: number } & NodeFaults)
 	| { readonly kind: "wipe"; readonly atUs: number }
 	| { readonly kind: "failDrive"; readonly atUs: number; readonly drive: number }
 	| { readonly kind: "clockStep"; readonly atUs: number; readonly deltaUs: number }

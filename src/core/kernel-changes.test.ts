@@ -13,5 +13,7 @@ test("a change affects only runs that use the changed behaviour", () => {
 	expect(kernelDiffers(1, { plan, lines: ["crash a", "heal all"] })).toBe(false);
 	expect(kernelDiffers(1, { plan, lines: ["set link a b lossRatio 1", "heal all"] })).toBe(true);
 	expect(kernelDiffers(2, { plan, lines: ["set link a b lossRatio 1", "heal all"] })).toBe(false);
+	expect(kernelDiffers(2, { plan, lines: ["slow a 100x"] })).toBe(false);
+	expect(kernelDiffers(2, { plan, lines: ["slow a b 100.5x"] })).toBe(true);
 	expect(kernelDiffers(engineVersion + 1, { plan, lines: [] })).toBe(true);
 });

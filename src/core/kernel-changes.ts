@@ -3,7 +3,9 @@
  * verified and continued. Add an entry whenever `engineVersion` is incremented.
  */
 import type { Plan } from "../shared/plan.ts";
+import { tryParseFactorMilli } from "../shared/quantities.ts";
 import { engineVersion } from "./event-log.ts";
+import { overloadFactorMilli } from "./node/cpu.ts";
 
 export interface RunInputs {
 	readonly plan: Plan;
@@ -25,6 +27,12 @@ export const kernelChanges: readonly KernelChange[] = [
 		version: 2,
 		description: "heal gives a link back what set link had changed",
 		affects: (inputs) => hasCommand(inputs, "set link ") && hasCommand(inputs, "heal "),
+	},
+	{
+		version: 3,
+		description: "a node that is slowed more than 100 times handles messages and timers late",
+		affects: ({ lines }) =>
+			lines.some((line) => line.startsWith("slow ") && (tryParseFactorMilli(line.slice(line.lastIndexOf(" ") + 1)) ?? 0) > overloadFactorMilli),
 	},
 ];
 

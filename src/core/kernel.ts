@@ -9,7 +9,7 @@
  * @source Nicol: The Cost of Conservative Synchronization in Parallel Discrete Event Simulations (JACM 1993), YAWNS
  */
 import { ByteArena, lengthOf } from "../shared/byte-range.ts";
-import { formatCommand, parseCommand } from "../shared/command-grammar.ts";
+import { canonicalLine } from "../shared/command-grammar.ts";
 import { assert } from "../shared/errors.ts";
 import { kindId, offsetOf, type RecordBuffer, recordKindWord, recordLengthWord, recordNodeWord } from "../shared/event-record.ts";
 import type { CommandOrigin } from "../shared/event-schema.ts";
@@ -18,13 +18,13 @@ import type { Sha256 } from "./digest.ts";
 import { DurableDisks } from "./durable-disks.ts";
 import { digestHeader, EventLog } from "./event-log.ts";
 import type { Delivery, Executor, NodeFailure, NodeInspection } from "./executor.ts";
-import { applyCommand, type CommandTargets, commandRejectionReason } from "./kernel/apply-command.ts";
 import { Cluster } from "./kernel/cluster.ts";
 import { ControlQueue } from "./kernel/control-queue.ts";
 import { drawDriveWearOuts } from "./kernel/drive-failures.ts";
 import { drawHiddenFaults } from "./kernel/hidden-faults.ts";
 import { KernelEvents } from "./kernel/kernel-events.ts";
 import type { NodeState } from "./kernel/node-state.ts";
+import { RuleRunner } from "./kernel/rule-runner.ts";
 import { messageFromRecord, readReceiver } from "./kernel/sent-message.ts";
 import { formatHalt, parseHalt, type WatchdogHalt } from "./kernel/watchdog-halt.ts";
 import { WindowMerge } from "./kernel/window-merge.ts";
@@ -37,7 +37,7 @@ export interface RecordedCommand {
 	readonly atUs: number;
 	/** Canonical command text. */
 	readonly line: string;
-	readonly origin: Exclude<CommandOrigin, "lab">;
+	readonly origin: Exclude<CommandOrigin, "lab" | "rule">;
 }
 
 export interface KernelOptions {
@@ -84,11 +84,10 @@ export class Kernel {
 		onRecord: (node, records, start, length) => this.#applyRecord(node, records, start, length),
 		onFailure: (node, failure) => this.#handleFailure(node, failure),
 	});
-	readonly #targets: CommandTargets;
+	readonly #rules: RuleRunner;
 	/** Storage for the bodies of in-flight messages. */
 	readonly #bodies = new ByteArena();
 	readonly #recordedCommands: RecordedCommand[] = [];
-	#commandSequence = 0;
 	/** The horizon: all events before this time have been processed. */
 	#horizonUs = 0;
 	/** Earliest time for a new command. Ahead of the horizon after a single step, which has processed events at the horizon itself. */
@@ -115,7 +114,8 @@ export class Kernel {
 			philox,
 			halts: commands.filter(({ origin }) => origin === "watchdog").map(({ line }) => parseHalt(line, plan)),
 		});
-		this.#targets = { cluster: this.#cluster, network: this.#network, events: this.#events };
+		const targets = { cluster: this.#cluster, network: this.#network, events: this.#events };
+		this.#rules = new RuleRunner({ plan, log: this.log, control: this.#control, targets });
 		executor.open(plan, seed);
 		for (let node = 0; node < plan.nodes.length; node++) this.#control.add({ kind: "boot", atUs: 0, node, bootToken: 0 });
 		for (const failure of drawDriveWearOuts(plan, philox)) this.#control.add({ kind: "wear", ...failure });
@@ -157,10 +157,9 @@ export class Kernel {
 	 * @throws QuorateError `command-invalid` if the line does not parse
 	 */
 	command(line: string, atUs = 0): RecordedCommand {
-		const command = parseCommand(line, this.plan);
-		const recorded: RecordedCommand = { atUs: Math.max(atUs, this.#earliestCommandUs), line: formatCommand(command, this.plan), origin: "user" };
+		const recorded: RecordedCommand = { atUs: Math.max(atUs, this.#earliestCommandUs), line: canonicalLine(line, this.plan), origin: "user" };
 		this.#recordedCommands.push(recorded);
-		this.#control.add({ kind: "command", ...recorded });
+		this.#control.add({ kind: "command", ...recorded, origin: "user" });
 		return recorded;
 	}
 
@@ -185,7 +184,7 @@ export class Kernel {
 				return "until";
 			}
 			if (this.#control.nextUs <= nextUs) this.#applyControl();
-			else this.#runWindow(Math.min(nextUs + Math.min(this.#network.lookaheadUs(), windowUsMax), this.#control.nextUs, untilUs));
+			else this.#runWindow(Math.min(nextUs + Math.min(this.#network.lookaheadUs(), this.#rules.windowUsMax, windowUsMax), this.#control.nextUs, untilUs));
 		}
 	}
 
@@ -277,19 +276,9 @@ export class Kernel {
 			if (state.bootToken === entry.bootToken) this.#cluster.boot(entry.atUs, entry.node);
 			return;
 		}
-		if (entry.kind === "wear") {
-			this.#cluster.failWornOutDrive(entry.atUs, entry.node, entry.drive);
-			return;
-		}
-		const command = parseCommand(entry.line, this.plan);
-		const applied = { sequence: ++this.#commandSequence, origin: entry.origin, line: entry.line };
-		const rejectionReason = commandRejectionReason(command, this.#targets);
-		if (rejectionReason !== null) {
-			this.#events.commandRefused(entry.atUs, applied, rejectionReason);
-			return;
-		}
-		this.#events.commandApplied(entry.atUs, applied);
-		applyCommand(command, entry.atUs, this.#targets);
+		if (entry.kind === "wear") this.#cluster.failWornOutDrive(entry.atUs, entry.node, entry.drive);
+		else if (entry.kind === "command") this.#rules.run(entry);
+		else entry.run();
 	}
 
 	#stepAt(nextUs: number): void {
@@ -367,7 +356,7 @@ export class Kernel {
 	#recordHalt(atUs: number, halt: WatchdogHalt): void {
 		const line = formatHalt(halt, this.plan);
 		if (!this.#recordedCommands.some((command) => command.line === line)) this.#recordedCommands.push({ atUs, line, origin: "watchdog" });
-		this.#events.commandApplied(atUs, { sequence: ++this.#commandSequence, origin: "watchdog", line });
+		this.#rules.log({ atUs, line, origin: "watchdog" }, null);
 	}
 
 	/** Drops the staged messages that a failed node did not handle, with reason `nodeDown`. */

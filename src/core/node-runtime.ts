@@ -5,6 +5,9 @@
  *
  * Handlers are atomic: if one throws, its records are rolled back and the node fails at that step, just as if the watchdog had
  * halted it there.
+ *
+ * Handlers take no time, except on an overloaded node (`handlerDurationUs`). There they run one after another, and arriving messages
+ * are logged at once but queue with the timers, so every protocol sees late heartbeats and late replies.
  */
 
 import { assert } from "../shared/errors.ts";
@@ -14,6 +17,7 @@ import { usMax } from "../shared/units.ts";
 import { DeliveryQueue } from "./delivery-queue.ts";
 import type { BootInput, Delivery, NodeControl, NodeFailure, NodeInspection, WindowResult } from "./executor.ts";
 import { type ContextDependencies, ProgramContext } from "./node/context.ts";
+import { handlerDurationUs } from "./node/cpu.ts";
 import { CallbackTarget, eventRanks, type LocalEvent } from "./node/local-events.ts";
 import { Machine } from "./node/machine.ts";
 import { OutputGate } from "./node/output-gate.ts";
@@ -69,10 +73,17 @@ export class NodeRuntime {
 	#pausedAtUs = -1;
 	/** Time of the last resume. Events that fell due during the pause run at this time. */
 	#resumedAtUs = 0;
+	/** Positive while the node is overloaded. */
+	#handlerDurationUs: number;
+	/** While overloaded: the time at which the previous handler ended. */
+	#busyUntilUs = 0;
+	/** Negative, so that a queued message never ties with a loopback message. */
+	#queueSequence = -2_147_483_648;
 	#failure: NodeFailure | null = null;
 
 	constructor({ plan, seed, services, boot }: NodeRuntimeOptions) {
 		this.#boot = boot;
+		this.#handlerDurationUs = handlerDurationUs(boot.factorMilli);
 		this.#machine = new Machine(plan, seed, boot);
 		this.#handlers = plan.names.map(() => undefined);
 		this.#contextDependencies = { machine: this.#machine, calls: new PendingCalls(this.#machine), deliverToSelf: (delivery) => this.#deliverToSelf(delivery) };
@@ -107,6 +118,10 @@ export class NodeRuntime {
 				return;
 			case "slow":
 				machine.slow(control.factorMilli, control.atUs);
+				this.#setHandlerDuration(handlerDurationUs(control.factorMilli), control.atUs);
+				return;
+			case "faults":
+				machine.setFaults(control, this.#pausedAtUs < 0 ? control.atUs : this.#pausedAtUs);
 				return;
 			case "wipe":
 				for (const drive of machine.drives) drive.wipe();
@@ -134,6 +149,13 @@ export class NodeRuntime {
 				});
 				return;
 		}
+	}
+
+	/** Queued events continue from `atUs`, as after a pause. */
+	#setHandlerDuration(durationUs: number, atUs: number): void {
+		if (durationUs === this.#handlerDurationUs) return;
+		this.#handlerDurationUs = durationUs;
+		this.#resumedAtUs = atUs;
 	}
 
 	/** Runs at most `handlersMax` handlers before `endUs`, then updates `result`. */
@@ -165,8 +187,14 @@ export class NodeRuntime {
 		if (this.#pausedAtUs >= 0 || this.#failure !== null) return Number.POSITIVE_INFINITY;
 		const delivery = this.#deliveries.first;
 		const localEvent = this.#machine.events.peek();
-		const nextUs = Math.min(delivery?.atUs ?? Number.POSITIVE_INFINITY, localEvent?.atUs ?? Number.POSITIVE_INFINITY);
+		const nextUs = Math.min(delivery?.atUs ?? Number.POSITIVE_INFINITY, localEvent === undefined ? Number.POSITIVE_INFINITY : this.#runTimeUs(localEvent));
 		return Math.max(nextUs, this.#resumedAtUs);
+	}
+
+	/** The time at which the first local event takes effect. */
+	#runTimeUs({ atUs }: LocalEvent): number {
+		const dueUs = Math.max(atUs, this.#resumedAtUs);
+		return this.#handlerDurationUs === 0 ? dueUs : Math.max(dueUs, this.#busyUntilUs) + this.#handlerDurationUs;
 	}
 
 	/** Runs the earliest event if it is before `endUs`. Returns whether one ran. */
@@ -180,15 +208,17 @@ export class NodeRuntime {
 			return true;
 		}
 		if (localEvent === undefined) return false;
-		const atUs = Math.max(localEvent.atUs, this.#resumedAtUs);
+		const atUs = this.#runTimeUs(localEvent);
 		if (atUs >= endUs) return false;
 		this.#machine.events.pop();
 		if (this.#machine.requeueIfEarly(localEvent, atUs)) return this.#runNext(endUs);
-		this.#step(localEvent.atUs, localEvent.trace, null, localEvent);
+		this.#busyUntilUs = atUs;
+		this.#step(atUs, localEvent.trace, null, localEvent);
 		return true;
 	}
 
 	#isDeliveryFirst(delivery: Delivery, localEvent: LocalEvent): boolean {
+		if (this.#handlerDurationUs > 0) return delivery.atUs <= this.#runTimeUs(localEvent);
 		if (delivery.atUs !== localEvent.atUs) return delivery.atUs < localEvent.atUs;
 		if (localEvent.rank !== eventRanks.delivery) return eventRanks.delivery < localEvent.rank;
 		return arrivesBefore(delivery, localEvent.tieBreaker, this.#machine.node, localEvent.sequence);
@@ -208,7 +238,8 @@ export class NodeRuntime {
 		recorder.nowUs = nowUs;
 		tasks.trace = trace;
 		try {
-			if (delivery !== null) this.#receive(delivery);
+			if (delivery !== null && this.#handlerDurationUs > 0) this.#queue(delivery, trace);
+			else if (delivery !== null) this.#receive(delivery);
 			else if (localEvent !== null) {
 				if (localEvent.deadlineMonoUs >= 0) recorder.timerFired(localEvent.nameIndex, localEvent.sequence);
 				localEvent.target.onDue();
@@ -249,8 +280,18 @@ export class NodeRuntime {
 	}
 
 	#receive(delivery: Delivery): void {
+		this.#machine.recorder.delivered(delivery);
+		this.#handle(delivery);
+	}
+
+	#queue(delivery: Delivery, trace: TraceContext): void {
+		this.#machine.recorder.delivered(delivery);
+		const target = new CallbackTarget(() => this.#handle(delivery));
+		this.#machine.schedule({ atUs: delivery.atUs, rank: eventRanks.delivery, sequence: ++this.#queueSequence, trace, target });
+	}
+
+	#handle(delivery: Delivery): void {
 		const { recorder, tasks, plan } = this.#machine;
-		recorder.delivered(delivery);
 		const message = new ReceivedMessage(delivery, plan);
 		if (delivery.inReplyTo !== 0) {
 			this.#contextDependencies.calls.onReply(message, delivery.inReplyTo);

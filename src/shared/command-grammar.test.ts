@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { frontPlan } from "../../test/support/plans.ts";
 import { type Command, linkProperties } from "./command.ts";
 import { completeCommand } from "./command-completion.ts";
-import { commandUsage, commandVerbs, formatCommand, parseCommand, parseScheduled } from "./command-grammar.ts";
+import { canonicalLine, commandUsage, commandVerbs, formatCommand, parseCommand, parseScheduled } from "./command-grammar.ts";
 import { GrammarError } from "./scanner.ts";
 
 const plan = frontPlan();
@@ -64,7 +64,7 @@ describe("links", () => {
 	test("unlinked names are rejected with a list of existing links", () => {
 		expect(parseError("cut client-1 web-3").message).toBe("there is no link between client-1 and web-3; client-1 has links to balancer (at character 14)");
 		expect(parseError("cut balancr web-3").message).toContain("did you mean balancer?");
-		expect(parseError("cut balancer web-*").message).toContain("one node at each end");
+		expect(parseError("cut client-1 web-*").message).toContain("there is no link between client-1 and web-*");
 	});
 
 	test("link properties are checked for unit and range", () => {
@@ -110,7 +110,6 @@ test("ask takes quoted text or the rest of the line", () => {
 	expect(parse('ask client-1 "save budget.pdf"')).toEqual({ kind: "ask", node: 0, line: "save budget.pdf" });
 	expect(parse("ask client-1 save budget.pdf, now!")).toEqual({ kind: "ask", node: 0, line: "save budget.pdf, now!" });
 	expect(parseError('ask client-1 "save').message).toContain("not closed");
-	expect(parseError("ask web-* hello").message).toContain("expected one node, but web-* stands for 5");
 	expect(parseError("ask client-1").message).toContain("what to ask");
 });
 
@@ -151,7 +150,7 @@ const ratio = fc.double({ min: 0, max: 1, noNaN: true }).map((value) => value + 
 const setLink = fc.constantFrom(...linkProperties).chain((property) => {
 	const us = fc.integer({ min: 1, max: 86_400_000_000 });
 	const value = property.endsWith("Us") ? us : property === "bitsPerSecond" ? fc.integer({ min: 0, max: 1_000_000_000_000 }) : ratio;
-	return fc.record({ kind: fc.constant("setLink" as const), link, direction, property: fc.constant(property), value });
+	return fc.record({ kind: fc.constant("setLink" as const), link, direction, property: fc.constant(property), value: fc.option(value) });
 });
 const groups = fc
 	.uniqueArray(node, { minLength: 2 })
@@ -164,7 +163,10 @@ const anyCommand: fc.Arbitrary<Command> = fc.oneof(
 	fc.record({ kind: fc.constant("failDrive" as const), nodes, drive: fc.constant(0) }),
 	fc.record({ kind: fc.constant("slow" as const), nodes, factorMilli: fc.integer({ min: 1, max: 1_000_000_000 }) }),
 	fc.record({ kind: fc.constantFrom("cut" as const, "clog" as const, "heal" as const), link, direction }),
-	fc.constant({ kind: "healAll" as const }),
+	fc.constantFrom({ kind: "healAll" as const }, { kind: "healPartition" as const }),
+	fc.record({ kind: fc.constantFrom("fillDisk" as const, "freeDisk" as const), nodes }),
+	fc.record({ kind: fc.constant("slowDisk" as const), nodes, factor: fc.integer({ min: 1, max: 100_000 }) }),
+	fc.record({ kind: fc.constant("failRequests" as const), nodes, errorPpm: fc.integer({ min: 0, max: 1_000_000 }) }),
 	groups.map((all) => ({ kind: "partition" as const, groups: all })),
 	setLink,
 	fc.record({ kind: fc.constant("clockStep" as const), nodes, deltaUs: fc.integer({ min: -fiftyYearsUs, max: fiftyYearsUs }).map((us) => us + 0) }),
@@ -194,12 +196,16 @@ test("every command round-trips through its canonical line", () => {
 });
 
 test("any input yields a command or an error positioned within the line", () => {
-	const word = fc.oneof(fc.constantFrom(...commandVerbs, "web-3", "web-*", "@east", "->", "{", "}", "link", '"a"', "4x", "2s", "all", "#"), fc.string());
+	const ruleWords = ["every", "from", "to", "3", "times", "when", "crashes", ">=", "then", "wait", "for", "leader", "of", "role:web", "disk"];
+	const word = fc.oneof(
+		fc.constantFrom(...commandVerbs, ...ruleWords, "web-3", "web-*", "@east", "->", "{", "}", "link", '"a"', "4x", "2s", "all", "#"),
+		fc.string(),
+	);
 	fc.assert(
 		fc.property(fc.array(word, { maxLength: 8 }), (words) => {
 			const line = words.join(" ");
 			try {
-				expect(parse(formatCommand(parse(line), plan))).toEqual(parse(line));
+				expect(canonicalLine(canonicalLine(line, plan), plan)).toBe(canonicalLine(line, plan));
 			} catch (error) {
 				if (!(error instanceof GrammarError)) throw error;
 				expect(error.position).toBeGreaterThanOrEqual(0);
@@ -228,7 +234,7 @@ describe("completion", () => {
 		for (const verb of ["crash", "slow", "cut", "heal", "clock", "drift", "set"]) {
 			let line = verb;
 			for (let step = 0; step < 6; step++) {
-				const next = completeCommand(`${line} `, plan).find((option) => !option.endsWith("->"));
+				const next = completeCommand(`${line} `, plan).find((option) => !/(->| for)$/.test(option));
 				if (next === undefined || (verb === "crash" && step > 1)) break;
 				line = next;
 				if (verb !== "set" && step === 1) break;

@@ -2,15 +2,17 @@
  * Shared productions of the command grammar: targets, links and quantities. Each `take...` function consumes tokens from the cursor
  * or throws a GrammarError. Pure.
  */
-import { type LinkDirection, type LinkProperty, linkProperties } from "./command.ts";
+import { selectNodes } from "./check/check-nodes.ts";
+import { type LinkAddress, type LinkDirection, type LinkPattern, type LinkProperty, linkProperties, type Target } from "./command.ts";
+import { hasLeaders } from "./leader-facts.ts";
 import { abbreviateList, closestMatch } from "./nearest.ts";
 import type { Plan } from "./plan.ts";
-import { planIndexOf } from "./plan-index.ts";
+import { globMatches, planIndexOf } from "./plan-index.ts";
 import { formatBitsPerSecond, formatRatio, tryParseBitsPerSecond, tryParseRatio } from "./quantities.ts";
 import type { Cursor, Token } from "./scanner.ts";
-import { formatDurationUs, tryParseDurationUs } from "./units.ts";
+import { formatDurationUs, tryParseDurationUs, usMax } from "./units.ts";
 
-const targetExpected = "a node, a pattern such as web-* or a @region";
+const targetExpected = "a node, a pattern such as web-*, a @region or a role such as role:web";
 
 function failTarget(cursor: Cursor, token: Token, plan: Plan): never {
 	const { text, at } = token;
@@ -23,6 +25,10 @@ function failTarget(cursor: Cursor, token: Token, plan: Plan): never {
 			plan.regions.map((region) => `@${region}`),
 		);
 	}
+	if (text.startsWith("role:")) {
+		const roles = [...new Set(plan.nodes.map(({ role }) => `role:${role}`))];
+		cursor.failAt(at, `no node has the ${text.replace(":", " ")}; roles: ${abbreviateList(roles)}`);
+	}
 	if (text.includes("*")) cursor.failAt(at, `no node matches ${text}; nodes: ${abbreviateList(index.nodeNames)}`);
 	if (index.vertexOf(text) !== undefined)
 		cursor.failAt(at, `${text} is a switch or a region, not a node${plan.regions.includes(text) ? `; write @${text} for its nodes` : ""}`);
@@ -30,54 +36,94 @@ function failTarget(cursor: Cursor, token: Token, plan: Plan): never {
 	cursor.failAt(at, `node not found: "${text}"${suggestion === undefined ? `; nodes: ${abbreviateList(index.nodeNames)}` : `; did you mean ${suggestion}?`}`);
 }
 
-/** Parses one target into a non-empty, ascending list of nodes. */
-function takeTarget(cursor: Cursor, plan: Plan): readonly number[] {
+const standings = ["leader", "followers"] as const;
+
+/** Parses `leader of` or `followers of`. Both words stay usable as node names. */
+function takeStanding(cursor: Cursor, plan: Plan): Target["standing"] {
 	const token = cursor.peek();
-	if (token.kind !== "word") cursor.fail(token, targetExpected, planIndexOf(plan).nodeNames);
-	const nodes = planIndexOf(plan).nodesMatching(token.text);
-	if (nodes.length === 0) failTarget(cursor, token, plan);
+	const standing = standings.find((word) => token.kind === "word" && word === token.text);
+	if (standing === undefined) return null;
+	const index = planIndexOf(plan);
+	const isFollowedByOf = cursor.peek(1).text === "of";
+	if (index.vertexOf(standing) !== undefined && (!isFollowedByOf || index.vertexOf("of") !== undefined)) return null;
+	if (!isFollowedByOf) cursor.fail(cursor.peek(1), `of and the candidates, such as ${standing} of server-*`);
+	if (!hasLeaders(plan)) cursor.failAt(token.at, "no service of this lab has a leader");
 	cursor.next();
-	return nodes;
+	cursor.next();
+	return standing;
 }
 
-/** Parses one or more targets into distinct, ascending nodes. Stops before a token for which `isTerminator` is true. */
-export function takeTargets(cursor: Cursor, plan: Plan, isTerminator: (token: Token) => boolean = () => false): readonly number[] {
-	const nodes = new Set(takeTarget(cursor, plan));
-	while (cursor.peek().kind === "word" && !isTerminator(cursor.peek())) for (const node of takeTarget(cursor, plan)) nodes.add(node);
-	return [...nodes].sort((a, b) => a - b);
+export function takeTarget(cursor: Cursor, plan: Plan): Target {
+	const standing = takeStanding(cursor, plan);
+	const token = cursor.peek();
+	if (token.kind !== "word") cursor.fail(token, targetExpected, planIndexOf(plan).nodeNames);
+	const vertices = selectNodes(plan, token.text);
+	if (vertices.length === 0) failTarget(cursor, token, plan);
+	cursor.next();
+	return { pattern: token.text, vertices, standing };
+}
+
+/** Parses one or more targets. Stops before a token for which `isTerminator` is true. */
+export function takeTargets(cursor: Cursor, plan: Plan, isTerminator: (token: Token) => boolean = () => false): readonly Target[] {
+	const targets = [takeTarget(cursor, plan)];
+	while (cursor.peek().kind === "word" && !isTerminator(cursor.peek())) targets.push(takeTarget(cursor, plan));
+	return targets;
+}
+
+/** The distinct vertices that the targets can stand for, ascending. */
+export function verticesOf(targets: readonly Pick<Target, "vertices">[]): readonly number[] {
+	return [...new Set(targets.flatMap(({ vertices }) => vertices))].sort((a, b) => a - b);
 }
 
 /** Parses a target that must match exactly one node. */
 export function takeNode(cursor: Cursor, plan: Plan): number {
 	const token = cursor.peek();
-	const nodes = takeTarget(cursor, plan);
-	if (nodes.length > 1) cursor.failAt(token.at, `expected one node, but ${token.text} stands for ${nodes.length}`);
-	return nodes[0] as number;
+	const { vertices } = takeTarget(cursor, plan);
+	if (vertices.length > 1) cursor.failAt(token.at, `expected one node, but ${token.text} stands for ${vertices.length}`);
+	return vertices[0] as number;
 }
 
-function takeVertex(cursor: Cursor, plan: Plan): number {
-	const index = planIndexOf(plan);
-	const token = cursor.expectWord("the name of a node, switch or region", index.vertexNames);
-	const vertex = index.vertexOf(token.text);
-	if (vertex !== undefined) return vertex;
-	if (token.text.includes("*")) cursor.failAt(token.at, "a link has one node at each end; use one command for each link, or use partition");
-	cursor.fail(token, "the name of a node, switch or region", index.vertexNames);
+/** Like a target, but names and globs match switches and regions too. */
+function takeLinkEnd(cursor: Cursor, plan: Plan): Target {
+	const { kind, text } = cursor.peek();
+	const { vertexNames, vertexOf } = planIndexOf(plan);
+	const isStanding = standings.some((word) => word === text) && (cursor.peek(1).text === "of" || vertexOf(text) === undefined);
+	if (kind === "word" && (isStanding || /^(@|role:)/.test(text))) return takeTarget(cursor, plan);
+	const expected = "the name of a node, switch or region";
+	const token = cursor.expectWord(expected, vertexNames);
+	const vertices = vertexNames.flatMap((name, vertex) => (globMatches(text, name) ? [vertex] : []));
+	if (vertices.length > 0) return { pattern: text, vertices, standing: null };
+	if (text.includes("*")) failTarget(cursor, token, plan);
+	cursor.fail(token, expected, vertexNames);
 }
 
-/** `a b` for both directions, `a -> b` for the one from a to b. */
-export function takeLink(cursor: Cursor, plan: Plan): { readonly link: number; readonly direction: LinkDirection } {
+/** `a b` for both directions, `a -> b` for the one from a to b. At least one link must match. */
+export function takeLinks(cursor: Cursor, plan: Plan): LinkPattern {
 	const index = planIndexOf(plan);
-	const a = takeVertex(cursor, plan);
+	const from = takeLinkEnd(cursor, plan);
 	const isOneWay = cursor.take("arrow") !== undefined;
 	const { at } = cursor.peek();
-	const b = takeVertex(cursor, plan);
-	const link = index.linkBetween(a, b);
-	if (link === undefined) {
-		const names = index.neighboursOf(a).map((vertex) => index.vertexNames[vertex] as string);
-		const linksText = names.length === 0 ? "has no link" : `has links to ${abbreviateList(names)}`;
-		cursor.failAt(at, `there is no link between ${index.vertexNames[a]} and ${index.vertexNames[b]}; ${index.vertexNames[a]} ${linksText}`);
+	const pattern = { from, to: takeLinkEnd(cursor, plan), isOneWay };
+	if (linksMatching(pattern, plan).length > 0) return pattern;
+	const neighbours = new Set(from.vertices.flatMap((vertex) => index.neighboursOf(vertex)));
+	const names = [...neighbours].map((vertex) => index.vertexNames[vertex] as string);
+	const linksText = names.length === 0 ? "has no link" : `has links to ${abbreviateList(names)}`;
+	cursor.failAt(at, `there is no link between ${from.pattern} and ${pattern.to.pattern}; ${from.pattern} ${linksText}`);
+}
+
+/** The links between the vertices of both ends, in plan order. Ignores `standing`. */
+export function linksMatching({ from, to, isOneWay }: LinkPattern, plan: Plan): readonly LinkAddress[] {
+	const index = planIndexOf(plan);
+	const ends = new Set(to.vertices);
+	const directions = new Map<number, LinkDirection>();
+	for (const a of from.vertices) {
+		for (const b of ends.size === 1 ? to.vertices : index.neighboursOf(a)) {
+			const link = ends.has(b) ? index.linkBetween(a, b) : undefined;
+			if (link === undefined) continue;
+			directions.set(link, !isOneWay || directions.has(link) ? "both" : plan.links[link]?.a === a ? "forward" : "backward");
+		}
 	}
-	return { link, direction: isOneWay ? (plan.links[link]?.a === a ? "forward" : "backward") : "both" };
+	return [...directions].map(([link, direction]) => ({ link, direction })).sort((a, b) => a.link - b.link);
 }
 
 export function formatLink(plan: Plan, link: number, direction: LinkDirection): string {
@@ -98,6 +144,21 @@ export function takeQuantity(cursor: Cursor, parse: (text: string) => number | u
 /** Fails if `value` is outside `[min, max]`. `rangeText` describes the range in the error message. */
 export function checkRange(cursor: Cursor, token: Token, value: number, { min, max, rangeText }: { min: number; max: number; rangeText: string }): void {
 	if (value < min || value > max) cursor.failAt(token.at, `${token.text} is out of range; expected ${rangeText}`);
+}
+
+/** Parses a time or duration of at least `minUs`. */
+export function takeDurationUs(cursor: Cursor, expected: string, minUs: number): number {
+	const token = cursor.peek();
+	const us = takeQuantity(cursor, tryParseDurationUs, expected);
+	checkRange(cursor, token, us, { min: minUs, max: usMax, rangeText: `a time of at least ${minUs === 0 ? "0s" : formatDurationUs(minUs)}` });
+	return us;
+}
+
+/** The word `disk` of `slow disk`. In a lab with a node of that name it is `disks`, so that `slow disk 4x` slows that node. */
+export function diskKeyword(plan: Plan): string {
+	let word = "disk";
+	while (planIndexOf(plan).nodesMatching(word).length > 0) word += "s";
+	return word;
 }
 
 interface PropertyRule {
@@ -158,10 +219,11 @@ const propertyAliases: { readonly [alias: string]: LinkProperty } = {
 	bandwidth: "bitsPerSecond",
 };
 
-export function takeLinkProperty(cursor: Cursor): { readonly property: LinkProperty; readonly value: number } {
+export function takeLinkProperty(cursor: Cursor): { readonly property: LinkProperty; readonly value: number | null } {
 	const token = cursor.expectWord("a property of the link", linkProperties);
 	const property = linkProperties.find((name) => name === token.text) ?? (Object.hasOwn(propertyAliases, token.text) ? propertyAliases[token.text] : undefined);
 	if (property === undefined) cursor.fail(token, "a property of the link", linkProperties);
+	if (cursor.takeWord("default")) return { property, value: null };
 	const rule = propertyRules[property];
 	const valueToken = cursor.peek();
 	const value = takeQuantity(cursor, rule.parse, rule.expected);
@@ -169,6 +231,6 @@ export function takeLinkProperty(cursor: Cursor): { readonly property: LinkPrope
 	return { property, value };
 }
 
-export function formatLinkProperty(property: LinkProperty, value: number): string {
-	return `${property} ${propertyRules[property].format(value)}`;
+export function formatLinkProperty(property: LinkProperty, value: number | null): string {
+	return `${property} ${value === null ? "default" : propertyRules[property].format(value)}`;
 }

@@ -10,23 +10,65 @@ export type LinkDirection = "both" | "forward" | "backward";
 export const linkProperties = ["floorUs", "jitterUs", "lossRatio", "duplicateRatio", "corruptRatio", "reorderRatio", "bitsPerSecond"] as const;
 export type LinkProperty = (typeof linkProperties)[number];
 
-export type Command =
-	| { readonly kind: "crash" | "restart" | "pause" | "resume" | "wipe"; readonly nodes: readonly number[] }
+/** How a command names its nodes and links. */
+export interface Addressing {
+	readonly node: unknown;
+	readonly nodes: unknown;
+	readonly link: object;
+}
+
+/** A node name, glob, `@region` or `role:NAME`, optionally narrowed by `leader of` or `followers of`. */
+export interface Target {
+	/** The word as typed. */
+	readonly pattern: string;
+	/** Ascending. Only the end of a link can include switches. */
+	readonly vertices: readonly number[];
+	readonly standing: "leader" | "followers" | null;
+}
+
+export interface LinkAddress {
+	readonly link: number;
+	readonly direction: LinkDirection;
+}
+
+/** All links between a vertex of `from` and a vertex of `to`. */
+export interface LinkPattern {
+	readonly from: Target;
+	readonly to: Target;
+	readonly isOneWay: boolean;
+}
+
+/** A command for known nodes or one link: the form that the kernel applies. */
+export type Command = CommandWith<{ node: number; nodes: readonly number[]; link: LinkAddress }>;
+
+/** A command as typed. `resolveTemplate` turns it into commands when it is due. */
+export type CommandTemplate = CommandWith<{ node: Target; nodes: readonly Target[]; link: LinkPattern }>;
+
+export type CommandWith<A extends Addressing> =
+	| { readonly kind: "crash" | "restart" | "pause" | "resume" | "wipe"; readonly nodes: A["nodes"] }
 	/** Permanently fails the drive with this zero-based index on each node. */
-	| { readonly kind: "failDrive"; readonly nodes: readonly number[]; readonly drive: number }
+	| { readonly kind: "failDrive"; readonly nodes: A["nodes"]; readonly drive: number }
+	/** The node answers this share of requests, in millionths, with an immediate error. */
+	| { readonly kind: "failRequests"; readonly nodes: A["nodes"]; readonly errorPpm: number }
+	/** Disk operations take `factor` times as long; a whole number. */
+	| { readonly kind: "slowDisk"; readonly nodes: A["nodes"]; readonly factor: number }
+	/** Other data takes, or releases, all free space of the node's drives. */
+	| { readonly kind: "fillDisk" | "freeDisk"; readonly nodes: A["nodes"] }
 	/** CPU work takes `factorMilli / 1000` times as long. 1000 is normal speed. */
-	| { readonly kind: "slow"; readonly nodes: readonly number[]; readonly factorMilli: number }
+	| { readonly kind: "slow"; readonly nodes: A["nodes"]; readonly factorMilli: number }
 	/** `clog` makes the link buffer its messages until it is healed; users type `hold`. */
-	| { readonly kind: "cut" | "clog" | "heal"; readonly link: number; readonly direction: LinkDirection }
+	| ({ readonly kind: "cut" | "clog" | "heal" } & A["link"])
 	| { readonly kind: "healAll" }
+	/** Ends the partition and leaves the links as they are. */
+	| { readonly kind: "healPartition" }
 	/** Nodes in different groups cannot reach each other; ungrouped nodes reach all nodes. */
-	| { readonly kind: "partition"; readonly groups: readonly (readonly number[])[] }
-	/** `jitterUs` is a uniform jitter of 0 to value. */
-	| { readonly kind: "setLink"; readonly link: number; readonly direction: LinkDirection; readonly property: LinkProperty; readonly value: number }
-	| { readonly kind: "clockStep"; readonly nodes: readonly number[]; readonly deltaUs: number }
-	| { readonly kind: "clockDrift"; readonly nodes: readonly number[]; readonly driftPpm: number }
+	| { readonly kind: "partition"; readonly groups: readonly A["nodes"][] }
+	/** `jitterUs` is a uniform jitter of 0 to value. A null value restores the value of the lab. */
+	| ({ readonly kind: "setLink"; readonly property: LinkProperty; readonly value: number | null } & A["link"])
+	| { readonly kind: "clockStep"; readonly nodes: A["nodes"]; readonly deltaUs: number }
+	| { readonly kind: "clockDrift"; readonly nodes: A["nodes"]; readonly driftPpm: number }
 	/** Sends a user request to the node's service. */
-	| { readonly kind: "ask"; readonly node: number; readonly line: string }
+	| { readonly kind: "ask"; readonly node: A["node"]; readonly line: string }
 	/** Drops an in-flight message, identified by its sender and sequence number. */
 	| { readonly kind: "drop"; readonly from: number; readonly sequence: number }
 	/** Delays an in-flight message. */

@@ -48,7 +48,8 @@ export type CrashReason = (typeof crashReasons)[number];
 export const directions = ["both", "forward", "backward"] as const;
 export type Direction = (typeof directions)[number];
 
-export const commandOrigins = ["lab", "user", "watchdog"] as const;
+/** `rule`: derived from another command with a role, pattern, duration, repetition or trigger. A replay derives it again. */
+export const commandOrigins = ["lab", "user", "watchdog", "rule"] as const;
 export type CommandOrigin = (typeof commandOrigins)[number];
 
 export const diskOperations = ["append", "put", "remove"] as const;
@@ -67,7 +68,7 @@ export const eventSchema = {
 	// --- control: faults and commands, applied before any node runs at the same time
 	commandApplied: {
 		id: 1,
-		version: 1,
+		version: 2,
 		class: "control",
 		summary: "A command took effect.",
 		fields: { commandSequence: "int", origin: commandOrigins },
@@ -76,7 +77,7 @@ export const eventSchema = {
 	},
 	commandRefused: {
 		id: 2,
-		version: 1,
+		version: 2,
 		class: "control",
 		summary: "A command had no effect, because it was not possible at that time.",
 		fields: { commandSequence: "int", origin: commandOrigins },
@@ -201,6 +202,25 @@ export const eventSchema = {
 		class: "control",
 		summary: "A drive failed permanently. Its data is lost.",
 		fields: { drive: "int", cause: driveFailureCauses },
+		body: "none",
+	},
+	partitionHealed: { id: 21, version: 1, class: "control", summary: "The partition ended. Faults of single links remain.", fields: {}, body: "none" },
+	diskSlowed: {
+		id: 22,
+		version: 1,
+		class: "control",
+		summary: "A node's disk operations now need factor times as long.",
+		fields: { factor: "int" },
+		body: "none",
+	},
+	diskFilled: { id: 23, version: 1, class: "control", summary: "A node's drives have no free space.", fields: {}, body: "none" },
+	diskFreed: { id: 24, version: 1, class: "control", summary: "A node's drives have their free space again.", fields: {}, body: "none" },
+	errorRateChanged: {
+		id: 25,
+		version: 1,
+		class: "control",
+		summary: "A node now answers errorPpm of a million requests at once with an error.",
+		fields: { errorPpm: "int" },
 		body: "none",
 	},
 
@@ -359,4 +379,4 @@ export const eventKindById: readonly (EventKind | undefined)[] = (() => {
 })();
 
 /** Version of the whole table; increment it when a kind is added or changed. */
-export const eventSchemaVersion = 3;
+export const eventSchemaVersion = 4;

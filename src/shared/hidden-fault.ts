@@ -7,10 +7,10 @@
  */
 import type { Command } from "./command.ts";
 import { formatCommand, parseCommand, stripListBullet } from "./command-grammar.ts";
-import { checkRange, takeQuantity } from "./command-targets.ts";
+import { takeDurationUs } from "./command-targets.ts";
 import type { HiddenFault, Plan, ScheduledCommand } from "./plan.ts";
 import { Cursor, GrammarError } from "./scanner.ts";
-import { formatDurationUs, tryParseDurationUs, usMax } from "./units.ts";
+import { formatDurationUs } from "./units.ts";
 
 type NodesCommand = Extract<Command, { readonly nodes: readonly number[] }>;
 
@@ -28,9 +28,9 @@ export function parseHiddenFault(input: string, plan: Plan): HiddenFault {
 	const line = stripListBullet(input);
 	const cursor = new Cursor(line, "command-invalid");
 	cursor.usage = usage;
-	const fromUs = takeTime(cursor, "the earliest time, such as 6s", 0);
+	const fromUs = takeDurationUs(cursor, "the earliest time, such as 6s", 0);
 	if (!cursor.takeWord("to")) cursor.fail(cursor.peek(), "to and the latest time, such as 6s to 10s");
-	const toUs = takeTime(cursor, "the latest time, such as 10s", fromUs);
+	const toUs = takeDurationUs(cursor, "the latest time, such as 10s", fromUs);
 	const { at } = cursor.peek();
 	const rest = line.slice(at);
 	const oneOfMatch = oneOfPattern.exec(rest);
@@ -43,13 +43,6 @@ export function parseHiddenFault(input: string, plan: Plan): HiddenFault {
 	);
 	if (!("nodes" in command)) cursor.failAt(at, "expected a command for nodes, such as crash");
 	return { fromUs, toUs, line: formatCommand(command, plan) };
-}
-
-function takeTime(cursor: Cursor, expected: string, min: number): number {
-	const token = cursor.peek();
-	const us = takeQuantity(cursor, tryParseDurationUs, expected);
-	checkRange(cursor, token, us, { min, max: usMax, rangeText: `a time of at least ${formatDurationUs(min)}` });
-	return us;
 }
 
 function parseCommandAt(text: string, plan: Plan, offset: number): Command {

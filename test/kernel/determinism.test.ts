@@ -7,7 +7,8 @@ import { expect, test } from "vitest";
 import { InlineExecutor } from "../../src/core/inline-executor.ts";
 import { Kernel, type RecordedCommand } from "../../src/core/kernel.ts";
 import { chatter } from "../../src/os/chatter/chatter.ts";
-import { type RandomLab, randomLab } from "../support/random-lab.ts";
+import type { RandomLab } from "../support/random-lab.ts";
+import { randomLabWithRules, randomRule } from "../support/random-rules.ts";
 
 const caseCount = Number(process.env.QUORATE_CASES ?? 200);
 const registry = new Map([[chatter.name, chatter]]);
@@ -28,7 +29,7 @@ function runAtOnce(lab: RandomLab): string {
 
 test("the same lab and seed give the same digest when run at once, in slices or step by step", () => {
 	fc.assert(
-		fc.property(randomLab(6), fc.integer({ min: 1, max: 7_000 }), (lab, sliceUs) => {
+		fc.property(randomLabWithRules(6), fc.integer({ min: 1, max: 7_000 }), (lab, sliceUs) => {
 			const expected = runAtOnce(lab);
 			expect(runAtOnce(lab)).toBe(expected);
 
@@ -47,10 +48,13 @@ test("the same lab and seed give the same digest when run at once, in slices or 
 });
 
 test("a run with interactive commands replays from its recorded commands", () => {
-	const lines = fc.constantFrom("crash n0", "restart n0", "pause n1", "resume n1", "heal all", "restart n1", 'ask n0 "hm"');
+	const lines = fc.oneof(
+		fc.constantFrom("crash n0", "restart n0", "pause n1", "resume n1", "heal all", "restart n1", 'ask n0 "hm"'),
+		randomRule({ hasDisk: false }),
+	);
 	fc.assert(
 		fc.property(
-			randomLab(5),
+			randomLabWithRules(5),
 			fc.array(fc.tuple(fc.integer({ min: 0, max: 40_000 }), fc.integer({ min: 0, max: 3 }), lines), { maxLength: 6 }),
 			(lab, actions) => {
 				const live = inlineKernel(lab);
@@ -58,6 +62,7 @@ test("a run with interactive commands replays from its recorded commands", () =>
 					live.advance({ untilUs: Math.min(lab.plan.untilUs, live.nowUs + waitUs) });
 					for (let i = 0; i < steps; i++) live.step(lab.plan.untilUs);
 					live.command(line);
+					if (steps % 2 === 1 && live.commandUs < lab.plan.untilUs) live.applyDueCommands();
 				}
 				live.advance({ untilUs: lab.plan.untilUs });
 				const replay = inlineKernel(lab, live.commands);

@@ -12,7 +12,9 @@ import { GroupsExecutor } from "../../src/main/threads/nodes/groups-executor.ts"
 import { ThreadsExecutor } from "../../src/main/threads/nodes/threads-executor.ts";
 import { registry } from "../../src/os/registry.ts";
 import { builtGroupThread, builtThreads } from "../support/built-threads.ts";
-import { type RandomLab, randomLab } from "../support/random-lab.ts";
+import { labPlan } from "../support/lab-run.ts";
+import type { RandomLab } from "../support/random-lab.ts";
+import { randomLabWithRules } from "../support/random-rules.ts";
 
 const caseCount = Number(process.env.QUORATE_CASES ?? 15);
 const timeoutMs = 300_000 + caseCount * 3_000;
@@ -32,7 +34,7 @@ test(
 	"threads and inline give the same digest for any ring size and slice length",
 	async () => {
 		await fc.assert(
-			fc.asyncProperty(randomLab(4), ringBytes, ringBytes, fc.integer({ min: 5_000, max: 250_000 }), async (lab, inboxBytes, outboxBytes, sliceUs) => {
+			fc.asyncProperty(randomLabWithRules(4), ringBytes, ringBytes, fc.integer({ min: 5_000, max: 250_000 }), async (lab, inboxBytes, outboxBytes, sliceUs) => {
 				const threads = new ThreadsExecutor({ files: builtThreads, inboxBytes, outboxBytes });
 				const threaded = runToFingerprint(lab, threads, sliceUs);
 				await threads.closed;
@@ -49,7 +51,7 @@ test(
 	async () => {
 		await fc.assert(
 			fc.asyncProperty(
-				randomLab(4),
+				randomLabWithRules(4),
 				ringBytes,
 				fc.integer({ min: 1, max: 5 }),
 				fc.integer({ min: 5_000, max: 250_000 }),
@@ -69,3 +71,15 @@ test(
 	},
 	timeoutMs,
 );
+
+test("a trigger hits the same leader at the same time with threads as inline", async () => {
+	const story = [
+		"when facts raft.leader >= 1 wait 1us crash leader of server-* for 300ms",
+		"when facts raft.leader >= 2 slow leader of server-* 1000x for 200ms",
+	];
+	const lab = { plan: { ...labPlan("leader-election", { story }), untilUs: 1_500_000 }, seed: 1 };
+	const threads = new ThreadsExecutor({ files: builtThreads });
+	const threaded = runToFingerprint(lab, threads, 33_333);
+	await threads.closed;
+	expect(threaded).toBe(runToFingerprint(lab, new InlineExecutor(registry)));
+});

@@ -22,17 +22,24 @@ const namedNodesMax = 3;
 /** An interval bound that is tied to an event, such as "crash of web-3 + 500ms". */
 class EventBound {
 	readonly kindId: number;
+	/** `heal` also stands for the end of a partition alone; otherwise equal to `kindId`. */
+	readonly otherKindId: number;
 	readonly offsetUs: number;
 	readonly #mask: NodeMask;
 
 	constructor(timePoint: Extract<TimePoint, { kind: "event" }>, plan: Plan) {
 		this.kindId = kindId(anchorEvents[timePoint.word]);
+		this.otherKindId = timePoint.word === "heal" ? kindId("partitionHealed") : this.kindId;
 		this.offsetUs = timePoint.offsetUs;
 		this.#mask = new NodeMask(timePoint.nodes, plan.nodes.length);
 	}
 
+	hasKind(kind: number): boolean {
+		return kind === this.kindId || kind === this.otherKindId;
+	}
+
 	matches(words: Int32Array, start: number): boolean {
-		return words[start] === this.kindId && this.#mask.has(words[start + recordNodeWord] as number);
+		return this.hasKind(words[start] as number) && this.#mask.has(words[start + recordNodeWord] as number);
 	}
 }
 
@@ -79,7 +86,7 @@ export class ActiveIntervals {
 		this.#closingEvent = clause.to.kind === "event" ? new EventBound(clause.to, plan) : null;
 		this.#toUs = fixedTimeUs(clause.to);
 		this.#isSameEvent = isSameEvent(clause);
-		this.kindIds = new Set([this.#openingEvent, this.#closingEvent].flatMap((bound) => (bound === null ? [] : [bound.kindId])));
+		this.kindIds = new Set([this.#openingEvent, this.#closingEvent].flatMap((bound) => (bound === null ? [] : [bound.kindId, bound.otherKindId])));
 		if (this.#openingEvent === null) this.#open(fixedTimeUs(clause.from));
 	}
 
@@ -103,7 +110,7 @@ export class ActiveIntervals {
 
 	/** Whether `onEvent` needs this kind. Called for every event, so it avoids a set lookup. */
 	isRelevantKind(kind: number): boolean {
-		return this.#openingEvent?.kindId === kind || this.#closingEvent?.kindId === kind;
+		return this.#openingEvent?.hasKind(kind) === true || this.#closingEvent?.hasKind(kind) === true;
 	}
 
 	/** Whether this event discards the earlier intervals (`after last`). */

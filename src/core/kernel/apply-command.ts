@@ -23,6 +23,10 @@ export function commandRejectionReason(command: Command, { cluster, network }: C
 		case "resume":
 		case "wipe":
 		case "failDrive":
+		case "failRequests":
+		case "slowDisk":
+		case "fillDisk":
+		case "freeDisk":
 		case "slow":
 		case "clockStep":
 		case "clockDrift": {
@@ -73,6 +77,16 @@ function applyToNode(command: NodesCommand, node: number, atUs: number, cluster:
 		case "slow":
 			cluster.slow(atUs, node, command.factorMilli);
 			break;
+		case "slowDisk":
+			cluster.slowDisk(atUs, node, command.factor);
+			break;
+		case "fillDisk":
+		case "freeDisk":
+			cluster.setDiskFull(atUs, node, command.kind === "fillDisk");
+			break;
+		case "failRequests":
+			cluster.failRequests(atUs, node, command.errorPpm);
+			break;
 		case "clockStep":
 			cluster.clockStep(atUs, node, command.deltaUs);
 			break;
@@ -105,11 +119,14 @@ function logNetworkCommand(command: NetworkCommand, atUs: number, events: Kernel
 		case "healAll":
 			events.networkHealed(atUs);
 			break;
+		case "healPartition":
+			events.partitionHealed(atUs);
+			break;
 		case "partition":
 			events.networkPartitioned(atUs, command.groups);
 			break;
 		case "setLink":
-			events.linkChanged(atUs, command.link, command.direction, { property: command.property, value: command.value });
+			if (command.value !== null) events.linkChanged(atUs, command.link, command.direction, { property: command.property, value: command.value });
 			break;
 		case "drop":
 		case "delay":

@@ -4,6 +4,7 @@
  * that time.
  */
 
+import type { Command } from "../../shared/command.ts";
 import { nodeStatusLabels } from "../../shared/common-labels.ts";
 import { assert, fail } from "../../shared/errors.ts";
 import type { CrashReason, DriveFailureCause } from "../../shared/event-schema.ts";
@@ -11,7 +12,7 @@ import type { NodePlan, Plan } from "../../shared/plan.ts";
 import type { LocalUs } from "../../shared/units.ts";
 import { NodeClock } from "../clock.ts";
 import type { DurableDisks } from "../durable-disks.ts";
-import type { Delivery, Executor, NodeControl, WindowResult } from "../executor.ts";
+import type { Delivery, Executor, NodeControl, NodeFaults, WindowResult } from "../executor.ts";
 import type { InFlightMessage } from "../network/in-flight-message.ts";
 import type { Network } from "../network/network.ts";
 import { type Philox, purposes, wordToRatio } from "../random.ts";
@@ -55,7 +56,7 @@ export class Cluster {
 	}
 
 	/** Why the node cannot accept this command in its current status, or null. */
-	rejectionReason(operation: "crash" | "restart" | "pause" | "resume" | "slow" | "wipe" | "clockStep" | "clockDrift" | "ask", node: number): string | null {
+	rejectionReason(operation: Command["kind"], node: number): string | null {
 		const { status } = this.state(node);
 		const name = this.#plan(node).name;
 		const statusText = `${name} is ${nodeStatusLabels[status]}`;
@@ -95,6 +96,7 @@ export class Cluster {
 			sequences: state.sequences,
 			clock: this.#clock(node).state(atUs),
 			factorMilli: state.factorMilli,
+			faults: state.faults,
 			drives: disks.images(node),
 			haltAtStep: halt?.step ?? -1,
 			haltReason: halt?.reason ?? "hung",
@@ -153,6 +155,27 @@ export class Cluster {
 		this.state(node).factorMilli = factorMilli;
 		this.#dependencies.events.nodeSlowed(atUs, node, factorMilli);
 		this.#sendControl(node, { kind: "slow", atUs, factorMilli });
+	}
+
+	slowDisk(atUs: number, node: number, diskFactor: number): void {
+		this.#dependencies.events.diskSlowed(atUs, node, diskFactor);
+		this.#changeFaults(atUs, node, { diskFactor });
+	}
+
+	setDiskFull(atUs: number, node: number, isDiskFull: boolean): void {
+		this.#dependencies.events.nodeEvent(isDiskFull ? "diskFilled" : "diskFreed", atUs, node);
+		this.#changeFaults(atUs, node, { isDiskFull });
+	}
+
+	failRequests(atUs: number, node: number, errorPpm: number): void {
+		this.#dependencies.events.errorRateChanged(atUs, node, errorPpm);
+		this.#changeFaults(atUs, node, { errorPpm });
+	}
+
+	#changeFaults(atUs: number, node: number, change: Partial<NodeFaults>): void {
+		const state = this.state(node);
+		state.faults = { ...state.faults, ...change };
+		this.#sendControl(node, { kind: "faults", atUs, ...state.faults });
 	}
 
 	wipe(atUs: number, node: number): void {

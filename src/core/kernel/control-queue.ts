@@ -3,19 +3,23 @@
  * of simulation time, and ends a window at this queue's next entry, so each entry applies at its exact time.
  */
 import { assert } from "../../shared/errors.ts";
-import type { CommandOrigin } from "../../shared/event-schema.ts";
 
 /** A boot is skipped if its `bootToken` differs from the node's current one, which means that a later crash or restart superseded it. */
 export type ControlEntry =
 	| { readonly kind: "boot"; readonly atUs: number; readonly node: number; readonly bootToken: number }
 	| { readonly kind: "wear"; readonly atUs: number; readonly node: number; readonly drive: number }
-	| { readonly kind: "command"; readonly atUs: number; readonly line: string; readonly origin: CommandOrigin };
+	/** The end of a fault with a duration; a repetition or a triggered command. */
+	| { readonly kind: "ending" | "firing"; readonly atUs: number; run(): void }
+	| { readonly kind: "command"; readonly atUs: number; readonly line: string; readonly origin: "lab" | "user" };
 
-/** Order at equal times: boots, drive wear-outs, scenario commands, user commands. */
+/**
+ * Order at equal times. Faults end before others begin. User commands come last, because a paused run may have applied the other
+ * entries of that time before the user gives one.
+ */
+const ranks = { boot: 0, wear: 1, ending: 2, lab: 3, firing: 4, user: 5 } as const;
+
 function rankOf(entry: ControlEntry): number {
-	if (entry.kind === "boot") return 0;
-	if (entry.kind === "wear") return 1;
-	return entry.origin === "lab" ? 2 : 3;
+	return ranks[entry.kind === "command" ? entry.origin : entry.kind];
 }
 
 export class ControlQueue {

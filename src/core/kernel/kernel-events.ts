@@ -56,12 +56,20 @@ export class KernelEvents implements NetworkLog {
 		this.#write("nodeRestarting", { atUs, node }, { readyUs });
 	}
 
-	nodeEvent(kind: "nodePaused" | "nodeResumed" | "diskWiped", atUs: number, node: number): void {
+	nodeEvent(kind: "nodePaused" | "nodeResumed" | "diskWiped" | "diskFilled" | "diskFreed", atUs: number, node: number): void {
 		this.#write(kind, { atUs, node }, {});
 	}
 
 	nodeSlowed(atUs: number, node: number, factorMilli: number): void {
 		this.#write("nodeSlowed", { atUs, node }, { factorMilli });
+	}
+
+	diskSlowed(atUs: number, node: number, factor: number): void {
+		this.#write("diskSlowed", { atUs, node }, { factor });
+	}
+
+	errorRateChanged(atUs: number, node: number, errorPpm: number): void {
+		this.#write("errorRateChanged", { atUs, node }, { errorPpm });
 	}
 
 	diskLost(atUs: number, node: number, writeLoss: { readonly lost: number; readonly torn: number }): void {
@@ -98,6 +106,10 @@ export class KernelEvents implements NetworkLog {
 
 	networkHealed(atUs: number): void {
 		this.#write("networkHealed", { atUs, node: -1 }, {});
+	}
+
+	partitionHealed(atUs: number): void {
+		this.#write("partitionHealed", { atUs, node: -1 }, {});
 	}
 
 	asked(atUs: number, node: number, askSequence: number, line: string): void {

@@ -1,6 +1,6 @@
 /** The kernel's state for one node: its lifecycle status and the values that survive a crash. */
 import { DeliveryQueue } from "../delivery-queue.ts";
-import type { Delivery, NodeSequences } from "../executor.ts";
+import { type Delivery, type NodeFaults, type NodeSequences, noNodeFaults } from "../executor.ts";
 
 export type NodeStatus = "down" | "booting" | "up" | "paused";
 
@@ -13,6 +13,7 @@ export interface NodeState {
 	lamport: number;
 	/** Slowdown factor in thousandths; 1,000 is normal speed. */
 	factorMilli: number;
+	faults: NodeFaults;
 	/** Incremented to cancel a scheduled boot when the node is crashed again. */
 	bootToken: number;
 	/** Messages that arrived while the node was paused. */
@@ -29,6 +30,7 @@ export function newNodeState(): NodeState {
 		sequences: { message: 0, timer: 0, span: 0, disk: 0, draw: 0, step: 0 },
 		lamport: 0,
 		factorMilli: 1_000,
+		faults: noNodeFaults,
 		bootToken: 0,
 		held: [],
 		staged: new DeliveryQueue(),

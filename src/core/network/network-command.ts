@@ -4,7 +4,7 @@ import { unreachable } from "../../shared/errors.ts";
 import type { LinkModel, Plan } from "../../shared/plan.ts";
 import type { LinkDirection } from "./link-direction.ts";
 
-export type NetworkCommand = Extract<Command, { kind: "cut" | "clog" | "heal" | "healAll" | "partition" | "setLink" | "drop" | "delay" }>;
+export type NetworkCommand = Extract<Command, { kind: "cut" | "clog" | "heal" | "healAll" | "healPartition" | "partition" | "setLink" | "drop" | "delay" }>;
 
 export function isNetworkCommand(command: Command): command is NetworkCommand {
 	switch (command.kind) {
@@ -12,6 +12,7 @@ export function isNetworkCommand(command: Command): command is NetworkCommand {
 		case "clog":
 		case "heal":
 		case "healAll":
+		case "healPartition":
 		case "partition":
 		case "setLink":
 		case "drop":
@@ -27,6 +28,7 @@ export function setLinkRejectionReason(plan: Plan, command: Extract<Command, { k
 	const { property, value } = command;
 	const link = plan.links[command.link];
 	if (link === undefined) return `there is no link ${command.link}`;
+	if (value === null) return null;
 	switch (property) {
 		case "floorUs":
 			return Number.isSafeInteger(value) && value >= 1 ? null : `floorUs is ${value}; it must be a whole number of microseconds, 1 at least`;
@@ -85,12 +87,13 @@ export function propertiesToRestore(
 }
 
 /** Resets overridden properties to their planned values. */
-export function restoreProperties(direction: LinkDirection, model: LinkModel): void {
-	for (const property of direction.overriddenProperties) {
+export function restoreProperties(direction: LinkDirection, model: LinkModel, properties: readonly LinkProperty[] = linkProperties): void {
+	for (const property of properties) {
+		if (!direction.overriddenProperties.has(property)) continue;
 		if (property === "jitterUs") direction.setJitter(model.jitter);
 		else setProperty(direction, property, property === "reorderRatio" && model.fifo ? 0 : model[property]);
+		direction.overriddenProperties.delete(property);
 	}
-	direction.overriddenProperties.clear();
 }
 
 /** Affects only messages that enter the link later. */

@@ -11,7 +11,7 @@
 import { lengthOf } from "../../shared/byte-range.ts";
 import type { Command, LinkDirection as CommandDirection } from "../../shared/command.ts";
 import { assert, unreachable } from "../../shared/errors.ts";
-import { messageBytesMax, type Plan } from "../../shared/plan.ts";
+import { type LinkModel, messageBytesMax, type Plan } from "../../shared/plan.ts";
 import { usMax } from "../../shared/units.ts";
 import { JitterSamplers } from "../distributions/samplers.ts";
 import type { Delivery } from "../executor.ts";
@@ -156,9 +156,11 @@ export class Network {
 		}));
 	}
 
-	/** The link properties that a heal command would reset. */
+	/** The link properties that a command would reset to the values of the lab. */
 	propertiesRestoredBy(command: NetworkCommand): readonly RestoredProperty[] {
 		if (command.kind === "heal") return propertiesToRestore(this.#plan, this.#bothDirections(command.link), command.direction);
+		if (command.kind === "setLink" && command.value === null)
+			return propertiesToRestore(this.#plan, this.#bothDirections(command.link), command.direction).filter(({ property }) => property === command.property);
 		if (command.kind !== "healAll") return [];
 		return this.#plan.links.flatMap((_, link) => propertiesToRestore(this.#plan, this.#bothDirections(link), "both"));
 	}
@@ -226,12 +228,18 @@ export class Network {
 				this.#partition.clear();
 				for (const direction of this.#directions) this.#heal(direction, atUs);
 				return;
+			case "healPartition":
+				this.#partition.clear();
+				return;
 			case "partition":
 				this.#partition.set(command.groups);
 				this.#transit.drop((message) => this.#partition.separates(message.from, message.to), atUs, "partition");
 				return;
 			case "setLink":
-				for (const direction of this.#selectDirections(command)) setProperty(direction, command.property, command.value);
+				for (const direction of this.#selectDirections(command)) {
+					if (command.value === null) restoreProperties(direction, this.#plannedModel(direction), [command.property]);
+					else setProperty(direction, command.property, command.value);
+				}
 				return;
 			case "drop":
 				this.#transit.drop((message) => message.from === command.from && message.sequence === command.sequence, atUs, "command");
@@ -259,9 +267,13 @@ export class Network {
 		direction.clear();
 	}
 
-	#heal(direction: LinkDirection, atUs: number): void {
+	#plannedModel(direction: LinkDirection): LinkModel {
 		const planned = this.#plan.links[direction.link] as Plan["links"][number];
-		restoreProperties(direction, (direction.index & 1) === 0 ? planned.forward : planned.backward);
+		return (direction.index & 1) === 0 ? planned.forward : planned.backward;
+	}
+
+	#heal(direction: LinkDirection, atUs: number): void {
+		restoreProperties(direction, this.#plannedModel(direction));
 		if (direction.state === "clogged") this.#transit.release(direction, atUs);
 		else direction.state = "live";
 	}

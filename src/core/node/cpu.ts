@@ -40,6 +40,16 @@ function scaleDurationUs(durationUs: number, factorMilli: number): number {
 	return factorMilli === 1_000 ? durationUs : Math.ceil((durationUs * factorMilli) / 1_000);
 }
 
+/** Up to this slowdown, in thousandths, the time for handling a message or timer is negligible. */
+export const overloadFactorMilli = 100_000;
+/** CPU time of one handler at normal speed. */
+const handlerCostUs = 50;
+
+/** The time that an overloaded node needs for each handler; 0 if it is not overloaded. Grows from 0, so there is no jump at the limit. */
+export function handlerDurationUs(factorMilli: number): number {
+	return factorMilli <= overloadFactorMilli ? 0 : scaleDurationUs(handlerCostUs, factorMilli - overloadFactorMilli);
+}
+
 /** The queue is compacted after this many dequeues. */
 const compactionThreshold = 1_024;
 

@@ -38,6 +38,9 @@ export class RunningDrive implements Drive {
 	/** True after a permanent failure, which the service API calls `dead`. */
 	#isDead: boolean;
 	#generation: number;
+	#slowdownFactor = 1;
+	/** Other data has taken the free space. */
+	#isFilled = false;
 
 	constructor(options: {
 		readonly index: number;
@@ -70,7 +73,7 @@ export class RunningDrive implements Drive {
 	}
 
 	usedBytes(): number {
-		return this.#files.usedBytes;
+		return this.#isFilled ? this.#plan.capacityBytes : this.#files.usedBytes;
 	}
 
 	list(prefix: string): readonly string[] {
@@ -127,6 +130,20 @@ export class RunningDrive implements Drive {
 		this.#busyUntilUs += delayUs;
 	}
 
+	/**
+	 * Applies to pending operations too; the caller must move their completion events.
+	 * @param retime maps a completion time at the earlier speed to the time at this one
+	 */
+	setSlowdown(factor: number, retime: (atUs: number) => number): void {
+		this.#slowdownFactor = factor;
+		this.#busyUntilUs = retime(this.#busyUntilUs);
+	}
+
+	/** While filled, a write that needs more space fails. Writes that are already queued have their space. */
+	setFilled(isFilled: boolean): void {
+		this.#isFilled = isFilled;
+	}
+
 	wipe(): void {
 		this.#generation++;
 		this.#clear();
@@ -146,7 +163,7 @@ export class RunningDrive implements Drive {
 		const diskSequence = this.#host.nextDiskSequence();
 		const change = { operation, path, record };
 		const growthBytes = Math.max(0, this.#files.sizeDeltaBytes(change));
-		const isFull = this.#files.usedBytes + this.#reservedBytes + growthBytes > this.#plan.capacityBytes;
+		const isFull = (this.#isFilled && growthBytes > 0) || this.#files.usedBytes + this.#reservedBytes + growthBytes > this.#plan.capacityBytes;
 		if (!isFull) this.#reservedBytes += growthBytes;
 		return this.#host.completeAt<void>(this.#enqueue(this.#plan.writeUs, isFull ? 0 : record.length), () => {
 			if (this.#isDead) return this.#fail(diskSequence, "dead", path);
@@ -186,7 +203,7 @@ export class RunningDrive implements Drive {
 		const rate = this.#plan.bytesPerSecond;
 		const transferUs = rate === 0 ? 0 : Math.ceil((bytes * 1_000_000) / rate);
 		const startUs = Math.max(this.#host.nowUs(), this.#busyUntilUs);
-		this.#busyUntilUs = startUs + Math.max(1, fixedUs + transferUs);
+		this.#busyUntilUs = startUs + Math.max(1, fixedUs + transferUs) * this.#slowdownFactor;
 		return this.#busyUntilUs;
 	}
 }

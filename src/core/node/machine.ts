@@ -4,7 +4,7 @@
  */
 import type { NodePlan, ProgramPlan } from "../../shared/plan.ts";
 import { NodeClock } from "../clock.ts";
-import type { BootInput, NodeSequences } from "../executor.ts";
+import { type BootInput, type NodeFaults, type NodeSequences, noNodeFaults } from "../executor.ts";
 import type { DiskResult, Task } from "../node-api.ts";
 import { Philox, purposes } from "../random.ts";
 import { Cpu, CpuWork } from "./cpu.ts";
@@ -30,6 +30,7 @@ export class Machine {
 	readonly events = new LocalEvents();
 	readonly sequences: Mutable<NodeSequences>;
 	#completionSequence = 0;
+	#faults = noNodeFaults;
 
 	constructor(plan: ProgramPlan, seed: number, boot: BootInput) {
 		this.plan = plan;
@@ -46,6 +47,25 @@ export class Machine {
 			{ length: this.nodePlan.disk.drives },
 			(_, index) => new RunningDrive({ index, node: boot.node, plan: this.nodePlan.disk, image: boot.drives[index], philox: this.philox, host: this }),
 		);
+		if (boot.faults !== undefined) this.setFaults(boot.faults, boot.atUs);
+	}
+
+	get faults(): NodeFaults {
+		return this.#faults;
+	}
+
+	/** @param fromUs the time up to which the drives have worked at their earlier speed */
+	setFaults(faults: NodeFaults, fromUs: number): void {
+		const earlierFactor = this.#faults.diskFactor;
+		this.#faults = faults;
+		for (const drive of this.drives) drive.setFilled(faults.isDiskFull);
+		if (faults.diskFactor === earlierFactor) return;
+		// Factors are whole numbers, so queued operations keep distinct times and their order.
+		const retime = (atUs: number): number => (atUs <= fromUs ? atUs : fromUs + Math.ceil((atUs - fromUs) / earlierFactor) * faults.diskFactor);
+		for (const drive of this.drives) drive.setSlowdown(faults.diskFactor, retime);
+		this.events.rebuild((event) => {
+			if (event.rank === eventRanks.completion && !(event.target instanceof CpuWork)) event.atUs = retime(event.atUs);
+		});
 	}
 
 	/** Simulation time. Services see it only through `clock`. */

@@ -8,7 +8,7 @@ import { DigestChain, toHex } from "../../core/digest.ts";
 import { registry } from "../../os/registry.ts";
 import type { Flag } from "../../shared/assignment/marked-hand-in.ts";
 import { decode } from "../../shared/codec.ts";
-import { formatCommand, parseCommand } from "../../shared/command-grammar.ts";
+import { canonicalLine } from "../../shared/command-grammar.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { bodyOf, offsetOf, recordLengthWord } from "../../shared/event-record.ts";
 import type { RunPoint } from "../../shared/lesson/simulation.ts";
@@ -75,7 +75,7 @@ function containsPoint(session: Session, { branch, point }: Pick<ClaimedRun, "br
 		commands
 			.filter(({ atUs }) => atUs < point.atUs)
 			.toSorted((a, b) => a.atUs - b.atUs)
-			.map(({ atUs, line }) => `${atUs} ${formatCommand(parseCommand(line, plan), plan)}`)
+			.map(({ atUs, line }) => `${atUs} ${canonicalLine(line, plan)}`)
 			.join("\n");
 	return (
 		session.header.seed === point.seed &&

@@ -5,7 +5,7 @@
 import type { LoggedLesson } from "../../shared/assignment/answers.ts";
 import { isGradable, qualifiedQuestionId } from "../../shared/assignment/questions.ts";
 import type { AssignedCase } from "../../shared/assignment/student.ts";
-import { parseCommand } from "../../shared/command-grammar.ts";
+import { parseRule } from "../../shared/command-rule.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { type ActionLog, type LessonAction, logLimits } from "../../shared/lesson/action-log.ts";
 import { parseDelayedCommand } from "../../shared/lesson/delay.ts";
@@ -129,7 +129,7 @@ function parseAnswerActions({ key, block, before, clock }: BlockProgress, { writ
 			.filter((line) => line !== "");
 		const plan = planOf(before.setup);
 		try {
-			for (const line of lines) parseCommand(parseDelayedCommand(line).command, plan);
+			for (const line of lines) parseRule(parseDelayedCommand(line).command, plan);
 		} catch (error) {
 			if (!(error instanceof QuorateError)) throw error;
 			throw new QuorateError(error.code, `${name}: ${error.message}`, { advice: error.advice, cause: error });

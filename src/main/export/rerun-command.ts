@@ -29,7 +29,7 @@ export function rerunCommand(source: ExportSource, branch: number): string | nul
 function isReproducible(source: ExportSource, branch: number): boolean {
 	const { finished, untilUs } = source.head(branch);
 	if (branch !== 0 || !finished || untilUs !== source.plan.untilUs || (source.damage ?? null) !== null) return false;
-	for (const { origin } of source.commands(branch)) if (origin !== "lab") return false;
+	for (const { origin } of source.commands(branch)) if (origin !== "lab" && origin !== "rule") return false;
 	return true;
 }
 

@@ -4,7 +4,7 @@
  */
 import { hash } from "node:crypto";
 import { LRUCache } from "lru-cache";
-import { parseCommand } from "../../shared/command-grammar.ts";
+import { parseRule } from "../../shared/command-rule.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { decodeRecord, kindId } from "../../shared/event-record.ts";
 import { conditionParts } from "../../shared/lesson/expressions.ts";
@@ -117,7 +117,7 @@ export class LessonSimulator {
 	#validate({ setup, line }: QueryOf<"validate">): Partial<SimulationResult> {
 		try {
 			const plan = this.planOf(setup);
-			if (line !== null) parseCommand(line, plan);
+			if (line !== null) parseRule(line, plan);
 			return { atUs: plan.untilUs };
 		} catch (error) {
 			if (!(error instanceof QuorateError) || error.code === "internal") throw error;

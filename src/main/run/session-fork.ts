@@ -70,7 +70,7 @@ function buildForkTask(session: Session, { path, branch, atUs, untilUs, story, s
 	}
 	const endUs = untilUs ?? Math.max(plan.untilUs, head.untilUs);
 	if (endUs <= atUs) throw new QuorateError("usage", `A branch from ${formatDurationUs(atUs)} is not possible: the run ends at ${formatDurationUs(endUs)}`);
-	const forkCommands = story.map((line) => parseScheduled(line, plan));
+	const forkCommands = story.map((line) => parseScheduled(line, plan, atUs));
 	const tooEarlyCommand = forkCommands.find((command) => command.atUs < atUs);
 	if (tooEarlyCommand !== undefined)
 		throw new QuorateError(

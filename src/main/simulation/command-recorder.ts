@@ -7,13 +7,15 @@ import type { EventObserver } from "../../core/log-sink.ts";
 import { decode } from "../../shared/codec.ts";
 import { assert } from "../../shared/errors.ts";
 import { bodyOf, kindId, offsetOf, readUs, recordAtWord } from "../../shared/event-record.ts";
-import { commandOrigins } from "../../shared/event-schema.ts";
+import { type CommandOrigin, commandOrigins } from "../../shared/event-schema.ts";
 import type { ScheduledCommand } from "../../shared/plan.ts";
 import type { RecordedCommand } from "../../shared/session.ts";
 
 const refusedKindId = kindId("commandRefused");
 const sequenceWord = offsetOf("commandApplied", "commandSequence");
 const originWord = offsetOf("commandApplied", "origin");
+/** A derived command was not submitted, but has `: ` only inside quotes. */
+const derivedLinePattern = /^(?:[^":]+|:(?! )|"(?:[^"\\]+|\\.)*")*/s;
 
 export interface CommandSource {
 	/** The lab's scenario commands. */
@@ -38,13 +40,14 @@ export class CommandRecorder implements EventObserver {
 		const origin = commandOrigins[words[start + originWord] as number];
 		const body = decode(bodyOf(words, start));
 		assert(origin !== undefined && typeof body === "string", "a command event lacks its origin or line");
-		const line = words[start] === refusedKindId ? this.#findRejectedLine(body, atUs, origin === "lab") : body;
+		const line = words[start] === refusedKindId ? this.#findRejectedLine(body, atUs, origin) : body;
 		this.#onCommand({ sequence: words[start + sequenceWord] as number, atUs, origin, line }, body.slice(line.length + 2));
 	}
 
 	/** A rejection's body is `line: reason`. The line may itself contain `: `, so it is matched against the submitted commands. */
-	#findRejectedLine(body: string, atUs: number, isScenario: boolean): string {
-		const submitted = isScenario ? this.#source.story : this.#source.commands;
+	#findRejectedLine(body: string, atUs: number, origin: CommandOrigin): string {
+		if (origin === "rule") return derivedLinePattern.exec(body)?.[0] ?? "";
+		const submitted = origin === "lab" ? this.#source.story : this.#source.commands;
 		let longest = "";
 		for (const command of submitted) {
 			if (command.atUs === atUs && command.line.length > longest.length && body.startsWith(`${command.line}: `)) longest = command.line;

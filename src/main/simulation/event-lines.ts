@@ -18,14 +18,16 @@ const nonFaultKinds: ReadonlySet<EventKind> = new Set<EventKind>([
 	"nodeResumed",
 	"linkHealed",
 	"networkHealed",
+	"partitionHealed",
+	"diskFreed",
 	"asked",
 	"answered",
 ]);
 const reportedKinds = eventKinds.filter((kind) => eventSchema[kind].class === "control" || kind === "logLine" || kind === "diskFailed" || kind === "answered");
 
-/** Whether the command's effect is not logged as a separate event. */
+/** Whether no other event shows the command at once. */
 function hasNoEffectEvent(line: unknown): boolean {
-	return typeof line === "string" && /^(drop|delay) /.test(line);
+	return typeof line === "string" && /^(drop|delay|every|when) /.test(line);
 }
 
 /** @returns undefined if another event covers this one or it is not worth a line */

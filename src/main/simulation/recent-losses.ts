@@ -4,6 +4,7 @@
  */
 import type { InFlightSummary } from "../../core/network/network.ts";
 import { kindId, offsetOf, readUs, recordAtWord, recordKindWord, recordNodeWord } from "../../shared/event-record.ts";
+import { dropReasons } from "../../shared/event-schema.ts";
 import type { Plan } from "../../shared/plan.ts";
 
 export interface LostMessage extends InFlightSummary {
@@ -15,23 +16,26 @@ interface Loss {
 	readonly flight: LostMessage;
 	/** Link of the drop event, or -1. */
 	readonly link: number;
+	readonly isPartitioned: boolean;
 }
 
 const retainedMax = 64;
 
 const linkHealedId = kindId("linkHealed");
 const networkHealedId = kindId("networkHealed");
+const partitionHealedId = kindId("partitionHealed");
 const healedLinkWord = offsetOf("linkHealed", "link");
 const sequenceWord = offsetOf("messageDropped", "sequence");
 const copyWord = offsetOf("messageDropped", "copy");
 const toWord = offsetOf("messageDropped", "to");
 const nameWord = offsetOf("messageDropped", "name");
 const linkWord = offsetOf("messageDropped", "link");
+const reasonWord = offsetOf("messageDropped", "reason");
 
 const keyOf = ({ from, sequence, copy }: { readonly from: number; readonly sequence: number; readonly copy: number }): string => `${from}:${sequence}:${copy}`;
 
 export class RecentLosses {
-	readonly kindIds: ReadonlySet<number> = new Set([kindId("messageDropped"), linkHealedId, networkHealedId]);
+	readonly kindIds: ReadonlySet<number> = new Set([kindId("messageDropped"), linkHealedId, networkHealedId, partitionHealedId]);
 	readonly #plan: Plan;
 	#losses: Loss[] = [];
 	/** Number of latest losses that were not yet matched with in-flight messages. */
@@ -44,6 +48,7 @@ export class RecentLosses {
 	onEvent(words: Int32Array, start: number): void {
 		const kind = words[start + recordKindWord];
 		if (kind === networkHealedId) this.#remove(() => true);
+		else if (kind === partitionHealedId) this.#remove(({ isPartitioned }) => isPartitioned);
 		else if (kind === linkHealedId) this.#remove(({ link }) => link === words[start + healedLinkWord]);
 		else this.#add(words, start);
 	}
@@ -71,7 +76,7 @@ export class RecentLosses {
 			arrivesUs: lostUs,
 			lostUs,
 		};
-		this.#losses.push({ flight, link });
+		this.#losses.push({ flight, link, isPartitioned: dropReasons[words[start + reasonWord] as number] === "partition" });
 		this.#unmatchedCount++;
 		if (this.#losses.length >= 2 * retainedMax) this.#losses = this.#losses.slice(-retainedMax);
 	}
@@ -91,13 +96,14 @@ export class RecentLosses {
 	#matchFlights(firstIndex: number, inFlight: readonly InFlightSummary[]): void {
 		const flightsByKey = new Map(inFlight.map((flight) => [keyOf(flight), flight]));
 		for (let i = firstIndex; i < this.#losses.length; i++) {
-			const { flight, link } = this.#losses[i] as Loss;
+			const loss = this.#losses[i] as Loss;
+			const { flight, link } = loss;
 			const lastSeen = flightsByKey.get(keyOf(flight));
 			// A message that has moved to another link is no longer where it was seen.
 			if (lastSeen === undefined || lastSeen.link !== link) continue;
 			const { direction, enteredUs, isReply } = lastSeen;
 			const arrivesUs = Number.isFinite(lastSeen.arrivesUs) ? Math.max(lastSeen.arrivesUs, flight.lostUs) : flight.lostUs;
-			this.#losses[i] = { link, flight: { ...flight, link, direction, enteredUs, arrivesUs, isReply } };
+			this.#losses[i] = { ...loss, flight: { ...flight, link, direction, enteredUs, arrivesUs, isReply } };
 		}
 	}
 

@@ -1,8 +1,8 @@
 /** The command palette: cluster commands with completion and live validation, and window actions. */
 import { type KeyboardEvent, type ReactElement, type ReactNode, useState } from "react";
-import type { Command } from "../../shared/command.ts";
 import { completeCommand } from "../../shared/command-completion.ts";
-import { commandUsage, parseCommand } from "../../shared/command-grammar.ts";
+import { commandUsage } from "../../shared/command-grammar.ts";
+import { parseRule, plainCommand, type Rule } from "../../shared/command-rule.ts";
 import { isUnloggedBug, QuorateError } from "../../shared/errors.ts";
 import type { Plan } from "../../shared/plan.ts";
 import type { NodeView } from "../../shared/projection/snapshot.ts";
@@ -27,9 +27,9 @@ interface PaletteOption {
 }
 
 /** Returns the error of an invalid line. Bugs are thrown. */
-function parseLine(line: string, plan: Plan): Command | QuorateError {
+function parseLine(line: string, plan: Plan): Rule | QuorateError {
 	try {
-		return parseCommand(normaliseLine(line).trim(), plan);
+		return parseRule(normaliseLine(line).trim(), plan);
 	} catch (error) {
 		if (error instanceof QuorateError && !isUnloggedBug(error)) return error;
 		throw error;
@@ -47,7 +47,8 @@ export function CommandPalette({ line: initial }: { readonly line: string }): Re
 	/** Why a complete command is not possible in the current state; empty if it is, or if it does not parse. */
 	const findDisabledReason = (text: string): string => {
 		const parsed = parseLine(text, run.plan);
-		return parsed instanceof QuorateError ? "" : (commandDisabledReason(parsed, { plan: run.plan, nodes }) ?? "");
+		const command = parsed instanceof QuorateError ? null : plainCommand(parsed, run.plan);
+		return command === null ? "" : (commandDisabledReason(command, { plan: run.plan, nodes }) ?? "");
 	};
 	const warning = findDisabledReason(line);
 	const options: readonly PaletteOption[] = [

@@ -85,7 +85,7 @@ export class BandFold {
 	take({ kind, node, atUs, fields, body }: Pick<DecodedEvent, "kind" | "node" | "atUs" | "fields" | "body">, index: number): void {
 		const position = { atUs, index };
 		if (kind.startsWith("link")) this.#applyLinkEvent(kind, fields, body, position);
-		else if (kind.startsWith("network")) this.#applyNetworkEvent(kind, body, position);
+		else if (kind.startsWith("network") || kind === "partitionHealed") this.#applyNetworkEvent(kind, body, position);
 		else this.#applyNodeEvent(kind, node, fields, position);
 	}
 
@@ -126,8 +126,8 @@ export class BandFold {
 			this.#setBand("partition", "", { kind: "partition", groups }, position);
 			return;
 		}
-		if (kind !== "networkHealed") return;
 		this.#setBand("partition", null, { kind: "partition" }, position);
+		if (kind !== "networkHealed") return;
 		for (const [slot, states] of this.#linkStates) {
 			if (!slot.startsWith("connectivity ")) continue;
 			states.forward = "";

@@ -146,7 +146,7 @@ export function dropText(reason: string): string {
 
 const failureTexts: { readonly [cause: string]: string } = { wear: " from wear", start: " when its node restarted", command: "" };
 
-const originTexts: { readonly [origin: string]: string } = { lab: "scenario", user: "user", watchdog: "watchdog" };
+const originTexts: { readonly [origin: string]: string } = { lab: "scenario", user: "user", watchdog: "watchdog", rule: "rule" };
 
 function textIf(condition: boolean, text: string): string {
 	return condition ? text : "";
@@ -181,6 +181,17 @@ const formatters: { readonly [kind in EventKind]: (fields: EventFieldTexts) => s
 	linkChanged: (fields) => `link ${fields.link()} changed: ${fields.linkChange()}`,
 	networkPartitioned: (fields) => `network partitioned: ${fields.groups()}`,
 	networkHealed: () => "network healed",
+	partitionHealed: () => "partition healed",
+	diskSlowed: (fields) =>
+		fields.number("factor") === 1
+			? `disk of ${fields.self} works at normal speed again`
+			: `disk of ${fields.self} now needs ${fields.number("factor")}x the time`,
+	diskFilled: (fields) => `disk of ${fields.self} is full`,
+	diskFreed: (fields) => `disk of ${fields.self} has free space again`,
+	errorRateChanged: (fields) =>
+		fields.number("errorPpm") === 0
+			? `${fields.self} answers requests normally again`
+			: `${fields.self} now answers ${fields.number("errorPpm") / 10_000}% of requests with an error`,
 	driveFailed: (fields) => `drive ${fields.number("drive")} of ${fields.self} failed${failureTexts[fields.text("cause")] ?? ""}`,
 	asked: (fields) => `${fields.self} was asked "${fields.line()}"`,
 

@@ -332,6 +332,9 @@ export class Projection {
 				if (typeof event !== "string") this.#partition = decodeOrNull(event.body) as readonly (readonly number[])[] | null;
 				return;
 			}
+			case kindIds.partitionHealed:
+				this.#partition = null;
+				return;
 			case kindIds.networkHealed:
 				this.#linkStatus.fill(0);
 				this.#partition = null;

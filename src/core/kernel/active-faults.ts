@@ -1,0 +1,163 @@
+/**
+ * Tracks which faults are in force, to compute the commands that end a fault with a duration.
+ *
+ * A slot is one setting of one node or link direction, such as the speed of a CPU. Of overlapping faults in a slot, the latest one
+ * that has not ended applies; after the last, the slot returns to its earlier setting. A command without a duration replaces them all.
+ */
+import { type Command, linkProperties } from "../../shared/command.ts";
+import type { Plan } from "../../shared/plan.ts";
+
+/** The part of a command that concerns one slot. */
+interface Setting {
+	readonly slot: string;
+	readonly command: Command;
+}
+
+interface Slot {
+	/** From the latest command without a duration. */
+	readonly base: Command | null;
+	/** Oldest first. */
+	readonly timed: Setting[];
+}
+
+/** Commands with the same name here share their slots. */
+const slotNames: { readonly [kind in Command["kind"]]?: string } = {
+	crash: "power",
+	restart: "power",
+	pause: "pause",
+	resume: "pause",
+	slow: "cpu",
+	slowDisk: "diskSpeed",
+	fillDisk: "diskSpace",
+	freeDisk: "diskSpace",
+	failRequests: "errors",
+	clockDrift: "drift",
+	cut: "connection",
+	clog: "connection",
+	heal: "connection",
+	partition: "partition",
+	healPartition: "partition",
+};
+
+const linkSlot = (name: string, { link, direction }: { readonly link: number; readonly direction: string }): string => `link ${link} ${direction} ${name}`;
+
+function settingsOf(command: Command): readonly Setting[] {
+	const name = command.kind === "setLink" ? command.property : slotNames[command.kind];
+	if (name === undefined) return [];
+	if ("nodes" in command) return command.nodes.map((node) => ({ slot: `${name} ${node}`, command: { ...command, nodes: [node] } }));
+	if (!("link" in command)) return [{ slot: name, command }];
+	const directions = command.direction === "both" ? (["forward", "backward"] as const) : [command.direction];
+	return directions.map((direction) => ({ slot: linkSlot(name, { ...command, direction }), command: { ...command, direction } }));
+}
+
+/** The slots of the link properties that a `heal` of one direction resets. */
+function slotsResetBy(command: Command): readonly string[] {
+	return command.kind === "heal" ? linkProperties.map((property) => linkSlot(property, command)) : [];
+}
+
+/** The command that returns the slot of a single-slot fault to the setting of the lab. */
+function inverseOf(fault: Command, plan: Plan): Command {
+	switch (fault.kind) {
+		case "crash":
+			return { ...fault, kind: "restart" };
+		case "pause":
+			return { ...fault, kind: "resume" };
+		case "slow":
+			return { ...fault, factorMilli: 1_000 };
+		case "slowDisk":
+			return { ...fault, factor: 1 };
+		case "fillDisk":
+			return { ...fault, kind: "freeDisk" };
+		case "failRequests":
+			return { ...fault, errorPpm: 0 };
+		case "clockDrift": {
+			const clock = plan.nodes[fault.nodes[0] as number]?.clock;
+			return { ...fault, driftPpm: clock?.kind === "linear" ? clock.driftPpm : 0 };
+		}
+		case "cut":
+		case "clog":
+			return { ...fault, kind: "heal" };
+		case "setLink":
+			return { ...fault, value: null };
+		default:
+			return { kind: "healPartition" };
+	}
+}
+
+/** Joins commands that differ only in their node or direction. */
+function merge(commands: readonly Command[]): readonly Command[] {
+	const merged = new Map<string, Command>();
+	for (const command of commands) {
+		const key = JSON.stringify({ ...command, nodes: null, direction: null });
+		const earlier = merged.get(key);
+		if (earlier === undefined) merged.set(key, command);
+		else if ("nodes" in earlier && "nodes" in command) merged.set(key, { ...earlier, nodes: [...earlier.nodes, ...command.nodes] });
+		else if ("link" in earlier) merged.set(key, { ...earlier, direction: "both" });
+	}
+	return [...merged.values()];
+}
+
+export class ActiveFaults {
+	readonly #plan: Plan;
+	readonly #slots = new Map<string, Slot>();
+
+	constructor(plan: Plan) {
+		this.#plan = plan;
+	}
+
+	/** Whether the node is down (`crash`) or paused (`pause`) only until a duration ends. A further such command extends that. */
+	isTemporary(kind: "crash" | "pause", node: number): boolean {
+		return (this.#slots.get(`${slotNames[kind]} ${node}`)?.timed.length ?? 0) > 0;
+	}
+
+	/** Records an applied command without a duration. */
+	set(command: Command): void {
+		this.#forgetPause(command);
+		if (command.kind === "healAll") {
+			for (const slot of this.#slots.keys()) if (slot.startsWith("link ") || slot === "partition") this.#slots.delete(slot);
+		}
+		for (const setting of settingsOf(command)) {
+			// A node that accepts a later crash or pause is running, and returns to that state.
+			const isLifecycle = /^(power|pause) /.test(setting.slot);
+			this.#slots.set(setting.slot, { base: isLifecycle ? null : setting.command, timed: [] });
+			for (const slot of slotsResetBy(setting.command)) this.#slots.delete(slot);
+		}
+	}
+
+	/**
+	 * Records an applied command with a duration.
+	 * @returns a function that ends the fault and returns the commands to apply then
+	 */
+	begin(command: Command): () => readonly Command[] {
+		if (command.kind === "clockStep") return () => [{ ...command, deltaUs: 0 - command.deltaUs }];
+		this.#forgetPause(command);
+		const settings = settingsOf(command);
+		for (const setting of settings) {
+			const slot = this.#slots.get(setting.slot) ?? { base: null, timed: [] };
+			slot.timed.push(setting);
+			this.#slots.set(setting.slot, slot);
+		}
+		return () => merge(settings.flatMap((setting) => this.#end(setting)));
+	}
+
+	#end(setting: Setting): readonly Command[] {
+		const timed = this.#slots.get(setting.slot)?.timed ?? [];
+		const index = timed.indexOf(setting);
+		if (index < 0) return [];
+		timed.splice(index, 1);
+		if (index < timed.length) return [];
+		const next = this.#current(setting.slot) ?? inverseOf(setting.command, this.#plan);
+		if (JSON.stringify(next) === JSON.stringify(setting.command)) return [];
+		// `heal` also resets the link's properties, so those that are still in force are set again.
+		return [next, ...slotsResetBy(next).flatMap((slot) => this.#current(slot) ?? [])];
+	}
+
+	#current(name: string): Command | null {
+		const slot = this.#slots.get(name);
+		return slot?.timed.at(-1)?.command ?? slot?.base ?? null;
+	}
+
+	#forgetPause(command: Command): void {
+		if (command.kind === "crash" || command.kind === "restart") for (const node of command.nodes) this.#slots.delete(`pause ${node}`);
+	}
+}

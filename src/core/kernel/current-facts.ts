@@ -1,0 +1,78 @@
+/**
+ * The latest fact of each name on each node, kept encoded. A rule can be given at any time, so the kernel needs this state to find
+ * a leader or to start a trigger.
+ */
+import { getFieldByPath } from "../../shared/check/fact-fields.ts";
+import { bodyOf, kindId, offsetOf, recordKindWord, recordLengthWord, recordNodeWord } from "../../shared/event-record.ts";
+import { leaderRoleByFact } from "../../shared/leader-facts.ts";
+import type { Plan } from "../../shared/plan.ts";
+import { decodeOrNull } from "../../shared/projection/preview.ts";
+import type { EventObserver } from "../log-sink.ts";
+import { copyWords } from "../ring-buffer.ts";
+
+export interface StoredFact {
+	readonly node: number;
+	/** The record, from word 0; may be longer than the record. */
+	words: Int32Array;
+	/** Log index. */
+	index: number;
+}
+
+const crashedId = kindId("nodeCrashed");
+const nameOffset = offsetOf("factStated", "name");
+
+export class CurrentFacts implements EventObserver {
+	readonly kindIds: ReadonlySet<number> = new Set([kindId("factStated"), crashedId]);
+	readonly #plan: Plan;
+	/** By name index, then by node. */
+	readonly #facts: readonly Map<number, StoredFact>[];
+	/** Log index of each node's latest crash. */
+	readonly #crashIndexes: number[];
+
+	constructor(plan: Plan) {
+		this.#plan = plan;
+		this.#facts = plan.names.map(() => new Map());
+		this.#crashIndexes = plan.nodes.map(() => -1);
+	}
+
+	onEvent(words: Int32Array, start: number, index: number): void {
+		const node = words[start + recordNodeWord] as number;
+		if (words[start + recordKindWord] === crashedId) {
+			this.#crashIndexes[node] = index;
+			return;
+		}
+		const byNode = this.#facts[words[start + nameOffset] as number];
+		const length = words[start + recordLengthWord] as number;
+		let fact = byNode?.get(node);
+		if (fact === undefined || fact.words.length < length) {
+			fact = { node, words: new Int32Array(2 * length), index };
+			byNode?.set(node, fact);
+		}
+		copyWords(words, start, fact.words, 0, length);
+		fact.index = index;
+	}
+
+	/** Each node's latest fact of this name, oldest first. */
+	named(name: number): readonly StoredFact[] {
+		return [...(this.#facts[name]?.values() ?? [])].sort((a, b) => a.index - b.index);
+	}
+
+	/** Whether the node has not crashed since it published the fact. */
+	isCurrent({ node, index }: StoredFact): boolean {
+		return index > (this.#crashIndexes[node] as number);
+	}
+
+	/** Of the candidates that claim to lead, the one with the highest term, then the latest claim; null if there is none. */
+	findLeader(candidates: readonly number[]): number | null {
+		const isCandidate = new Set(candidates);
+		const claims = [...leaderRoleByFact].flatMap(([name, role]) => {
+			const facts = this.named(this.#plan.names.indexOf(name)).filter(({ node }) => isCandidate.has(node));
+			return (role === null ? facts.slice(-1) : facts).flatMap((fact) => {
+				const value = decodeOrNull(bodyOf(fact.words, 0));
+				const isClaim = this.isCurrent(fact) && (role === null || getFieldByPath(value, "role") === role);
+				return isClaim ? [{ ...fact, term: Number(getFieldByPath(value, "term") ?? 0) }] : [];
+			});
+		});
+		return claims.sort((a, b) => b.term - a.term || b.index - a.index)[0]?.node ?? null;
+	}
+}

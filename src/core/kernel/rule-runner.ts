@@ -1,0 +1,153 @@
+/**
+ * Executes command lines. A plain command is applied as it is. From any other rule the runner derives plain commands: for the
+ * current leader, for each matching link, for each repetition, after a trigger, and at the end of a duration. They are logged with the
+ * origin `rule`. They follow from the plan, the seed and the given lines, so a replay derives them again.
+ */
+import type { Command } from "../../shared/command.ts";
+import { formatCommand } from "../../shared/command-format.ts";
+import { resolveTemplate } from "../../shared/command-resolution.ts";
+import { formatRule, parseRule, plainCommand, type Repetition, type Rule } from "../../shared/command-rule.ts";
+import type { CommandOrigin } from "../../shared/event-schema.ts";
+import type { Plan } from "../../shared/plan.ts";
+import type { EventLog } from "../event-log.ts";
+import { ActiveFaults } from "./active-faults.ts";
+import { applyCommand, type CommandTargets, commandRejectionReason } from "./apply-command.ts";
+import type { ControlQueue } from "./control-queue.ts";
+import { CurrentFacts } from "./current-facts.ts";
+import { Triggers } from "./triggers.ts";
+
+export interface GivenLine {
+	readonly atUs: number;
+	/** Canonical. */
+	readonly line: string;
+	readonly origin: CommandOrigin;
+}
+
+export class RuleRunner {
+	readonly #plan: Plan;
+	readonly #targets: CommandTargets;
+	readonly #control: ControlQueue;
+	readonly #facts: CurrentFacts;
+	readonly #triggers: Triggers;
+	readonly #faults: ActiveFaults;
+	#sequence = 0;
+
+	constructor({
+		plan,
+		log,
+		control,
+		targets,
+	}: { readonly plan: Plan; readonly log: EventLog; readonly control: ControlQueue; readonly targets: CommandTargets }) {
+		this.#plan = plan;
+		this.#targets = targets;
+		this.#control = control;
+		this.#facts = new CurrentFacts(plan);
+		this.#triggers = new Triggers(plan, log, this.#facts);
+		this.#faults = new ActiveFaults(plan);
+		log.observe(this.#facts);
+	}
+
+	/** The longest window in which no trigger can both be caused and become due. */
+	get windowUsMax(): number {
+		return this.#triggers.windowUsMax;
+	}
+
+	/** Executes a line from the scenario or a user. Call at a window boundary. */
+	run(given: GivenLine): void {
+		const rule = parseRule(given.line, this.#plan);
+		const { timing } = rule;
+		if (timing === null) this.#runNow(rule, given);
+		else if (timing.kind === "every") this.#startRepeating(rule, timing, given);
+		else {
+			this.log(given, null);
+			this.#triggers.arm(timing, given.atUs, (atUs) => this.#control.add({ kind: "firing", atUs, run: () => this.#fire(rule, atUs) }));
+		}
+	}
+
+	/** Logs a command as applied, or as refused if there is a reason. */
+	log({ atUs, line, origin }: GivenLine, rejectionReason: string | null): void {
+		const command = { sequence: ++this.#sequence, origin, line };
+		if (rejectionReason === null) this.#targets.events.commandApplied(atUs, command);
+		else this.#targets.events.commandRefused(atUs, command, rejectionReason);
+	}
+
+	#runNow(rule: Rule, given: GivenLine): void {
+		const plain = plainCommand(rule, this.#plan);
+		if (plain !== null) {
+			this.#apply(plain, given, null);
+			return;
+		}
+		const commands = this.#resolve(rule);
+		this.log(given, typeof commands === "string" ? commands : null);
+		if (typeof commands !== "string") this.#applyDerived(commands, rule, given.atUs);
+	}
+
+	/** Repetitions before the rule is given are skipped. */
+	#startRepeating(rule: Rule, { periodUs, fromUs, count }: Repetition, given: GivenLine): void {
+		const firstUs = fromUs ?? given.atUs;
+		const repeat = (index: number, nowUs: number): void => {
+			if (index >= count) return;
+			const atUs = firstUs + index * periodUs;
+			if (atUs > nowUs) this.#control.add({ kind: "firing", atUs, run: () => repeat(index, atUs) });
+			else {
+				this.#fire(rule, atUs);
+				repeat(index + 1, atUs);
+			}
+		};
+		const skippedCount = Math.max(0, Math.ceil((given.atUs - firstUs) / periodUs));
+		this.log(given, skippedCount < count ? null : "all its times have passed");
+		repeat(skippedCount, given.atUs);
+	}
+
+	#fire(rule: Rule, atUs: number): void {
+		const commands = this.#resolve(rule);
+		if (typeof commands === "string") this.log({ atUs, line: formatRule({ ...rule, timing: null }, this.#plan), origin: "rule" }, commands);
+		else this.#applyDerived(commands, rule, atUs);
+	}
+
+	/** The rule's commands at this time, or why none of them is possible. */
+	#resolve({ template }: Rule): readonly Command[] | string {
+		const commands = resolveTemplate(template, this.#plan, (candidates) => this.#facts.findLeader(candidates));
+		if (typeof commands === "string") return commands;
+		const reasons = commands.map((command) => this.#rejectionReason(command));
+		return reasons.includes(null) ? commands : [...new Set(reasons)].join("; ");
+	}
+
+	#applyDerived(commands: readonly Command[], { durationUs }: Rule, atUs: number): void {
+		for (const command of commands) this.#apply(command, this.#derivedLine(command, atUs), durationUs);
+	}
+
+	#derivedLine(command: Command, atUs: number): GivenLine {
+		return { atUs, line: formatCommand(command, this.#plan), origin: "rule" };
+	}
+
+	#apply(command: Command, given: GivenLine, durationUs: number | null): void {
+		const reason = this.#rejectionReason(command);
+		this.log(given, reason);
+		if (reason !== null) return;
+		const accepted =
+			"nodes" in command ? { ...command, nodes: command.nodes.filter((node) => this.#rejectionReason({ ...command, nodes: [node] }) === null) } : command;
+		applyCommand(command, given.atUs, this.#targets);
+		if (durationUs === null) {
+			this.#faults.set(accepted);
+			return;
+		}
+		const end = this.#faults.begin(accepted);
+		const atUs = given.atUs + durationUs;
+		this.#control.add({ kind: "ending", atUs, run: () => this.#revert(end(), atUs) });
+	}
+
+	#revert(commands: readonly Command[], atUs: number): void {
+		for (const command of commands) {
+			const reason = commandRejectionReason(command, this.#targets);
+			this.log(this.#derivedLine(command, atUs), reason);
+			if (reason === null) applyCommand(command, atUs, this.#targets);
+		}
+	}
+
+	#rejectionReason(command: Command): string | null {
+		const { kind } = command;
+		const isExtension = (kind === "crash" || kind === "pause") && command.nodes.some((node) => this.#faults.isTemporary(kind, node));
+		return isExtension ? null : commandRejectionReason(command, this.#targets);
+	}
+}
