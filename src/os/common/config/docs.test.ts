@@ -1,27 +1,31 @@
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import type { PlainValue } from "../../../shared/codec.ts";
+import { withSettingsTables } from "../../../shared/lab/settings-table.ts";
 import { registry } from "../../registry.ts";
 
-/** All keys of a service, from the error message for an unknown key. */
-function keysOf(service: string): string[] {
-	try {
-		registry.get(service)?.configure({ target: "somebody", "no such key": 1 } as PlainValue);
-	} catch (error) {
-		const [, keys = ""] = /known keys: (.*)$/.exec((error as Error).message) ?? [];
-		return keys.split(", ");
-	}
-	return [];
-}
+const folder = new URL("../../../../docs/os/", import.meta.url);
+const pages = readdirSync(folder).map((name) => readFileSync(new URL(name, folder), "utf8"));
+const regenerate = (page: string): string => withSettingsTables(page, (service) => registry.get(service)?.settings);
 
-test.each(["crowd", "web-server", "balancer"])("the page on %s explains every key that it reads", (service) => {
-	const page = readFileSync(new URL(`../../../../docs/os/${service}.md`, import.meta.url), "utf8");
-	const table = page.split("\n").filter((line) => line.startsWith("| `"));
-	const keys = keysOf(service);
-	expect(keys.length).toBeGreaterThan(4);
-	for (const key of keys)
-		expect(
-			table.some((row) => row.split("|")[1]?.includes(`\`${key}\``)),
-			key,
-		).toBe(true);
+test("the tables of settings in docs/os are up to date (else run: node scripts/write-settings-docs.ts)", () => {
+	for (const page of pages) expect(page).toBe(regenerate(page));
+});
+
+test("every service with settings has one table", () => {
+	const documented = pages.flatMap((page) => [...page.matchAll(/^<!-- settings: (\S+) -->\n\| key of/gm)].map(([, service]) => service));
+	const declaring = [...registry.values()].filter(({ settings = [] }) => settings.length > 0).map(({ name }) => name);
+	expect(documented.sort()).toEqual(declaring.sort());
+});
+
+test("a table has the help, values and default of each setting, and hand-written text around it stays", () => {
+	const page = (table: string) => `# Tickets\n\n| mine |\n\n<!-- settings: ticket-client -->\n${table}<!-- /settings -->\n\nA $& limit.\n`;
+	const table = [
+		"| key of `ticket-client` | meaning | values | default |",
+		"| --- | --- | --- | --- |",
+		"| `server` | The node that gives the tickets. | a node | required |",
+		"| `period` | The time between two tickets. | at least 1ms | `1s` |",
+		"| `timeout` | How long the client waits for an answer. | at least 1ms | `500ms` |",
+	];
+	expect(regenerate(page("| old |\n"))).toBe(page(`${table.join("\n")}\n`));
+	expect(regenerate(page("A sentence between the markers.\n"))).toContain("A sentence between the markers.");
 });
