@@ -3,13 +3,14 @@ import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { z } from "zod";
+import { registry } from "../../os/registry.ts";
 import { labJsonSchema } from "./json-schema.ts";
 
 const resources = new URL("../../../resources/", import.meta.url);
 const read = (path: string): string => readFileSync(new URL(path, resources), "utf8");
 
 test("the published schema is up to date (else run: node scripts/write-lab-schema.ts)", () => {
-	expect(JSON.parse(read("lab.schema.json"))).toEqual(JSON.parse(JSON.stringify(labJsonSchema())));
+	expect(JSON.parse(read("lab.schema.json"))).toEqual(JSON.parse(JSON.stringify(labJsonSchema(registry.values()))));
 });
 
 describe("the published schema", () => {
@@ -26,6 +27,20 @@ describe("the published schema", () => {
 		expect(schema.safeParse(withCores(4)).success).toBe(true);
 		expect(schema.safeParse(withCores("four")).success).toBe(false);
 		expect(schema.safeParse(withCores(0)).success).toBe(false);
+	});
+
+	test.each([
+		["web-server", { meanWork: "4ms", shape: "heavy", queueLimit: 10 }, true],
+		["web-server", { meanWork: 4_000, shape: "${shape}", queueLimit: "{n}", concurrency: null }, true],
+		["balancer", { servers: ["web-1"], weights: { "web-1": "${weight}" }, maxUtilisation: "80%", loadFactor: "off" }, true],
+		["a-service-of-my-own", { anything: 1 }, true],
+		["web-server", { meanWork: "soon" }, false],
+		["web-server", { shape: "round" }, false],
+		["web-server", { queueLimit: -1 }, false],
+		["web-server", { target: "balancer" }, false],
+	])("checks the settings of %s: %j", (service, config, isValid) => {
+		expect(schema.safeParse({ ...lab, nodes: [{ name: "a", services: [{ service, config }] }] }).success).toBe(isValid);
+		expect(schema.safeParse({ ...lab, variants: [{ id: "v", title: "V", services: [{ nodes: "a", service, config }] }] }).success).toBe(isValid);
 	});
 
 	test("rejects structurally invalid labs", () => {
