@@ -42,6 +42,14 @@ export function closestMatch(word: string, candidates: readonly string[]): strin
 	return best ?? candidates.find((candidate) => lowerWord.length >= 3 && candidate.toLowerCase().startsWith(lowerWord));
 }
 
+/** The candidate that equals `word`, or else the only one that differs from it just in case. */
+export function findIgnoringCase(word: string, candidates: readonly string[]): string | undefined {
+	if (candidates.includes(word)) return word;
+	const lowerWord = word.toLowerCase();
+	const matches = candidates.filter((candidate) => candidate.length === word.length && candidate.toLowerCase() === lowerWord);
+	return matches.length === 1 ? matches[0] : undefined;
+}
+
 /** Abbreviated list for error messages: `a, b, c and 4 more`. */
 export function abbreviateList(words: readonly string[], shownMax = 8): string {
 	if (words.length <= shownMax) return words.join(", ");

@@ -3,7 +3,7 @@
  * for invalid text; formatted values parse back exactly. Pure.
  */
 
-import { normaliseQuantity } from "./typed-text.ts";
+import { normaliseNumber, normaliseQuantity } from "./typed-text.ts";
 
 /** Digits with an optional fraction and, for very small ratios, an exponent. */
 const decimal = "\\d+(?:\\.\\d+)?(?:e[+-]?\\d+)?";
@@ -29,6 +29,8 @@ const byteScales: readonly (readonly [unit: string, scale: number])[] = [
 	["B", 1],
 ];
 
+const normalise = (text: string): string => normaliseQuantity(normaliseNumber(text));
+
 function applyUnit(digits: string | undefined, unit: string | undefined, scales: readonly (readonly [string, number])[]): number | undefined {
 	const scale = scales.find(([name]) => name === unit)?.[1];
 	if (scale === undefined) return undefined;
@@ -38,7 +40,7 @@ function applyUnit(digits: string | undefined, unit: string | undefined, scales:
 
 /** Parses `0.1` or `10%` into a ratio from 0 to 1. */
 export function tryParseRatio(text: string): number | undefined {
-	const match = ratioPattern.exec(normaliseQuantity(text));
+	const match = ratioPattern.exec(normalise(text));
 	if (!match) return undefined;
 	const value = match[2] === "%" ? Number(match[1]) / 100 : Number(match[1]);
 	return value >= 0 && value <= 1 ? value : undefined;
@@ -50,7 +52,7 @@ export function formatRatio(ratio: number): string {
 
 /** Parses `200ppm` or `-50ppm`. Accepts any safe integer. */
 export function tryParsePpm(text: string): number | undefined {
-	const match = ppmPattern.exec(normaliseQuantity(text));
+	const match = ppmPattern.exec(normalise(text));
 	if (!match) return undefined;
 	const value = Number(match[2]) * (match[1] === "-" ? -1 : 1);
 	return Number.isSafeInteger(value) ? value + 0 : undefined;
@@ -62,7 +64,7 @@ export const driftPpmMax = 1_000_000;
 
 /** Parses `4x` or `0.5x` into thousandths: 4000, 500. */
 export function tryParseFactorMilli(text: string): number | undefined {
-	const match = factorPattern.exec(normaliseQuantity(text));
+	const match = factorPattern.exec(normalise(text));
 	if (!match) return undefined;
 	const milli = Math.round(Number(match[1]) * 1_000);
 	return Number.isSafeInteger(milli) ? milli : undefined;
@@ -75,7 +77,7 @@ export function formatFactorMilli(milli: number): string {
 /** Parses `100Mbit/s`; `unlimited` is 0. */
 export function tryParseBitsPerSecond(text: string): number | undefined {
 	if (text === "unlimited") return 0;
-	const match = bitRatePattern.exec(normaliseQuantity(text));
+	const match = bitRatePattern.exec(normalise(text));
 	return match ? applyUnit(match[1], match[2], bitScales) : undefined;
 }
 
@@ -88,13 +90,13 @@ export function formatBitsPerSecond(bitsPerSecond: number): string {
 
 /** Parses `512B`, `64kB` (decimal) or `64KiB` (binary), up to GB and GiB. */
 export function tryParseBytes(text: string): number | undefined {
-	const match = bytesPattern.exec(normaliseQuantity(text));
+	const match = bytesPattern.exec(normalise(text));
 	return match ? applyUnit(match[1], match[2], byteScales) : undefined;
 }
 
 /** Parses `200MB/s`; `unlimited` is 0. */
 export function tryParseBytesPerSecond(text: string): number | undefined {
 	if (text === "unlimited") return 0;
-	const rate = normaliseQuantity(text);
+	const rate = normalise(text);
 	return rate.endsWith("/s") ? tryParseBytes(rate.slice(0, -2)) : undefined;
 }

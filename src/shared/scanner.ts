@@ -3,8 +3,8 @@
  * actual token, and a suggestion. Pure.
  */
 import { type ErrorCode, QuorateError } from "./errors.ts";
-import { suggestionHint } from "./nearest.ts";
-import { findTypo, normaliseQuantity, type Typo } from "./typed-text.ts";
+import { findIgnoringCase, suggestionHint } from "./nearest.ts";
+import { findTypo, normaliseDashes, normaliseNumber, normaliseQuantity, type Typo } from "./typed-text.ts";
 
 export type TokenKind = "word" | "text" | "open" | "close" | "arrow" | "compare" | "end";
 
@@ -40,18 +40,20 @@ const asciiSymbols: ReadonlyMap<string, string> = new Map([
 	["≥", ">="],
 	["≠", "!="],
 ]);
-const spacedQuantityPattern = "[+-]?\\d+(?:\\.\\d+)?\\s+(?:[uµμ]s|ms|s|min|h|d|%|ppm|x|[kmg]?bit\\/s)(?![^\\s,{}<>=!])";
+const spacedQuantityPattern = "[+–—-]?\\d+(?:[.,]\\d+)?\\s+(?:[uµμ]s|ms|s|min|h|d|%|ppm|x|[kmg]?bit\\/s)(?![^\\s,{}<>=!])";
 // A word ends before an arrow, so that `a->b` is three tokens although names may hold hyphens.
-const wordPattern = `(?:(?!->)[^\\s,{}"“”„<>=!→≤≥≠])+|[=!]`;
+// A comma separates words, except within a number: `0,5s` is one word, and so is `1,000ms`, which is then rejected as ambiguous.
+const wordPattern = `(?:[+–—-]?\\d+(?:,\\d+)*,(?=\\d))?(?:(?![–—-]>)[^\\s,{}"“”„<>=!→≤≥≠])+|[=!]`;
 const tokenPattern = new RegExp(
-	`[\\s,]+|(->|→)|(<=|>=|==|!=|<|>|[≤≥≠])|(\\{)|(\\})|("(?:[^"\\\\]|\\\\.)*"|[“”„][^“”„"]*[“”])|(${spacedQuantityPattern}|${wordPattern})`,
+	`[\\s,]+|([–—-]>|→)|(<=|>=|==|!=|<|>|[≤≥≠])|(\\{)|(\\})|("(?:[^"\\\\]|\\\\.)*"|[“”„][^“”„"]*[“”])|(${spacedQuantityPattern}|${wordPattern})`,
 	"siuy",
 );
 const kindsByGroup: readonly TokenKind[] = ["arrow", "compare", "open", "close", "text", "word"];
 
 function tokenText(kind: TokenKind, source: string): string | undefined {
 	if (kind === "text") return source.startsWith('"') ? unquote(source) : source.slice(1, -1);
-	return asciiSymbols.get(source) ?? (kind === "word" && /\s/.test(source) ? normaliseQuantity(source) : source);
+	const text = asciiSymbols.get(source) ?? normaliseNumber(normaliseDashes(source));
+	return /\s/.test(text) ? normaliseQuantity(text) : text;
 }
 
 function unquote(quoted: string): string | undefined {
@@ -124,11 +126,12 @@ export class Cursor {
 		return this.peek().kind === kind ? this.next() : undefined;
 	}
 
-	/** Consumes a word token or throws. */
+	/** Consumes a word token or throws. A word that differs from one candidate only in case is read as that candidate. */
 	expectWord(expected: string, candidates: readonly string[] = []): Token {
 		const token = this.peek();
 		if (token.kind !== "word") this.fail(token, expected, candidates);
-		return this.next();
+		this.next();
+		return { ...token, text: findIgnoringCase(token.text, candidates) ?? token.text };
 	}
 
 	expectEnd(): void {
@@ -148,11 +151,9 @@ export class Cursor {
 		throw new GrammarError(this.#code, `${message} (${typo.message})`, typo.at, this.usage);
 	}
 
-	/** Finds a likely wrong character in the rejected word or just before it. */
+	/** Finds a likely wrong character in the rejected word. */
 	#findTypoAt(position: number): Typo | undefined {
-		const { line } = this;
-		const start = /\d,$/.test(line.slice(0, position)) ? line.slice(0, position - 1).search(/\d+$/) : position;
-		const typo = findTypo(/^\S*/.exec(line.slice(start))?.[0] ?? "");
-		return typo === undefined ? undefined : { ...typo, at: start + typo.at };
+		const typo = findTypo(/^\S*/.exec(this.line.slice(position))?.[0] ?? "");
+		return typo === undefined ? undefined : { ...typo, at: position + typo.at };
 	}
 }

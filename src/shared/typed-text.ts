@@ -126,7 +126,7 @@ export function contentLines(text: string): readonly string[] {
 }
 
 /** Hint for a number with digit separators, such as `; type 1000`, or empty. */
-export function digitsHint(text: string): string {
+function digitsHint(text: string): string {
 	return /^[+-]?[1-9]\d{0,2}(?:[ _'’.]\d{3})+$/.test(text) ? `; type ${text.replace(/[ _'’.]/g, "")}` : "";
 }
 
@@ -141,6 +141,34 @@ export function numberHint(value: unknown): string {
 /** `1.000` parses as one, but was probably meant as a thousand. */
 export function isAmbiguousNumber(text: string): boolean {
 	return /^[+-]?[1-9]\d{0,2}(\.000)+$/.test(text);
+}
+
+/** Replaces the long dashes that word processors make of hyphens. For names and numbers, not for prose. */
+export function normaliseDashes(text: string): string {
+	return text.replace(/[‒–—―]/g, "-");
+}
+
+/** Groups of three digits. A single point or comma could be a decimal separator, so those need two groups. */
+const groupedDigits = /^[1-9]\d{0,2}(?:([ _'’])\d{3}(?:\1\d{3})*|([.,])\d{3}(?:\2\d{3})+)(?![\d.,])/;
+/** `1,000` and `12,500` are ambiguous; `0,125`, `1,5` and `1234,567` are not. */
+const decimalComma = /^(?![1-9]\d{0,2},\d{3}(?!\d))(\d+),(\d+)(?![\d.,])/;
+
+/**
+ * Rewrites the number at the start of a text where its meaning is certain: `–2s` as `-2s`, `0,5s` as `0.5s`, `.5` as `0.5`, `10 000`
+ * as `10000` and `4×` as `4x`. Returns other text, including the ambiguous `1,000`, unchanged.
+ */
+export function normaliseNumber(text: string): string {
+	const [, sign, rest] = /^([+‒–—―-]?)(\.?\d.*)$/s.exec(text) ?? [];
+	if (sign === undefined || rest === undefined) return text;
+	const number = rest.replace(groupedDigits, (digits) => digits.replace(/\D/g, "")).replace(decimalComma, "$1.$2");
+	return normaliseDashes(sign) + number.replace(/^\./, "0.").replace(/×$/, "x");
+}
+
+/** Parses a number as `normaliseNumber` reads it; undefined for other text and for the ambiguous `1,000` and `1.000`. */
+export function tryParseNumber(text: string): number | undefined {
+	const number = normaliseNumber(text.trim());
+	const isNumber = /^[+-]?\d+(\.\d+)?(e[+-]?\d+)?$/.test(number) && !isAmbiguousNumber(number) && Number.isFinite(Number(number));
+	return isNumber ? Number(number) : undefined;
 }
 
 /** Canonical unit spellings in labs, commands and settings. */

@@ -3,7 +3,7 @@
  * per second, parts per million. Text is English and locale-independent.
  */
 import { QuorateError } from "./errors.ts";
-import { normaliseQuantity, typoHint } from "./typed-text.ts";
+import { normaliseNumber, normaliseQuantity, typoHint } from "./typed-text.ts";
 
 declare const brand: unique symbol;
 /** Microseconds on a node's local clock. An unbranded number is simulation time, which programs cannot read. */
@@ -23,11 +23,11 @@ const timeUnits: readonly (readonly [string, number])[] = [
 ];
 
 /**
- * Parses `250us`, `1.5ms`, `-2s`, `3min`, `1h`, `1d`, and `10 S` as `10s`. A unit is required.
+ * Parses `250us`, `1.5ms`, `-2s`, `3min`, `1h`, `1d`, and `0,5 S` as `0.5s`. A unit is required.
  * @returns whole microseconds, or undefined if the text is not a duration
  */
 export function tryParseDurationUs(text: string): number | undefined {
-	const match = /^([+-]?)(\d+(?:\.\d+)?)(us|ms|s|min|h|d)$/.exec(normaliseQuantity(text));
+	const match = /^([+-]?)(\d+(?:\.\d+)?)(us|ms|s|min|h|d)$/.exec(normaliseQuantity(normaliseNumber(text)));
 	if (!match) return undefined;
 	const [, sign, digits, unit] = match;
 	const scale = timeUnits.find(([name]) => name === unit)?.[1];

@@ -1,8 +1,10 @@
 /** Lab files with typos or with characters from word processors and web pages are either normalised or rejected with a suggested fix. */
 import { describe, expect, test } from "vitest";
 import { registry } from "../../src/os/registry.ts";
+import { parseCheck } from "../../src/shared/check/check-grammar.ts";
 import { QuorateError } from "../../src/shared/errors.ts";
-import { compileLab, type LabOverrides } from "../../src/shared/lab/compile.ts";
+import { compileLab, describeLab, type LabOverrides } from "../../src/shared/lab/compile.ts";
+import { repairLabText } from "../../src/shared/lab/text-repair.ts";
 import { labIds, labPlan, labText, runPlan } from "../support/lab-run.ts";
 
 const cleanLab = `format: 1
@@ -69,52 +71,90 @@ test.each<[what: string, from: string | RegExp, to: string]>([
 	expect(runDigest(text)).toBe(runDigest(cleanLab));
 });
 
+/** The plan with its checks parsed, because it stores their expressions as typed. */
+function meaningOf(text: string): unknown {
+	const plan = labPlan("shop", {}, text);
+	return { ...plan, checks: plan.checks.map(({ expression }) => parseCheck(expression, plan)) };
+}
+
+const slips: readonly (readonly [what: string, apply: (text: string) => string])[] = [
+	["long dashes as list markers", (text) => text.replace(/^( *)- /gm, "$1– ")],
+	["bullets as list markers", (text) => text.replace(/^( *)- /gm, "$1• ")],
+	["one star as a list marker", (text) => text.replace("- name: crowd", "* name: crowd")],
+	["long dashes in names", (text) => text.replace(/web-/g, "web–").replace("->", "–>")],
+	["curly quotes around a parameter", (text) => text.replace(/"(\$\{loss\})"/, "“$1”")],
+	["curly quotes around words", (text) => text.replace("id: shop", "id: ‘shop’").replace("target: balancer", "target: „balancer“")],
+	["capitalised keys", (text) => text.replace(/\b[a-z](?=\w*: )|^[a-z]/gm, (letter) => letter.toUpperCase())],
+	["capitalised words", (text) => text.replace("cut", "Cut").replace("number", "Number").replace("maxUtil", "MaxUtil").replace("e: crowd,", "e: Crowd,")],
+	["decimal commas", (text) => text.replace(/0\.(\d)/g, "0,$1").replace("1500ms", "1,5s")],
+	["decimal commas in durations", (text) => text.replace(": 2s", ": 2,0s").replace("latency: 5ms", "latency: 0,005s").replace("m 2ms", "m 2,0 ms")],
+	[
+		"numbers in quotes",
+		(text) =>
+			text
+				.replace("min: 0,", 'min: "0",')
+				.replace("visitors: 100", 'visitors: "100"')
+				.replace(/(ount): 2/, '$1: "2"'),
+	],
+];
+
+test.each(slips)("a lab with %s is read as meant", (_what, apply) => {
+	expect(apply(cleanLab)).not.toBe(cleanLab);
+	expect(meaningOf(apply(cleanLab))).toEqual(meaningOf(cleanLab));
+});
+
+test("any combination of slips is read as meant", () => {
+	const expected = meaningOf(cleanLab);
+	for (let chosen = 1; chosen < 2 ** slips.length; chosen += 37) {
+		const text = slips.reduce((changed, [, apply], index) => ((chosen >> index) & 1 ? apply(changed) : changed), cleanLab);
+		expect(meaningOf(text), text).toEqual(expected);
+	}
+});
+
+test("the repair changes no built-in lab", () => {
+	for (const lab of labIds) expect(repairLabText(labText(lab))).toBe(labText(lab));
+});
+
+test.each([
+	["visitors: 100", "visitors: 1 000", { visitors: 1_000 }],
+	["visitors: 100", "visitors: 100, timeout: 0,5s, shape: Poisson", { timeout: "0.5s", shape: "poisson" }],
+	["visitors: 100", "visitors: 100, paths: { /a: 0,25, /b: 2 }", { paths: { "/a": 0.25, "/b": 2 } }],
+])("%s written as %s has the declared type in the plan", (from, to, config) => {
+	expect(labPlan("shop", {}, cleanLab.replace(from, to)).nodes[0]?.services[0]?.config).toMatchObject(config);
+});
+
+test("a long dash before a number is a minus sign", () => {
+	const text = cleanLab.replace("    role: web", "    role: web\n    clock: { offset: –0,5s, drift: –50ppm }");
+	expect(labPlan("shop", { story: ["1s clock web–1 –1,5 s"] }, text)).toEqual(
+		labPlan("shop", { story: ["1s clock web-1 -1.5s"] }, text.replaceAll("–", "-").replace("0,5", "0.5")),
+	);
+});
+
 test.each(labIds)("%s has the same plan with CRLF line endings", (lab) => {
 	expect(labPlan(lab, {}, labText(lab).replaceAll("\n", "\r\n"))).toEqual(labPlan(lab));
 });
 
 test.each([
 	["a tab as indentation", "    count", "\tcount", "17:1: tab found; type spaces instead"],
-	["a long dash in a list", "- name: crowd", "– name: crowd", '9:3: "–" is a long dash; type - instead'],
-	["a bullet in a list", "- name: crowd", "• name: crowd", '9:3: "•" is a bullet; type - instead'],
-	["a star in a list", "- name: crowd", "* name: crowd", "(type - instead of *)"],
 	[
-		"a long dash in a name",
-		"[balancer, web-*]",
-		"[balancer, web–*]",
-		'23:30: expected a name, a pattern such as web-* or a @region; found "web–*" ("–" is a long dash; type - instead)',
-	],
-	["a long dash in a command", "ask crowd", "ask crowd–1", '25:17: node not found: "crowd–1"; did you mean crowd?'],
-	[
-		"curly quotes around a value",
-		"id: shop",
-		"id: “shop”",
-		'2:5: expected an id of lower-case letters, digits and hyphens, such as front-door; found "“shop”" ("“" is a curly quotation mark; type " instead)',
-	],
-	[
-		"curly quotes around a setting",
-		"target: balancer",
-		"target: ”balancer“",
-		'12:45: invalid options for the service crowd: target must be the name of another node; got "”balancer“"',
-	],
-	["a key in capitals", "duration", "Duration", '5:1: unknown key "Duration"; type duration: capital letters are different from small ones'],
-	["a section in capitals", "nodes:", "Nodes:", '8:1: unknown key "Nodes"; type nodes'],
-	["a key of a node in capitals", "    count", "    Count", '17:5: unknown key "Count"; type count'],
-	["a setting in capitals", "meanWork", "MeanWork", '20:42: invalid options for the service web-server: unknown key "MeanWork"; type meanWork'],
-	[
-		"a decimal comma",
+		"an ambiguous comma in a duration",
 		"duration: 2s",
-		"duration: 1,5s",
-		'5:12: expected a duration with its unit, such as 5ms or 2s; found "1,5s" ("," in a number; type a point instead: 1.5)',
+		"duration: 2,000ms",
+		'5:12: expected a duration with its unit, such as 5ms or 2s; found "2,000ms" ("," between digits; type 2000 for thousands',
 	],
-	["a decimal comma in braces", "latency: 5ms", "latency: 1,5ms", '22:45: "," in a number; type a point instead: 1.5'],
-	["a decimal comma in a setting", "idempotentRatio: 0.5", "idempotentRatio: 0,5", '12:107: "," in a number; type a point instead: 0.5'],
-	["a decimal comma in a command", "1500ms cut", "1,5s cut", "type a point instead: 1.5"],
-	["a ratio in quotes", "min: 0,", 'min: "0",', '7:60: expected a number; found "0"; type 0 without quotation marks'],
+	["an ambiguous comma in braces", "latency: 5ms", "latency: 1,000ms", '22:45: "," between digits; type 1000 for thousands, or a point for a fraction'],
+	["an ambiguous comma in a command", "1500ms cut", "1,500ms cut", "type 1500 for thousands"],
+	[
+		"a decimal comma in a list",
+		"role: client",
+		"position: [0,5]",
+		"10:17: expected a number from 0 to 1; found 5 (within [ ] a comma separates values; for one number type 0.5)",
+	],
+	["decimal commas in a point", "role: client", "position: [0,1, 0,1]", "(within [ ] a comma separates values; for one number type 0.1)"],
+	["a key in both cases", "    count: 2", "    count: 2\n    Count: 3", '18:5: unknown key "Count"'],
+	["a long dash in an unknown name", "ask crowd", "ask crowd–1", '25:17: node not found: "crowd-1"; did you mean crowd?'],
 	["a thousand with a comma", "visitors: 100", "visitors: 1,000", "type 1000 for thousands"],
 	["a thousand with a point", "visitors: 100", "visitors: 1.000", '12:65: "1.000" can mean 1 or 1000; write it without a point'],
-	["a thousand with a space", "visitors: 100", "visitors: 1 000", 'got "1 000"; type 1000'],
-	["a number in quotes", "visitors: 100", 'visitors: "100"', 'got "100"; type 100 without quotation marks'],
 	[
 		"a Cyrillic letter in a name",
 		"target: balancer",
@@ -133,6 +173,9 @@ test.each([
 test("typographic quotes and dashes are allowed in prose", () => {
 	const text = cleanLab.replace("title: A shop behind a balancer", "title: “Ann’s shop” – with a balancer…");
 	expect(labPlan("shop", {}, text).title).toBe("“Ann’s shop” – with a balancer…");
+	const shows = "Two things:\n– “one”, 1,5\n• {two: 0,5}\n";
+	const quoted = cleanLab.replace(/title: A.*\nshows: .*/, `title: “Shop”\nshows: |\n${shows.trim().replace(/^/gm, "  ")}`);
+	expect(describeLab(quoted)).toMatchObject({ title: "“Shop”", shows: shows.trim() });
 	expect(compileError(text.replace("latency: 5ms", "latency: soon"))).toBe('22:44: expected a duration with its unit, such as 5ms or 2s; found "soon"');
 });
 
@@ -140,6 +183,9 @@ test.each([
 	["loss", "20%", 0.2],
 	["loss", "20 %", 0.2],
 	["loss", "0.2", 0.2],
+	["loss", "0,2", 0.2],
+	["loss", "2,5 %", 0.025],
+	["loss", "“0,2”", 0.2],
 ])("--set %s=%s is parsed as a ratio", (name, text, value) => {
 	expect(labPlan("shop", { parameters: { [name]: text } }, cleanLab).parameters[name]).toBe(value);
 });

@@ -8,7 +8,7 @@ import { formatDurationUs } from "../../shared/units.ts";
 
 /** @throws QuorateError if the lab does not compile, because it was tampered with or is from another version */
 export function compileLabText(labText: string, overrides: LabOverrides): Plan {
-	return compileLab({ text: labText, fileName: "lab.yaml", services: registry.values(), overrides }).plan;
+	return compileLab({ text: labText, fileName: "lab.yaml", services: registry.values(), overrides, isSaved: true }).plan;
 }
 
 /**

@@ -174,7 +174,7 @@ describe("parameters and variants", () => {
 		expect(compileError(labWithParameters, { parameters: { servers: "2.5" } }).code).toBe("usage");
 		expect(compileError(labWithParameters, { parameters: { latency: "5" } }).message).toContain("a duration from 1ms to 1s");
 		expect(compileError(labWithParameters, { parameters: { shape: "oval" } }).message).toContain("one of round, square");
-		expect(compileError(labWithParameters, { parameters: { loud: "yes" } }).message).toContain("true or false");
+		expect(compileError(labWithParameters, { parameters: { loud: "maybe" } }).message).toContain("true or false");
 		expect(compileError(labWithParameters, { parameters: { server: "2" } }).message).toContain("did you mean servers?");
 		expect(compileError(labWithParameters, { variant: "brokn" })).toMatchObject({
 			code: "usage",

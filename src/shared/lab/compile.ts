@@ -14,11 +14,14 @@ import { GrammarError } from "../scanner.ts";
 import { contentLines } from "../typed-text.ts";
 import { formatDurationUs } from "../units.ts";
 import { describeSections, type LabDescription } from "./describe.ts";
+import { findInvariantProblem } from "./invariant-names.ts";
+import { readLabSource } from "./lab-source.ts";
 import { overrideValues, type ParameterValue, type ParameterValues, referencePattern, resolveVariantValues, substitute } from "./parameters.ts";
+import type { LabProblem } from "./problems.ts";
 import { isMapValue, type LabHead, type LabSections, readHead, readSections, resolveScenario, toEntries } from "./sections.ts";
 import { ServiceBinder, type ServiceInfo } from "./services.ts";
 import { type Entry, valueAt } from "./shape.ts";
-import { type LabSource, readSource } from "./source.ts";
+import type { FileSource, LabSource } from "./source.ts";
 import { buildTopology, type Topology } from "./topology.ts";
 import { findUnusedParameters } from "./variant-values.ts";
 
@@ -40,6 +43,8 @@ export interface LabInput {
 	readonly fileName: string;
 	readonly services: Iterable<ServiceInfo>;
 	readonly overrides?: LabOverrides | undefined;
+	/** True for the lab of a saved session. Mistakes that earlier releases accepted are then warnings, so that it still opens. */
+	readonly isSaved?: boolean | undefined;
 }
 
 export interface CompiledLab {
@@ -47,14 +52,17 @@ export interface CompiledLab {
 	readonly description: LabDescription;
 	/** Warnings to show before the run, about commands or settings that will have no effect. */
 	readonly warnings: readonly string[];
+	/** The warnings about settings and checks, with their positions in the file. */
+	readonly locatedWarnings: readonly LabProblem[];
 }
 
 /**
- * @throws QuorateError `lab-invalid` (the file), `usage` (an overriding variant or parameter) or `command-invalid` (an added
+ * @throws LabProblemsError (the file), or QuorateError `usage` (an overriding variant or parameter) or `command-invalid` (an added
  * command)
  */
-export function compileLab({ text, fileName, services, overrides = {} }: LabInput): CompiledLab {
-	const source = readSource(text, fileName);
+export function compileLab({ text, fileName, services: catalogue, overrides = {}, isSaved = true }: LabInput): CompiledLab {
+	const services = [...catalogue];
+	const source = readLabSource(text, fileName);
 	source.problems.throwIfAny();
 	const head = readHead(source);
 	const values = resolveParameters(source, head, overrides);
@@ -67,11 +75,17 @@ export function compileLab({ text, fileName, services, overrides = {} }: LabInpu
 	const nodes = binder.bind(topology, overrides.untilUs ?? sections.head.duration);
 	const draft = buildDraftPlan({ sections, topology, nodes, names: binder.collectNames(nodes), values, overrides });
 	const scenario = topology.isComplete ? parseScenario(source, resolveScenario(sections, variant), draft) : [];
-	const checks = topology.isComplete ? readChecks(source, sections, draft) : [];
+	const checks = topology.isComplete ? readChecks(source, sections, { plan: draft, services, isSaved }) : [];
 	source.problems.throwIfAny();
 	const addedCommands = (overrides.story ?? []).flatMap(contentLines).map((line) => parseAddedLine(line, draft));
 	const plan = { ...draft, ...splitScenario([...scenario, ...addedCommands]), checks };
-	return { plan, description: buildDescription(source, sections, head), warnings: [...lateCommandWarnings(plan), ...binder.warnings] };
+	const fileWarnings = source.warnings.list();
+	return {
+		plan,
+		description: buildDescription(source, sections, head),
+		warnings: [...lateCommandWarnings(plan), ...binder.remarks, ...fileWarnings.map((warning) => source.warnings.format(warning))],
+		locatedWarnings: [...binder.locatedRemarks.list(), ...fileWarnings],
+	};
 }
 
 /** Whether a raw value refers to parameters, such as `${visitors}`, none of which the user has set. */
@@ -97,7 +111,7 @@ export function lateCommandWarnings({ story, hiddenFaults = [], untilUs }: Pick<
  * @throws QuorateError `lab-invalid` if a section is malformed; a lab that can be described may still fail to compile
  */
 export function describeLab(text: string, fileName = "lab.yaml"): LabDescription {
-	const source = readSource(text, fileName);
+	const source = readLabSource(text, fileName);
 	source.problems.throwIfAny();
 	const head = readHead(source);
 	const sections = readSections(source, substituteAll(source, resolveParameters(source, head, {})));
@@ -212,10 +226,22 @@ function parseScenario(source: LabSource, scenario: readonly Entry<string>[], pl
 	return scenario.flatMap((entry) => parseOrReport(source, entry, () => parseScenarioLine(entry.value, plan)) ?? []);
 }
 
-function readChecks(source: LabSource, { checks }: LabSections, plan: Plan): readonly CheckPlan[] {
+interface CheckContext {
+	readonly plan: Plan;
+	readonly services: readonly ServiceInfo[];
+	readonly isSaved: boolean;
+}
+
+function readChecks(source: FileSource, { checks }: LabSections, { plan, services, isSaved }: CheckContext): readonly CheckPlan[] {
 	for (const { value, path } of checks.entries) {
 		const entry = { value: value.expression, path: [...path, "expression"] };
-		parseOrReport(source, entry, () => parseCheck(value.expression, plan));
+		const problem = findInvariantProblem(value.expression, plan, services);
+		// A name that the plan has is valid for the check grammar, and leaves the check undecided.
+		const canRun = problem === undefined || (plan.names.includes(problem.name) && (isSaved || problem.isOfUnusedService));
+		if (canRun) parseOrReport(source, entry, () => parseCheck(value.expression, plan));
+		if (problem === undefined) continue;
+		const range = source.locateWithin(entry.path, value.expression, problem.position);
+		(canRun ? source.warnings : source.problems).add(range.offset, problem.message, range);
 	}
 	return checks.entries.map(({ value: { id, expression, shows } }) => ({ id, expression, shows }));
 }

@@ -103,8 +103,8 @@ extra: 1
 	});
 
 	test("an invalid parameter is reported once, not at every use", () => {
-		const messages = problems(labWithParameters.replace("title: Servers, type: integer", "title: Servers, type: Integer"));
-		expect(messages).toEqual([expect.stringContaining('expected a parameter of type integer, number, choice, duration or boolean; found "Integer"')]);
+		const messages = problems(labWithParameters.replace("title: Servers, type: integer", "title: Servers, type: whole"));
+		expect(messages).toEqual([expect.stringContaining('expected a parameter of type integer, number, choice, duration or boolean; found "whole"')]);
 	});
 
 	test("a variant's overrides that match nothing are reported when it is selected", () => {

@@ -4,14 +4,15 @@
  */
 import type { PlainValue } from "../codec.ts";
 import { QuorateError } from "../errors.ts";
-import { suggestionHint } from "../nearest.ts";
+import { findIgnoringCase, suggestionHint } from "../nearest.ts";
 import { tryParseRatio } from "../quantities.ts";
-import { digitsHint, isAmbiguousNumber, normaliseLine, typoHint } from "../typed-text.ts";
+import { isAmbiguousNumber, normaliseDashes, normaliseLine, tryParseNumber, typoHint } from "../typed-text.ts";
 import { formatDurationUs, tryParseDurationUs } from "../units.ts";
 import type { Path } from "./problems.ts";
 import type { ParameterFile } from "./schema.ts";
 import { describeValue, type Entry } from "./shape.ts";
 import type { LabSource } from "./source.ts";
+import { findChoice, tryParseBoolean } from "./value-repair.ts";
 
 export type ParameterValue = number | string | boolean;
 export type ParameterValues = { readonly [name: string]: ParameterValue };
@@ -21,7 +22,7 @@ export type ParameterValues = { readonly [name: string]: ParameterValue };
  * @returns the canonical value, or an error message
  */
 function validateValue(parameter: ParameterFile, input: PlainValue | undefined): { readonly value: ParameterValue } | string {
-	const value = typeof input === "string" && input.endsWith("%") ? fromPercent(parameter, input) : input;
+	const value = typeof input === "string" ? fromText(parameter, input) : input;
 	switch (parameter.type) {
 		case "integer":
 		case "number": {
@@ -36,25 +37,30 @@ function validateValue(parameter: ParameterFile, input: PlainValue | undefined):
 			if (us === undefined || us < min || us > max) return `expected a duration from ${parameter.min} to ${parameter.max}`;
 			return { value: formatDurationUs(us) };
 		}
-		case "choice":
-			if (typeof value !== "string" || !parameter.choices.includes(value)) return `expected one of ${parameter.choices.join(", ")}`;
-			return { value };
+		case "choice": {
+			const choice = findChoice(value ?? null, parameter.choices);
+			return choice === undefined ? `expected one of ${parameter.choices.join(", ")}` : { value: choice };
+		}
 		case "boolean":
 			return typeof value === "boolean" ? { value } : "expected true or false";
 	}
 }
 
-/** Converts `10%` to 0.1, but only for parameters whose maximum is at most 1. */
-function fromPercent(parameter: ParameterFile, text: string): number | string {
-	return parameter.type === "number" && parameter.max <= 1 ? (tryParseRatio(text) ?? text) : text;
+/** Converts a text, such as that of `--set servers=7`, to the parameter's type; returns it unchanged if that fails. */
+function fromText(parameter: ParameterFile, text: string): PlainValue {
+	if (parameter.type === "boolean") return tryParseBoolean(text) ?? text;
+	if (parameter.type !== "integer" && parameter.type !== "number") return text;
+	const isPercentage = text.endsWith("%") && parameter.type === "number" && parameter.max <= 1;
+	return (isPercentage ? tryParseRatio(text) : tryParseNumber(text)) ?? text;
 }
 
-/** Converts the text of `--set servers=7` to the parameter's type; returns it unchanged if that fails. */
-function fromText(parameter: ParameterFile, text: string): PlainValue {
-	if (parameter.type === "boolean") return text.toLowerCase() === "true" ? true : text.toLowerCase() === "false" ? false : text;
-	if (parameter.type !== "integer" && parameter.type !== "number") return text;
-	const isNumber = /^[+-]?\d+(\.\d+)?(e[+-]?\d+)?$/.test(text) && !isAmbiguousNumber(text);
-	return isNumber ? Number(text) : text;
+/** Finds a parameter by its name, also in another case or with a long dash. */
+function findParameter(parameters: readonly Entry<ParameterFile>[], name: string): ParameterFile | undefined {
+	const meant = findIgnoringCase(
+		normaliseDashes(name),
+		parameters.map(({ value }) => value.name),
+	);
+	return parameters.find(({ value }) => value.name === meant)?.value;
 }
 
 /** Reports duplicate parameters and invalid defaults. */
@@ -81,14 +87,14 @@ export function resolveVariantValues(
 		values.set(parameter.name, typeof validated === "string" ? parameter.default : validated.value);
 	}
 	for (const [name, value] of Object.entries(overrides)) {
-		const parameter = parameters.find((entry) => entry.value.name === name)?.value;
+		const parameter = findParameter(parameters, name);
 		if (parameter === undefined) {
 			source.reportKey(path, name, `unknown parameter: ${name}${suggestionHint(name, [...values.keys()])}`);
 			continue;
 		}
 		const validated = validateValue(parameter, value);
 		if (typeof validated === "string") source.report([...path, name], `${validated} for ${name}; found ${describeValue(value)}`);
-		else values.set(name, validated.value);
+		else values.set(parameter.name, validated.value);
 	}
 	return values;
 }
@@ -103,15 +109,18 @@ export function overrideValues(
 	overrides: { readonly [name: string]: string },
 ): void {
 	for (const [name, input] of Object.entries(overrides)) {
-		const text = normaliseLine(input).trim();
-		const parameter = parameters.find((entry) => entry.value.name === name)?.value;
+		// A shell removes straight quotation marks, but not curly ones.
+		const text = normaliseLine(input)
+			.trim()
+			.replace(/^[“”„‘’](.*)[“”‘’]$/, "$1");
+		const parameter = findParameter(parameters, name);
 		if (parameter === undefined) throw new QuorateError("usage", `unknown parameter: ${name}${suggestionHint(name, [...values.keys()])}`);
-		const validated = validateValue(parameter, fromText(parameter, text));
+		const validated = validateValue(parameter, text);
 		if (typeof validated === "string") {
-			const advice = isAmbiguousNumber(text) ? `; type ${text.replaceAll(".", "")} or ${Number.parseInt(text, 10)}` : digitsHint(text) || typoHint(text);
+			const advice = isAmbiguousNumber(text) ? `; type ${text.replaceAll(".", "")} or ${Number.parseInt(text, 10)}` : typoHint(text);
 			throw new QuorateError("usage", `${validated} for ${name} (${parameter.title}); found ${describeValue(text)}${advice}`);
 		}
-		values.set(name, validated.value);
+		values.set(parameter.name, validated.value);
 	}
 }
 

@@ -6,20 +6,41 @@ const listedProblemsMax = 50;
 /** Path from the root of the file to a value: keys and list indices. */
 export type Path = readonly (string | number)[];
 
-export interface Problem {
-	/** Zero-based character offset in the file. */
+/** A part of the parsed text, as zero-based character offsets; the end is exclusive. */
+export interface SourceRange {
 	readonly offset: number;
-	readonly message: string;
+	readonly endOffset: number;
+	/** The value that it belongs to; empty for a syntax error. */
+	readonly path: Path;
 }
 
-/** One-based line and column; columns count characters. */
+/** A position in the original text. Line and column are one-based; columns count characters. */
 export interface SourceLocation {
+	readonly offset: number;
 	readonly line: number;
 	readonly column: number;
 }
 
+/** An error or a warning, with its range in the original text. */
+export interface LabProblem extends SourceRange, SourceLocation {
+	readonly message: string;
+	readonly endLine: number;
+	readonly endColumn: number;
+}
+
+/** `lab-invalid`, with the problems that its message lists. */
+export class LabProblemsError extends QuorateError {
+	/** In the order of the file; at most 50. */
+	readonly problems: readonly LabProblem[];
+
+	constructor(message: string, advice: string, problems: readonly LabProblem[]) {
+		super("lab-invalid", message, { advice });
+		this.problems = problems;
+	}
+}
+
 export class Problems {
-	readonly #problems = new Map<string, Problem>();
+	readonly #problems = new Map<string, SourceRange & { readonly message: string }>();
 	readonly #fileName: string;
 	readonly #locate: (offset: number) => SourceLocation;
 
@@ -28,25 +49,40 @@ export class Problems {
 		this.#locate = locate;
 	}
 
+	/** Another list for the same file. */
+	createEmpty(): Problems {
+		return new Problems(this.#fileName, this.#locate);
+	}
+
 	get count(): number {
 		return this.#problems.size;
 	}
 
-	/** Ignores duplicates with the same offset and message. */
-	add(offset: number, message: string): void {
-		this.#problems.set(`${offset} ${message}`, { offset, message });
+	/** Ignores duplicates with the same offset and message. Without an end, the problem covers one character. */
+	add(offset: number, message: string, { endOffset = offset + 1, path = [] }: Partial<SourceRange> = {}): void {
+		this.#problems.set(`${offset} ${message}`, { offset, endOffset, path, message });
 	}
 
-	/** @throws QuorateError `lab-invalid` listing the problems, if there are any */
-	throwIfAny(): void {
-		if (this.#problems.size === 0) return;
+	/** The first problems of the file. */
+	list(): readonly LabProblem[] {
 		const sorted = [...this.#problems.values()].sort((a, b) => a.offset - b.offset);
-		const lines = sorted.slice(0, listedProblemsMax).map(({ offset, message }) => {
-			const { line, column } = this.#locate(offset);
-			return `${this.#fileName}:${line}:${column}: ${message}`;
+		return sorted.slice(0, listedProblemsMax).map(({ offset, endOffset, path, message }) => {
+			const end = this.#locate(Math.max(offset, endOffset));
+			return { message, path, ...this.#locate(offset), endOffset: end.offset, endLine: end.line, endColumn: end.column };
 		});
-		if (sorted.length > listedProblemsMax) lines.push(`and ${sorted.length - listedProblemsMax} more`);
-		const advice = `Correct ${sorted.length === 1 ? "it" : "them"}, then try again. The format is described in docs/lab-format.md.`;
-		throw new QuorateError("lab-invalid", lines.join("\n"), { advice });
+	}
+
+	format({ line, column, message }: LabProblem): string {
+		return `${this.#fileName}:${line}:${column}: ${message}`;
+	}
+
+	/** @throws LabProblemsError if there are any problems */
+	throwIfAny(): void {
+		if (this.count === 0) return;
+		const problems = this.list();
+		const lines = problems.map((problem) => this.format(problem));
+		if (this.count > problems.length) lines.push(`and ${this.count - problems.length} more`);
+		const advice = `Correct ${this.count === 1 ? "it" : "them"}, then try again. The format is described in docs/lab-format.md.`;
+		throw new LabProblemsError(lines.join("\n"), advice, problems);
 	}
 }

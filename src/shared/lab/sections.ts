@@ -57,21 +57,9 @@ export function isMapValue(value: PlainValue | undefined): value is RawMap & Pla
 	return typeof value === "object" && value !== null && !Array.isArray(value) && !(value instanceof Uint8Array);
 }
 
-/** Corrects the case of top-level keys: `Nodes:` is reported elsewhere, but its contents are still validated. */
-function withCanonicalKeys(data: PlainValue | undefined): RawMap {
-	if (!isMapValue(data)) return {};
-	const known = [...headKeys, ...sectionKeys];
-	return Object.fromEntries(
-		Object.entries(data).map(([key, value]) => {
-			const canonical = Object.hasOwn(data, key.toLowerCase()) ? undefined : known.find((candidate) => candidate.toLowerCase() === key.toLowerCase());
-			return [canonical ?? key, value];
-		}),
-	);
-}
-
 /** Reads the parameters and raw variants, and reports invalid parameters. */
 export function readHead(source: LabSource): LabHead {
-	const data = withCanonicalKeys(source.data);
+	const data: RawMap = isMapValue(source.data) ? source.data : {};
 	const parameters = readEntries(source, parameterSchema, data.parameters, ["parameters"], entriesMax.parameters);
 	checkParameters(source, parameters.entries);
 	const list = Array.isArray(data.variants) ? (data.variants as readonly PlainValue[]) : [];
@@ -105,8 +93,8 @@ function rejectDuplicateAliases(source: LabSource, { value, path }: Entry<Aliase
 /** Placeholder for an invalid head, so that validation can continue. */
 const placeholderHead: HeadFile = { id: "lab", title: "", shows: "", duration: 1 };
 
-function readTopLevelKeys(source: LabSource, raw: RawMap, data: RawMap): HeadFile {
-	for (const key of Object.keys(raw)) {
+function readTopLevelKeys(source: LabSource, data: RawMap): HeadFile {
+	for (const key of Object.keys(data)) {
 		if (headKeys.includes(key) || sectionKeys.includes(key)) continue;
 		source.reportKey([], key, `unknown key "${key}"${unknownKeyHint(key, [...headKeys, ...sectionKeys])}`);
 	}
@@ -120,13 +108,12 @@ export function readSections(source: LabSource, data: PlainValue): LabSections {
 		source.report([], "expected a map that begins with id, title and shows");
 		data = {};
 	}
-	const raw: RawMap = isMapValue(data) ? data : {};
-	const fields = withCanonicalKeys(data);
+	const fields: RawMap = isMapValue(data) ? data : {};
 	const read = <Schema extends z.ZodType>(schema: Schema, name: keyof typeof entriesMax): EntriesOf<Schema> =>
 		readEntries(source, schema, fields[name], [name], entriesMax[name]);
 	const scenarioKey = usedKey(fields, "scenario");
 	const sections: LabSections = {
-		head: readTopLevelKeys(source, raw, fields),
+		head: readTopLevelKeys(source, fields),
 		regions: read(regionSchema, "regions"),
 		switches: read(switchSchema, "switches"),
 		nodes: read(nodeSchema, "nodes"),

@@ -3,16 +3,19 @@
  * the caller supplies. Pure.
  */
 import type { PlainValue } from "../codec.ts";
-import { suggestionHint } from "../nearest.ts";
+import { findIgnoringCase, suggestionHint } from "../nearest.ts";
 import type { NodePlan, ServicePlan } from "../plan.ts";
 import { globMatches } from "../plan-index.ts";
-import { type LabContext, SettingError } from "./lab-context.ts";
-import type { Path } from "./problems.ts";
+import { normaliseDashes } from "../typed-text.ts";
+import { formatDurationUs, tryParseDurationUs } from "../units.ts";
+import { type LabContext, SettingError, SettingErrors } from "./lab-context.ts";
+import type { Path, Problems } from "./problems.ts";
 import type { VariantFile } from "./schema.ts";
-import type { Setting } from "./settings.ts";
-import type { Entry } from "./shape.ts";
-import type { LabSource } from "./source.ts";
+import { type ConfigMap, isConfigMap, type Setting } from "./settings.ts";
+import { type Entry, valueAt } from "./shape.ts";
+import type { FileSource } from "./source.ts";
 import { type DraftNode, substituteNumber, type Topology } from "./topology.ts";
+import { repairConfig } from "./value-repair.ts";
 
 /** The part of a service definition that the compiler needs. */
 export interface ServiceInfo {
@@ -20,17 +23,13 @@ export interface ServiceInfo {
 	/** The message, timer, span, measurement and fact names that the service may use; they go into `Plan.names`. */
 	readonly names: readonly string[];
 	readonly settings?: readonly Setting[];
+	readonly invariants?: readonly { readonly name: string }[];
 	/** Validates a config. Throws an Error that says what was expected; a SettingError also gives the location. */
 	configure(config: PlainValue, lab?: LabContext): unknown;
 }
 
-type ConfigMap = { readonly [key: string]: PlainValue };
 /** A variant's override of one service's config on the matching nodes. */
 type ServiceOverride = Exclude<VariantFile["services"], undefined>[number];
-
-function isConfigMap(value: PlainValue | undefined): value is ConfigMap {
-	return typeof value === "object" && value !== null && !Array.isArray(value) && !(value instanceof Uint8Array);
-}
 
 /** Deep-merges two configs. Lists are replaced as a whole; null removes a key. */
 function mergeConfigs(base: ConfigMap, override: ConfigMap): ConfigMap {
@@ -58,10 +57,24 @@ function findDefiningLayer(layers: ServiceInstance["layers"], key: string | numb
 	return key === undefined ? undefined : layers.findLast(({ config }) => Object.hasOwn(config, key));
 }
 
+/** True for a number of microseconds so far below the setting's default that its author probably meant another unit. */
+function isImplausibleDuration({ type, default: usual }: Setting, value: PlainValue | undefined): value is number {
+	if (type.kind !== "duration" || typeof value !== "number" || value <= 0) return false;
+	const usualUs = typeof usual === "string" ? (tryParseDurationUs(usual) ?? 0) : 0;
+	return usualUs === 0 ? value < 1_000 : value < 100_000 && value * 100 <= usualUs;
+}
+
+/** Advice for a rejected duration that has no unit, or empty. */
+function unitAdvice(setting: Setting | undefined, value: PlainValue | undefined): string {
+	return setting?.type.kind === "duration" && /^\d+(\.\d+)?$/.test(String(value)) ? `; add a unit, for example ${value}ms` : "";
+}
+
 export class ServiceBinder {
-	/** Warnings to show the user before the run. */
-	readonly warnings = new Set<string>();
-	readonly #source: LabSource;
+	/** Warnings about settings that will not take full effect, each with its node's name. */
+	readonly remarks = new Set<string>();
+	/** The same by position in the file. */
+	readonly locatedRemarks: Problems;
+	readonly #source: FileSource;
 	readonly #services: ReadonlyMap<string, ServiceInfo>;
 	readonly #overrides: readonly Entry<ServiceOverride>[];
 	readonly #appliedOverrides = new Set<Entry<ServiceOverride>>();
@@ -69,8 +82,9 @@ export class ServiceBinder {
 	readonly #usesDefault: (path: Path) => boolean;
 
 	/** @param usesDefault whether the value at a path comes from a parameter's default */
-	constructor(source: LabSource, services: Iterable<ServiceInfo>, overrides: readonly Entry<ServiceOverride>[], usesDefault: (path: Path) => boolean) {
+	constructor(source: FileSource, services: Iterable<ServiceInfo>, overrides: readonly Entry<ServiceOverride>[], usesDefault: (path: Path) => boolean) {
 		this.#source = source;
+		this.locatedRemarks = source.warnings.createEmpty();
 		this.#services = new Map([...services].map((service) => [service.name, service]));
 		this.#overrides = overrides;
 		this.#usesDefault = usesDefault;
@@ -86,7 +100,7 @@ export class ServiceBinder {
 		}
 		// If invalid entries were skipped, omit the context: an unknown node name could be a follow-on error.
 		for (const instance of this.#instances) {
-			const remark = (key: string, text: string): void => this.#warn(instance, key, text);
+			const remark = (key: string, text: string): void => this.#remark(instance, key, text);
 			this.#validate(instance, isComplete ? { self: instance.node, nodes: boundNodes, untilUs, remark } : undefined);
 		}
 		return boundNodes;
@@ -97,49 +111,70 @@ export class ServiceBinder {
 		const services: ServicePlan[] = [];
 		for (const [index, declared] of (entry.value.services ?? []).entries()) {
 			const path = [...entry.path, "services", index];
-			if (services.some((other) => other.service === declared.service))
-				this.#source.report([...path, "service"], `the node has the service ${declared.service} twice`);
-			const layers = [
-				{
-					config: substituteNumber((declared.config ?? {}) as ConfigMap, number) as ConfigMap,
-					path: declared.config === undefined ? path : [...path, "config"],
-				},
-			];
+			const service = this.#serviceName(declared.service);
+			if (services.some((other) => other.service === service)) this.#source.report([...path, "service"], `the node has the service ${service} twice`);
+			const settings = this.#services.get(service)?.settings ?? [];
+			const readLayer = (config: unknown, configPath: Path): ServiceInstance["layers"][number] => ({
+				config: repairConfig(substituteNumber(config as ConfigMap, number) as ConfigMap, settings, valueAt(this.#source.data, configPath) as PlainValue),
+				path: configPath,
+			});
+			const layers = [readLayer(declared.config ?? {}, declared.config === undefined ? path : [...path, "config"])];
 			for (const override of this.#overrides) {
-				if (override.value.service !== declared.service || !matchesTarget(override.value.nodes, plan, regions)) continue;
+				if (this.#serviceName(override.value.service) !== service || !matchesTarget(override.value.nodes, plan, regions)) continue;
 				this.#appliedOverrides.add(override);
-				layers.push({ config: substituteNumber(override.value.config as ConfigMap, number) as ConfigMap, path: [...override.path, "config"] });
+				layers.push(readLayer(override.value.config, [...override.path, "config"]));
 			}
 			const config = layers.slice(1).reduce((base, layer) => mergeConfigs(base, layer.config), (layers[0] as (typeof layers)[0]).config);
-			services.push({ service: declared.service, config });
-			this.#instances.push({ node: plan.name, plan: { service: declared.service, config }, namePath: [...path, "service"], layers });
+			services.push({ service, config });
+			this.#instances.push({ node: plan.name, plan: { service, config }, namePath: [...path, "service"], layers });
 		}
 		return { ...plan, services };
 	}
 
-	#validate({ plan: { service: name, config }, namePath, layers }: ServiceInstance, lab: LabContext | undefined): void {
+	/** The registered name that `written` spells, possibly in another case or with a long dash. */
+	#serviceName(written: string): string {
+		return this.#services.has(written) ? written : (findIgnoringCase(normaliseDashes(written), [...this.#services.keys()]) ?? written);
+	}
+
+	#validate(instance: ServiceInstance, lab: LabContext | undefined): void {
+		const { service: name, config } = instance.plan;
 		const service = this.#services.get(name);
 		if (service === undefined) {
-			this.#source.report(namePath, `unknown service: "${name}"${suggestionHint(name, [...this.#services.keys()])}`);
+			this.#source.report(instance.namePath, `unknown service: "${name}"${suggestionHint(name, [...this.#services.keys()])}`);
 			return;
 		}
 		try {
 			service.configure(config, lab);
 		} catch (error) {
-			const reason = (error as Error).message || "no reason given";
-			const message = `invalid options for the service ${name}: ${reason.startsWith(`${name}: `) ? reason.slice(name.length + 2) : reason}`;
-			const [innerPath, isKey] = error instanceof SettingError ? [error.path, error.isKey] : [[], false];
-			const layer = findDefiningLayer(layers, innerPath[0]) ?? layers.at(-1);
-			const path = [...(layer?.path ?? namePath), ...innerPath];
-			if (isKey) this.#source.reportKey(path.slice(0, -1), String(path.at(-1)), message);
-			else this.#source.report(path, message);
+			for (const each of error instanceof SettingErrors ? error.errors : [error as Error]) this.#reportError(instance, service, each);
+		}
+		for (const setting of service.settings ?? []) {
+			const value = config[setting.key];
+			if (!isImplausibleDuration(setting, value)) continue;
+			const range = this.#source.locate([...(findDefiningLayer(instance.layers, setting.key)?.path ?? []), setting.key]);
+			this.#source.warnings.add(range.offset, `${setting.key}: ${value} means ${formatDurationUs(value)}${unitAdvice(setting, value)}`, range);
 		}
 	}
 
-	/** Records a warning, unless the value is a parameter default, which the lab's author chose deliberately. */
-	#warn({ node, layers }: ServiceInstance, key: string, text: string): void {
+	#reportError({ plan: { config }, namePath, layers }: ServiceInstance, { name, settings }: ServiceInfo, error: Error): void {
+		const reason = error.message || "no reason given";
+		const [innerPath, isKey] = error instanceof SettingError ? [error.path, error.isKey] : [[], false];
+		const setting = settings?.find(({ key }) => key === innerPath[0]);
+		const advice = setting === undefined ? "" : unitAdvice(setting, config[setting.key]);
+		const message = `invalid options for the service ${name}: ${reason.startsWith(`${name}: `) ? reason.slice(name.length + 2) : reason}${advice}`;
+		const layer = findDefiningLayer(layers, innerPath[0]) ?? layers.at(-1);
+		const path = [...(layer?.path ?? namePath), ...innerPath];
+		if (isKey) this.#source.reportKey(path.slice(0, -1), String(path.at(-1)), message);
+		else this.#source.report(path, message);
+	}
+
+	/** Records a remark, unless the value is a parameter default, which the lab's author chose deliberately. */
+	#remark({ node, layers }: ServiceInstance, key: string, text: string): void {
 		const layer = findDefiningLayer(layers, key);
-		if (layer !== undefined && !this.#usesDefault([...layer.path, key])) this.warnings.add(`${node}: ${text}`);
+		if (layer === undefined || this.#usesDefault([...layer.path, key])) return;
+		this.remarks.add(`${node}: ${text}`);
+		const range = this.#source.locate([...layer.path, key]);
+		this.locatedRemarks.add(range.offset, text, range);
 	}
 
 	/** All names that the services of these nodes may use, sorted by code unit. */

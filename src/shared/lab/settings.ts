@@ -35,6 +35,13 @@ export interface Setting {
 	readonly isBasic?: boolean;
 }
 
+/** The `config` of a service. */
+export type ConfigMap = { readonly [key: string]: PlainValue };
+
+export function isConfigMap(value: PlainValue | undefined): value is ConfigMap {
+	return typeof value === "object" && value !== null && !Array.isArray(value) && !(value instanceof Uint8Array);
+}
+
 /** Names with their weights, sorted by name. */
 export type Weights = readonly (readonly [name: string, weight: number])[];
 

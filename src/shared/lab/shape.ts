@@ -3,6 +3,7 @@ import type { z } from "zod";
 import { numberHint } from "../typed-text.ts";
 import type { Path } from "./problems.ts";
 import type { LabSource } from "./source.ts";
+import { otherReadings } from "./value-repair.ts";
 
 const previewCharsMax = 40;
 
@@ -60,15 +61,53 @@ function hasKeyInOtherCase(parent: unknown, key: string | number | undefined): b
 	return Object.keys(parent).some((existing) => existing.toLowerCase() === key.toLowerCase());
 }
 
+function withValueAt(data: unknown, [segment, ...rest]: Path, value: unknown): unknown {
+	if (segment === undefined) return value;
+	const inner = withValueAt(valueAt(data, [segment]), rest, value);
+	return Array.isArray(data) ? data.map((item, index) => (index === segment ? inner : item)) : { ...(data as object), [segment]: inner };
+}
+
+const pathOf = (issue: z.core.$ZodIssue): Path => issue.path.map((segment) => (typeof segment === "symbol" ? String(segment) : segment));
+
+/** Each tried value costs a validation of its whole entry. */
+const repairsMax = 24;
+/** A file with more problems is not a lab with a few slips, and is rejected without the cost of repairs. */
+const repairedProblemsMax = 100;
+
+/** Replaces each rejected value by the first other reading that the schema accepts in its place, such as 0.5 for "0,5". */
+function repairRejected(schema: z.ZodType, data: unknown, written: unknown): unknown {
+	const findRejected = (value: unknown): readonly Path[] =>
+		(schema.safeParse(value).error?.issues ?? []).filter(({ code }) => code !== "unrecognized_keys").map(pathOf);
+	const tried = new Set<string>();
+	let repaired = data;
+	let rejected = findRejected(data);
+	while (tried.size < repairsMax) {
+		const path = rejected.find((candidate) => !tried.has(candidate.join()));
+		if (path === undefined) break;
+		tried.add(path.join());
+		for (const reading of otherReadings(valueAt(repaired, path), path.at(-1), valueAt(written, path))) {
+			const candidate = withValueAt(repaired, path, reading);
+			const remaining = findRejected(candidate);
+			if (remaining.some((other) => path.every((segment, index) => other[index] === segment))) continue;
+			[repaired, rejected] = [candidate, remaining];
+			break;
+		}
+	}
+	return repaired;
+}
+
 /**
- * Validates `data`, which is located at `path` in the file.
+ * Validates `input`, which is located at `path` in the file.
  * @returns the parsed value, or undefined after reporting every problem
  */
-export function readShape<Schema extends z.ZodType>(source: LabSource, schema: Schema, data: unknown, path: Path): z.output<Schema> | undefined {
+export function readShape<Schema extends z.ZodType>(source: LabSource, schema: Schema, input: unknown, path: Path): z.output<Schema> | undefined {
+	const asWritten = schema.safeParse(input);
+	if (asWritten.success) return asWritten.data;
+	const data = source.problems.count > repairedProblemsMax ? input : repairRejected(schema, input, valueAt(source.data, path));
 	const result = schema.safeParse(data, { error: defaultErrorMessage });
 	if (result.success) return result.data;
 	for (const issue of result.error.issues) {
-		const innerPath = issue.path.map((segment) => (typeof segment === "symbol" ? String(segment) : segment));
+		const innerPath = pathOf(issue);
 		const fullPath = [...path, ...innerPath];
 		const value = valueAt(data, innerPath);
 		if (issue.code === "unrecognized_keys") for (const key of issue.keys.slice(0, 1)) source.reportKey(fullPath, key, issue.message);

@@ -5,11 +5,13 @@
 import { isAlias, isMap, isScalar, isSeq, Lexer, type Node, type Pair, parseDocument, type Scalar } from "yaml";
 import type { PlainValue } from "../codec.ts";
 import { findTypo, isAmbiguousNumber, normaliseLineEnds, normaliseText, type Typo } from "../typed-text.ts";
-import { type Path, Problems, type SourceLocation } from "./problems.ts";
-import { findDecimalComma, findTypoInLine, yamlAdvice } from "./yaml-hints.ts";
+import { type Path, Problems, type SourceLocation, type SourceRange } from "./problems.ts";
+import { controlTokens, scalarMarker } from "./text-repair.ts";
+import { findCommaInList, findDecimalComma, findTypoInLine, yamlAdvice } from "./yaml-hints.ts";
 
 const labCharsMax = 1_048_576;
 const depthMax = 32;
+const rangeCharsMax = 2_000;
 const valuesMax = 50_000;
 /** Counts punctuation and line breaks too; the parser is slow on garbage with many tokens. */
 const tokensMax = 200_000;
@@ -27,10 +29,14 @@ export interface LabSource {
 	reportWithin(path: Path, text: string, position: number, message: string): void;
 }
 
-/** The lexer emits this token before a scalar. */
-const scalarMarker = "\u001f";
-/** Control tokens of the lexer, which are not part of the text. */
-const controlTokens: readonly string[] = [scalarMarker, "\u0002", "\u0018"];
+export interface FileSource extends LabSource {
+	/** Likely mistakes that do not stop the lab from running. */
+	readonly warnings: Problems;
+	/** The range of a value; if it is missing, the first line of its nearest parent. */
+	locate(path: Path): SourceRange;
+	/** The range of the word at an offset within a string value, or of the whole value if its source text differs. */
+	locateWithin(path: Path, text: string, position: number): SourceRange;
+}
 
 /** Uses the lexer to detect input so deep or large that parsing would be slow or overflow the stack. */
 function findExceededLimit(text: string): { readonly at: number; readonly message: string } | undefined {
@@ -145,9 +151,16 @@ function locatePath(root: Node | null, path: Path): { readonly offset: number; r
 }
 
 /** Line and column of an offset in the original text. */
-function locationOf(original: string, offset: number): SourceLocation {
-	const before = normaliseLineEnds(original.slice(0, offset));
-	return { line: before.split("\n").length, column: offset - before.lastIndexOf("\n") };
+function locationOf(original: string, at: number): SourceLocation {
+	const offset = Math.min(at, original.length);
+	const before = normaliseLineEnds(original.slice(0, offset + 1)).slice(0, offset);
+	return { offset, line: before.split("\n").length, column: offset - before.lastIndexOf("\n") };
+}
+
+/** The end of a node that starts at `offset`. A map or list of several lines ends with its first line, so that editors mark little. */
+function endOf(text: string, offset: number, node: Node | null): number {
+	const source = text.slice(offset, Math.min(node?.range?.[1] ?? text.length, offset + rangeCharsMax));
+	return offset + (isScalar(node) ? source : (source.split("\n", 1)[0] as string)).trimEnd().length;
 }
 
 const parserOptions = {
@@ -164,47 +177,71 @@ const parserOptions = {
  * Parses the text. Unreadable values become null and are reported in `problems`.
  * @param original the file's text, before normalisation
  * @param fileName for messages only
+ * @param repair corrects the normalised text without changing its length
  */
-export function readSource(original: string, fileName: string): LabSource {
-	const { text, originalOffset } = normaliseText(original);
-	const problems = new Problems(fileName, (offset) => locationOf(original, originalOffset(offset)));
-	const reject = (offset: number, message: string): LabSource => {
+export function readSource(original: string, fileName: string, repair = (text: string): string => text): FileSource {
+	const { text: normalised, originalOffset } = normaliseText(original);
+	const locateOffset = (offset: number): SourceLocation => locationOf(original, originalOffset(offset));
+	const lists = { problems: new Problems(fileName, locateOffset), warnings: new Problems(fileName, locateOffset) };
+	const { problems } = lists;
+	const reject = (offset: number, message: string): FileSource => {
 		problems.add(offset, message);
-		return { data: null, problems, report: () => {}, reportKey: () => {}, reportWithin: () => {} };
+		return { data: null, ...lists, ...createReporter("", null, problems) };
 	};
 	if (original.length > labCharsMax) return reject(0, `the file is longer than ${labCharsMax} characters`);
-	if (text.trim() === "") return reject(0, "the file is empty");
-	const exceededLimit = findExceededLimit(text);
+	if (normalised.trim() === "") return reject(0, "the file is empty");
+	const limitBeforeRepair = findExceededLimit(normalised);
+	const text = limitBeforeRepair === undefined ? repair(normalised) : normalised;
+	const exceededLimit = text === normalised ? limitBeforeRepair : findExceededLimit(text);
 	if (exceededLimit !== undefined) return reject(exceededLimit.at, exceededLimit.message);
 	const document = parseDocument(text, parserOptions);
-	const addProblem = (offset: number, message: string, typo: Typo | undefined): void =>
-		typo === undefined ? problems.add(offset, message) : problems.add(typo.at, `${message} (${typo.message})`);
 	// Report only the first error; later ones are usually follow-on errors.
 	const [firstError] = [...document.errors, ...document.warnings];
 	if (firstError !== undefined) {
-		const [at] = firstError.pos;
+		const [at, endOffset] = firstError.pos;
 		const typo = findTypoInLine(text, at);
 		if (typo !== undefined) problems.add(typo.at, typo.message);
-		else problems.add(at, `the YAML cannot be read: ${firstError.message}${yamlAdvice(text, at)}`);
+		else problems.add(at, `the YAML cannot be read: ${firstError.message}${yamlAdvice(text, at)}`, { endOffset });
 	}
 	const root = document.contents as Node | null;
+	const data = document.errors.length > 0 ? null : new Reader(text, problems).read(root, 0, 0);
+	return { data, ...lists, ...createReporter(text, root, problems) };
+}
+
+function createReporter(text: string, root: Node | null, problems: Problems): Omit<FileSource, "data" | "problems" | "warnings"> {
+	const add = (range: SourceRange, message: string, typo: Typo | undefined): void => {
+		if (typo === undefined || message.includes(typo.message)) problems.add(typo?.at ?? range.offset, message, range);
+		else problems.add(typo.at, `${message} (${typo.message})`, { ...range, endOffset: Math.max(range.endOffset, typo.at + 1) });
+	};
+	const locate = (path: Path): SourceRange => {
+		const { offset, node } = locatePath(root, path);
+		return { offset, endOffset: endOf(text, offset, node), path };
+	};
+	const locateWithin = (path: Path, valueText: string, position: number): SourceRange => {
+		const { offset, node } = locatePath(root, path);
+		const start = offset + (isScalar(node) && (node.type === "QUOTE_DOUBLE" || node.type === "QUOTE_SINGLE") ? 1 : 0);
+		if (!text.startsWith(valueText, start)) return locate(path);
+		return { offset: start + position, endOffset: start + position + valueText.slice(position).search(/\s|$/), path };
+	};
 	return {
-		data: document.errors.length > 0 ? null : new Reader(text, problems).read(root, 0, 0),
-		problems,
+		locate,
+		locateWithin,
 		report(path, message) {
-			const { offset, node } = locatePath(root, path);
-			addProblem(offset, message, findTypoInValue(text, node, typeof path.at(-1) === "string"));
+			const { node } = locatePath(root, path);
+			const isItem = typeof path.at(-1) === "number";
+			const list = isItem && !isSeq(node) ? locatePath(root, path.slice(0, -1)).node : node;
+			add(locate(path), message, findTypoInValue(text, node, !isItem) ?? findCommaInList(text, list, node));
 		},
 		reportKey(path, key, message) {
 			const parent = locatePath(root, path);
-			const node = findPair(parent.node, key)?.key;
-			addProblem(node?.range?.[0] ?? parent.offset, message, findTypoInValue(text, node ?? null, false));
+			const node = findPair(parent.node, key)?.key ?? null;
+			const offset = node?.range?.[0] ?? parent.offset;
+			add({ offset, endOffset: endOf(text, offset, node), path: [...path, key] }, message, findTypoInValue(text, node, false));
 		},
 		reportWithin(path, valueText, position, message) {
-			const { offset, node } = locatePath(root, path);
-			const quoteOffset = isScalar(node) && (node.type === "QUOTE_DOUBLE" || node.type === "QUOTE_SINGLE") ? 1 : 0;
-			const isVerbatim = text.startsWith(valueText, offset + quoteOffset);
-			problems.add(isVerbatim ? offset + quoteOffset + position : offset, message);
+			const range = locateWithin(path, valueText, position);
+			const list = typeof path.at(-1) === "number" ? locatePath(root, path.slice(0, -1)).node : null;
+			add(range, message, findCommaInList(text, list, locatePath(root, path).node));
 		},
 	};
 }

@@ -1,4 +1,5 @@
 /** Hints for common YAML syntax errors. Independent of the lab format. Pure. */
+import { isScalar, isSeq, type Node } from "yaml";
 import { findTypo, type Typo } from "../typed-text.ts";
 
 /** The line that contains an offset, and its start. */
@@ -51,4 +52,22 @@ export function findDecimalComma(text: string, offset: number): Typo | undefined
 	if (digitsBefore === undefined || digitsAfter === undefined) return undefined;
 	const typo = findTypo(digitsBefore + digitsAfter);
 	return typo && { at: offset - 1, message: typo.message };
+}
+
+/** Longer lists are not searched, because every item can have a problem. */
+const searchedItemsMax = 100;
+
+/**
+ * Detects a comma between digits in a flow list, where `[0,5]` is two items.
+ * @param rejected the list, or one of its items; then the comma must be next to that item
+ */
+export function findCommaInList(text: string, list: Node | null, rejected: Node | null): Typo | undefined {
+	if (!isSeq(list) || list.flow !== true) return undefined;
+	for (const [index, item] of list.items.slice(0, searchedItemsMax).entries()) {
+		if (!isScalar(item) || !item.range || ![list, item, list.items[index + 1]].includes(rejected)) continue;
+		const at = item.range[1];
+		const [whole, fraction] = [/\d+$/.exec(text.slice(Math.max(0, at - 20), at))?.[0], /^,(\d+)/.exec(text.slice(at, at + 20))?.[1]];
+		if (whole !== undefined && fraction !== undefined) return { at, message: `within [ ] a comma separates values; for one number type ${whole}.${fraction}` };
+	}
+	return undefined;
 }

@@ -4,9 +4,9 @@
  */
 import type { PlainValue } from "../../../shared/codec.ts";
 import type { LabContext } from "../../../shared/lab/lab-context.ts";
-import type { SettingType, Weights } from "../../../shared/lab/settings.ts";
+import type { ConfigMap, SettingType, Weights } from "../../../shared/lab/settings.ts";
 import { createChecks, parseConfig, type SettingChecks, toConfigMap } from "./read-settings.ts";
-import type { ConfigMap, SettingRule } from "./setting-value.ts";
+import type { SettingRule } from "./setting-value.ts";
 
 export interface NumberBounds {
 	readonly from: number;

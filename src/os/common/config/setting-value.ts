@@ -2,7 +2,7 @@
 import type { PlainValue } from "../../../shared/codec.ts";
 import { SettingError } from "../../../shared/lab/lab-context.ts";
 import type { Path } from "../../../shared/lab/problems.ts";
-import type { Setting, Weights } from "../../../shared/lab/settings.ts";
+import { isConfigMap, type Setting, type Weights } from "../../../shared/lab/settings.ts";
 import { closestMatch } from "../../../shared/nearest.ts";
 import { tryParseRatio } from "../../../shared/quantities.ts";
 import { numberHint, typoHint } from "../../../shared/typed-text.ts";
@@ -11,7 +11,6 @@ import { formatDurationUs, tryParseDurationUs, usMax } from "../../../shared/uni
 /** The part of a declaration that validation needs. */
 export type SettingRule = Pick<Setting, "key" | "type" | "default" | "isRequired">;
 export type SettingValue = number | string | readonly string[] | Weights | undefined;
-export type ConfigMap = { readonly [key: string]: PlainValue };
 
 const weightRange = { from: 0.001, to: 1_000_000 };
 
@@ -19,10 +18,6 @@ const weightRange = { from: 0.001, to: 1_000_000 };
 export function shown(value: PlainValue): string {
 	const text = JSON.stringify(value) ?? String(value);
 	return text.length > 60 ? `${text.slice(0, 57)}...` : text;
-}
-
-export function isConfigMap(value: PlainValue | undefined): value is ConfigMap {
-	return typeof value === "object" && value !== null && !Array.isArray(value) && !(value instanceof Uint8Array);
 }
 
 function describeExpected({ type, default: usual }: SettingRule): string {
