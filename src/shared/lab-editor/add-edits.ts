@@ -47,15 +47,6 @@ export function addPart(draft: Draft, { part: kind, position, region }: EditOf<"
 	return path;
 }
 
-/** Carts need shoppers, and without a database they stay in the server's memory. */
-function supplyCarts(draft: Draft, servicePath: Path): void {
-	const { vertices } = draft.graph;
-	const isRunning = (service: string): boolean => vertices.some(({ services }) => services.includes(service));
-	if (!isRunning("store")) draft.set([...servicePath, "config", "carts"], "memory");
-	const client = vertices.find(({ role }) => role === "client");
-	if (client !== undefined && !isRunning("shoppers")) draft.insert([...client.path, "services"], { service: "shoppers" });
-}
-
 export function addService(draft: Draft, { path, service }: EditOf<"addService">): Path {
 	const node = membersAt(draft.graph, path)[0] ?? refuseMissing();
 	if (node.kind !== "node") refuse("unsupported", "Only nodes run services. Select a node.");
@@ -67,7 +58,8 @@ export function addService(draft: Draft, { path, service }: EditOf<"addService">
 		refuse("in-use", `${node.template} already answers web requests with ${node.services[rivalIndex]}. Remove that service first.`);
 	if (rivalIndex >= 0) draft.set([...listPath, rivalIndex, "service"], service);
 	const servicePath = rivalIndex >= 0 ? [...listPath, rivalIndex] : draft.insert(listPath, { service });
-	if (service === "cart-server") supplyCarts(draft, servicePath);
+	const hasDatabase = draft.graph.vertices.some(({ services }) => services.includes("store"));
+	if (service === "cart-server" && !hasDatabase) draft.set([...servicePath, "config", "carts"], "memory");
 	joinClusters(draft, path, [service]);
 	return path;
 }

@@ -11,7 +11,7 @@ import type { TextChange } from "./model.ts";
 import { asList, isRawList, isRawMap, isSameValue, type Located, rawAt, withValue } from "./raw-data.ts";
 import { refuse, refuseMissing } from "./refusal.ts";
 import { insertSlot, moveSlot, removeSlot, replaceKey, replaceValue } from "./yaml-patch.ts";
-import { type Collection, isCollection, originalRange, parseTree, readTree, type Slot, slotsAlong, slotsOf, type YamlTree } from "./yaml-tree.ts";
+import { type Collection, isCollection, originalRange, readTree, type Slot, slotsAlong, slotsOf, type YamlTree } from "./yaml-tree.ts";
 
 /** The customary order of keys, where it matters to readers. */
 function keyOrder(mapPath: Path): readonly string[] {
@@ -177,7 +177,7 @@ export class Draft {
 			this.#changes = compose(this.#changes, this.#text, { from, to, insert: change.insert });
 			this.#text = this.#text.slice(0, from) + change.insert + this.#text.slice(to);
 		}
-		this.#tree = parseTree(this.#text) ?? refuseLayout();
+		this.#tree = readTree(this.#text) ?? refuseLayout();
 		this.#graph = undefined;
 		if (!isSameValue(this.data, expected)) refuseLayout();
 	}

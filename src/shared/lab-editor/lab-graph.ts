@@ -9,7 +9,7 @@ import { entriesMax } from "../lab/schema.ts";
 import { nodesMax } from "../plan.ts";
 import { globMatches } from "../plan-index.ts";
 import type { OutlineEdge, OutlineVertex, Point } from "./model.ts";
-import { asList, asMap, asText, type Located, mapsAt, type RawMap, stringsAt } from "./raw-data.ts";
+import { asList, asMap, asText, type Located, mapsAt, type RawMap, rawAt, stringsAt } from "./raw-data.ts";
 
 export interface Vertex extends Omit<OutlineVertex, "entry"> {
 	/** The entry's path; the members of a group share one array. */
@@ -102,8 +102,9 @@ function readEdges(data: PlainValue, { vertices, vertex, resolve, endAt }: Omit<
 	return edges;
 }
 
-export function readGraph(data: PlainValue): LabGraph {
-	const defaults = new Map(mapsAt(data, ["parameters"]).map(({ value }) => [asText(value.name), asText(value.default)]));
+/** @param values replace the defaults of parameters */
+export function readGraph(data: PlainValue, values: RawMap = {}): LabGraph {
+	const defaults = new Map(mapsAt(data, ["parameters"]).map(({ value }) => [asText(value.name), asText(rawAt(values, [asText(value.name)]) ?? value.default)]));
 	const resolve = (value: PlainValue | undefined): string => asText(value).replace(referencePattern, (text, name: string) => defaults.get(name) ?? text);
 	const byName = readVertices(data, resolve);
 	const vertices = [...byName.values()];

@@ -32,12 +32,12 @@ export const paletteServices: readonly { readonly service: string; readonly labe
 	{ service: "cart-server", label: "Carts" },
 ];
 
-/** Services that answer web requests, in the order in which clients prefer them. A node can run only one of them. */
+/** Services that answer web requests. A node can run only one of them. */
 export const webServices: readonly string[] = ["balancer", "web-server", "cart-server"];
 
-/** For each client service, the setting that names its server, and the services that this server may run. */
+/** For each client service, the setting that names its server, and the services that this server may run, the preferred one first. */
 export const serverSettings: ReadonlyMap<string, { readonly key: string; readonly services: readonly string[] }> = new Map([
-	["crowd", { key: "target", services: webServices }],
+	["crowd", { key: "target", services: ["balancer", "web-server"] }],
 	["shoppers", { key: "target", services: ["balancer", "cart-server"] }],
 	["ticket-client", { key: "server", services: ["ticket-server"] }],
 	["drives", { key: "coordinator", services: ["drives-coordinator"] }],

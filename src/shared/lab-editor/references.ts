@@ -1,5 +1,6 @@
 /** Finds the places where a lab refers to nodes, switches and regions by name. Pure. */
 import type { PlainValue } from "../codec.ts";
+import { commandVerbs } from "../command-grammar.ts";
 import type { Path } from "../lab/problems.ts";
 import type { Catalogue, TextRange } from "./model.ts";
 import { asMap, type Located, mapsAt, type RawMap, rawAt, stringsAt } from "./raw-data.ts";
@@ -15,6 +16,8 @@ export interface Reference extends TextRange {
 
 interface Word extends TextRange {
 	readonly text: string;
+	/** The grammar allows exactly one target here. */
+	readonly isSingle?: boolean;
 }
 
 /** The tokens of the command and check grammars. The scanner cannot be used here, because it splits `${victim}` at the braces. */
@@ -25,28 +28,10 @@ function wordsOf(line: string): readonly Word[] {
 	return [...spaced.matchAll(wordPattern)].map(({ 0: text, index }) => ({ text, from: index, to: index + text.length }));
 }
 
-/** Questions to the `store` service that name a node. */
-const memberQuestionPattern = /^(.(?:learner|voter|remove|transfer) )([\w-]+).$/;
-
-function commandTargets(line: string): readonly Word[] {
-	const words = wordsOf(line);
-	const verbIndex = words.findIndex(({ text }) => /^[a-z]/i.test(text) && !/^(to|us|ms|s|min|h|d)$/i.test(text));
-	const verb = words[verbIndex]?.text;
-	const rest = words.slice(verbIndex + (verb === "set" || verb === "fail" ? 2 : 1));
-	const [first, second] = rest;
-	if (verb === "set") return rest.slice(0, 2);
-	if (verb === "heal" && first?.text === "all" && second === undefined) return [];
-	if (verb !== "ask") return first?.text === "one" && second?.text === "of" ? rest.slice(2) : rest;
-	const [, prefix, name] = memberQuestionPattern.exec(second?.text ?? "") ?? [];
-	if (second === undefined || prefix === undefined || name === undefined) return rest.slice(0, 1);
-	return [first as Word, { text: name, from: second.from + prefix.length, to: second.to - 1 }];
-}
-
 const listStartPattern = /^(of|at|to|from|requestsTo|crash|restart|boot|pause|resume|=)$/;
-const listEndPattern = /^(after|before|between|over|and|because|with)$|^[<>=!≤≥≠+-]/;
+const listEndPattern = /^(after|before|between|over|and|because|with|wait|then)$|^[<>=!≤≥≠+-]/;
 
-function checkTargets(expression: string): readonly Word[] {
-	const words = wordsOf(expression);
+function checkTargets(words: readonly Word[]): readonly Word[] {
 	// After these subjects, `of` introduces a span.
 	const hasSpan = /^(errors|throughput|p\d.*)$/.test(words[0]?.text ?? "") && words[1]?.text === "of";
 	let isInList = false;
@@ -55,6 +40,37 @@ function checkTargets(expression: string): readonly Word[] {
 		if (startsList || listEndPattern.test(text)) isInList = startsList;
 		return isInList && !startsList;
 	});
+}
+
+/** Questions to the `store` service that name a node. */
+const memberQuestionPattern = /^(.(?:learner|voter|remove|transfer) )([\w-]+).$/;
+
+function questionTargets(question: Word | undefined): readonly Word[] {
+	const [, prefix, name] = memberQuestionPattern.exec(question?.text ?? "") ?? [];
+	if (question === undefined || prefix === undefined || name === undefined) return [];
+	return [{ text: name, from: question.from + prefix.length, to: question.to - 1 }];
+}
+
+function argumentTargets(verb: string, words: readonly Word[]): readonly Word[] {
+	// Drop the second word of a verb such as `set link`, and `one of` or `leader of`.
+	const names = words.slice(/^(set|fail|fill|free)$/.test(verb) ? 1 : 0).filter(({ text }, index, all) => text !== "of" && all[index + 1]?.text !== "of");
+	const firstOnes = (count: number): readonly Word[] => names.slice(0, count).map((word) => ({ ...word, isSingle: true }));
+	if (verb === "ask") return [...firstOnes(1), ...questionTargets(names[1])];
+	if (verb === "heal" && names.length === 1) return [];
+	return /^(set|cut|hold|clog|heal)$/.test(verb) ? firstOnes(2) : names;
+}
+
+function commandTargets(words: readonly Word[]): readonly Word[] {
+	// A verb can also name an event in the condition of a trigger: `when ... after crash web-3 then cut a b`.
+	const isVerb = ({ text }: Word, index: number): boolean =>
+		commandVerbs.includes(text) && !/^(after|before|between|and|last|with|=)$/.test(words[index - 1]?.text ?? "");
+	const verbIndex = words.findIndex(isVerb);
+	// The verb may be a parameter.
+	if (verbIndex < 0) return words.slice(2);
+	const head = words.slice(0, verbIndex);
+	const whenIndex = head.findIndex(({ text }) => text === "when");
+	const condition = whenIndex < 0 ? [] : checkTargets(head.slice(whenIndex + 1));
+	return [...condition, ...argumentTargets(words[verbIndex]?.text ?? "", words.slice(verbIndex + 1))];
 }
 
 /** The link entries of the lab and of its variants. */
@@ -82,8 +98,10 @@ export function weightKeys(data: PlainValue, catalogue: Catalogue): readonly Loc
 export function findReferences(data: PlainValue, catalogue: Catalogue): readonly Reference[] {
 	const whole = (at: Path, place: Reference["place"], allowsMany: boolean): readonly Reference[] =>
 		stringsAt(data, at).map(({ value, path }) => ({ path, target: value, from: 0, to: value.length, place, allowsMany }));
-	const within = (at: Path, place: Reference["place"], find: (line: string) => readonly Word[]): readonly Reference[] =>
-		stringsAt(data, at).flatMap(({ value, path }) => find(value).map(({ text, from, to }) => ({ path, target: text, from, to, place, allowsMany: true })));
+	const within = (at: Path, place: Reference["place"], find: (words: readonly Word[]) => readonly Word[]): readonly Reference[] =>
+		stringsAt(data, at).flatMap(({ value, path }) =>
+			find(wordsOf(value)).map(({ text, from, to, isSingle = false }) => ({ path, target: text, from, to, place, allowsMany: !isSingle })),
+		);
 	const variants = mapsAt(data, ["variants"]).map(({ path }) => path);
 	return [
 		...linkEntries(data).flatMap(({ path }) => [0, 1].flatMap((end) => whole([...path, "between", end], "link", true))),

@@ -79,7 +79,7 @@ function updateReferences(draft: Draft, renaming: Renaming, catalogue: Catalogue
 		const targets = mapTarget(renaming, reference);
 		if (targets.length === 1 && targets[0] === target) continue;
 		if (target.includes("*") || targets.length > 1) requireFixedMembers(draft, targets);
-		if (targets.length > 1 && !allowsMany) refuse("in-use", `The pattern ${target} in a variant would select other nodes. Change the pattern first.`);
+		if (targets.length > 1 && !allowsMany) refuse("in-use", `The pattern ${target} would select other nodes. Change the pattern first.`);
 		const text = strings.get(path.join())?.value ?? asText(draft.get(path));
 		if (targets.length > 1 && (place === "link" || place === "setting")) lists.push({ path, value: targets });
 		else strings.set(path.join(), { path, value: text.slice(0, from) + targets.join(" ") + text.slice(to) });

@@ -38,6 +38,21 @@ function chooseServer(draft: Draft, { node, service, configPath }: Instance): vo
 	if (server !== undefined) draft.set(path, server.name);
 }
 
+/** In a lab without web servers, the palette's unchanged client becomes a client of the carts, or of a database that it reaches. */
+function adaptClient(draft: Draft, { node, service, configPath }: Instance): void {
+	const isDefault = service === "crowd" && node.role === "client" && Object.keys(asMap(draft.get(configPath))).every((key) => key === "target");
+	const isChecked = mapsAt(draft.data, ["checks"]).some(({ value }) => /\bvisit\b/.test(asText(value.expression)));
+	const runs = (nodes: readonly Vertex[], wanted: string): boolean => nodes.some(({ services }) => services.includes(wanted));
+	const { vertices } = draft.graph;
+	if (!isDefault || isChecked || node.services.length > 1 || runs(vertices, "web-server")) return;
+	const servicePath = [...configPath.slice(0, -1), "service"];
+	if (runs(vertices, "cart-server")) draft.set(servicePath, "shoppers");
+	else if (!runs(vertices, "balancer") && runs(reachableNodes(draft.graph, node.name), "store")) {
+		draft.set(servicePath, "store-load");
+		draft.remove(configPath);
+	}
+}
+
 /** Makes a monitor ping the nodes that it could not reach before, and makes these answer. */
 function monitorNewNeighbours(draft: Draft, { node, configPath }: Instance, before: LabGraph): void {
 	if (node.role !== "monitor" || asMap(draft.get(configPath)).peer !== undefined) return;
@@ -52,6 +67,7 @@ function monitorNewNeighbours(draft: Draft, { node, configPath }: Instance, befo
 
 /** @param before the graph before the edit */
 export function completeSettings(draft: Draft, before: LabGraph): void {
+	for (const instance of instancesOf(draft)) adaptClient(draft, instance);
 	for (const instance of instancesOf(draft)) {
 		if (instance.service === "ping") monitorNewNeighbours(draft, instance, before);
 		else chooseServer(draft, instance);

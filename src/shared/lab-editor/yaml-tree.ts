@@ -1,11 +1,13 @@
 /** Parses YAML for editing, and finds the source ranges of its values. Offsets refer to the normalised text, as in the compiler. Pure. */
 import { isMap, isScalar, isSeq, type Node, parseDocument, type YAMLMap, type YAMLSeq } from "yaml";
 import type { PlainValue } from "../codec.ts";
+import { readLabSource } from "../lab/lab-source.ts";
 import type { Path } from "../lab/problems.ts";
-import { readSource } from "../lab/source.ts";
+import { repairLabText } from "../lab/text-repair.ts";
+import { findIgnoringCase } from "../nearest.ts";
 import { type NormalisedText, normaliseText } from "../typed-text.ts";
 import type { TextRange } from "./model.ts";
-import { isRawMap } from "./raw-data.ts";
+import { asList, isRawMap } from "./raw-data.ts";
 
 export type Collection = YAMLMap | YAMLSeq;
 
@@ -46,16 +48,28 @@ function toData(node: unknown): PlainValue {
 	return isScalar(node) ? (node.value as PlainValue) : null;
 }
 
-/** Parses a text whose size is known to be within the limits. @returns undefined unless it is a map */
-export function parseTree(original: string): YamlTree | undefined {
-	const normalised = normaliseText(original);
-	const { contents, errors } = parseDocument(normalised.text, { ...parserOptions, keepSourceTokens: true });
-	return errors.length === 0 && isMap(contents) ? { ...normalised, root: contents, data: toData(contents) } : undefined;
+/** Spells keys as the compiler has read them, such as `nodes` for `Nodes`. */
+function adoptKeys(node: unknown, read: PlainValue | undefined): void {
+	if (isSeq(node)) for (const [index, item] of node.items.entries()) adoptKeys(item, asList(read)[index]);
+	if (!isMap(node) || !isRawMap(read)) return;
+	for (const { key, value } of node.items) {
+		if (!isScalar(key) || typeof key.value !== "string") continue;
+		const written = key.value;
+		const meant = Object.hasOwn(read, written) ? written : (findIgnoringCase(written, Object.keys(read)) ?? written);
+		key.value = meant;
+		adoptKeys(value, read[meant]);
+	}
 }
 
-/** Like `parseTree`, for any text: applies the compiler's limits first. */
+/** Applies the compiler's limits and its repairs of slips. @returns undefined unless the text is a readable map */
 export function readTree(original: string): YamlTree | undefined {
-	return isRawMap(readSource(original, "").data) ? parseTree(original) : undefined;
+	const { data } = readLabSource(original, "");
+	if (!isRawMap(data)) return undefined;
+	const { text: normalised, originalOffset } = normaliseText(original);
+	const text = repairLabText(normalised);
+	const root = parseDocument(text, { ...parserOptions, keepSourceTokens: true }).contents as YAMLMap;
+	adoptKeys(root, data);
+	return { text, originalOffset, root, data: toData(root) };
 }
 
 function presentNode(value: unknown): Node | undefined {
