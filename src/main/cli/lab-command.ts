@@ -1,0 +1,87 @@
+/** `quorate lab new` and `quorate lab check`. */
+import { existsSync, mkdirSync, statSync, writeFileSync } from "node:fs";
+import { basename, dirname, join, resolve } from "node:path";
+import { registry } from "../../os/registry.ts";
+import { QuorateError } from "../../shared/errors.ts";
+import { checkLab } from "../../shared/lab-editor/check-lab.ts";
+import type { LabProblem } from "../../shared/lab-editor/model.ts";
+import { labTemplates, newLabText } from "../../shared/lab-editor/templates.ts";
+import { suggestionHint } from "../../shared/nearest.ts";
+import { guideFile } from "../../shared/session.ts";
+import { formatCount } from "../../shared/units.ts";
+import { labIdFor } from "../lab-service/lab-files.ts";
+import { type LabText, labFile, readLab, resolveLabName } from "../run/lab-catalog.ts";
+import { type ExitCode, exitCodes } from "./exit-codes.ts";
+import { type LibraryFlag, libraryOf } from "./library-flag.ts";
+import type { Terminal } from "./terminal.ts";
+
+export const defaultTemplate = "web-service";
+
+export interface NewLabFlags extends LibraryFlag {
+	readonly template?: string;
+	readonly from?: string;
+}
+
+export interface CheckLabFlags extends LibraryFlag {
+	readonly json?: boolean;
+}
+
+/** A bare name means a folder in the current one if that has a lab, because `quorate lab new my-lab` creates such a folder. */
+function findLab(name: string, flags: LibraryFlag): LabText {
+	const isLocalFolder = name === basename(name) && existsSync(join(name, labFile));
+	return readLab(isLocalFolder ? `./${name}` : resolveLabName(name, libraryOf(flags)));
+}
+
+function findTemplate(name: string): Omit<LabText, "fileName"> {
+	const template = labTemplates.find(({ id }) => id === name);
+	if (template !== undefined) return { text: template.text, guide: "" };
+	const ids = labTemplates.map(({ id }) => id);
+	throw new QuorateError("usage", `Template not found: "${name}"${suggestionHint(name, ids)}`, { advice: `The templates are ${ids.join(", ")}.` });
+}
+
+function createFiles(files: readonly (readonly [path: string, text: string])[]): void {
+	for (const [path] of files) {
+		if (existsSync(path)) throw new QuorateError("usage", `${path} already exists`, { kept: "It was not changed.", advice: "Use another folder." });
+	}
+	for (const [path, text] of files) {
+		try {
+			mkdirSync(dirname(path), { recursive: true });
+			writeFileSync(path, text, { flag: "wx" });
+		} catch (error) {
+			const isFile = existsSync(dirname(path)) && statSync(dirname(path)).isFile();
+			const reason = isFile ? `${dirname(path)} is a file` : (error as Error).message;
+			throw new QuorateError("usage", `${path} cannot be written: ${reason}`, { advice: "Use another folder.", cause: error });
+		}
+	}
+}
+
+export function newLabCommand(folder: string, flags: NewLabFlags, terminal: Terminal): ExitCode {
+	const { text, guide } = flags.from === undefined ? findTemplate(flags.template ?? defaultTemplate) : findLab(flags.from, flags);
+	const path = join(folder, labFile);
+	const lab = newLabText(text, { id: labIdFor(basename(resolve(folder))) });
+	createFiles([[path, lab], ...(guide === "" ? [] : [[join(folder, guideFile), guide] as const])]);
+	const argument = /[^\w./\\:-]/.test(path) ? `"${path}"` : path;
+	terminal.line(`Created ${path}`);
+	terminal.line(`  To check it: quorate lab check ${argument}`);
+	terminal.line(`  To run it:   quorate run ${argument}`);
+	return exitCodes.ok;
+}
+
+function formatProblem({ severity, line, column, message, variant }: LabProblem, fileName: string): string {
+	return `${fileName}:${line}:${column}: ${severity}: ${variant === "" ? "" : `in the variant ${variant}: `}${message}`;
+}
+
+/** Warnings do not change the exit code, because the lab runs. */
+export function checkLabCommand(name: string, flags: CheckLabFlags, terminal: Terminal): ExitCode {
+	const { text, fileName } = findLab(name, flags);
+	const { problems } = checkLab({ text, services: registry.values() });
+	const errorCount = problems.filter(({ severity }) => severity === "error").length;
+	if (flags.json === true) {
+		const listed = problems.map(({ severity, line, column, variant, message }) => ({ severity, line, column, variant, message }));
+		terminal.line(JSON.stringify({ file: fileName, ok: errorCount === 0, problems: listed }));
+	} else {
+		for (const problem of problems) terminal.line(formatProblem(problem, fileName));
+		terminal.line(`${fileName}: ${formatCount(errorCount, "error")}, ${formatCount(problems.length - errorCount, "warning")}`);
+	}
+	return errorCount === 0 ? exitCodes.ok : exitCodes.usage;
+}

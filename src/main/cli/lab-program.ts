@@ -1,0 +1,27 @@
+/** Declares the arguments and options of `quorate lab`. */
+import { type Command, Option } from "commander";
+import { labTemplates } from "../../shared/lab-editor/templates.ts";
+import type { ExitCode } from "./exit-codes.ts";
+import { type CheckLabFlags, checkLabCommand, defaultTemplate, type NewLabFlags, newLabCommand } from "./lab-command.ts";
+import type { Terminal } from "./terminal.ts";
+
+const libraryHelp = "folder with your own labs (default: Quorate in your home folder)";
+
+export function addLabCommands(program: Command, terminal: Terminal, finish: (code: ExitCode) => void): void {
+	const lab = program.command("lab").description("make a lab of your own, or check one");
+	lab
+		.command("new")
+		.argument("<folder>", "folder for the lab; its name becomes the lab's id")
+		.description("make a lab from a template, or as a copy of another lab")
+		.addOption(new Option("--template <name>", `${labTemplates.map(({ id }) => id).join(", ")} (default: ${defaultTemplate})`).conflicts("from"))
+		.option("--from <lab>", "name of a lab, or path of a lab file")
+		.option("--library <folder>", libraryHelp)
+		.action((folder: string, flags: NewLabFlags) => finish(newLabCommand(folder, flags, terminal)));
+	lab
+		.command("check")
+		.argument("<file>", "lab file, folder with a lab.yaml, or name of a lab")
+		.description("find errors and traps in a lab and its variants, without running it")
+		.option("--json", "print JSON")
+		.option("--library <folder>", libraryHelp)
+		.action((file: string, flags: CheckLabFlags) => finish(checkLabCommand(file, flags, terminal)));
+}
