@@ -3,7 +3,7 @@
  * algorithms are pure and in separate files. This file has the network, the alarm, the checks of the leader, and the disk.
  *
  * A round must never be used twice, even by a member that has crashed. So a member stores a round before it sends messages
- * in it (output commit delays them), and asks the others for their round when it starts.
+ * in it (output commit delays them), and asks the others for their round when it starts (restart-rules.ts).
  */
 import type { Alarm, Inspection, Message, NodeContext, PlainValue, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import type { MessageShapes, PartsOf } from "../../shared/body-shape.ts";
@@ -15,12 +15,15 @@ import { type ElectionCore, type ElectionMessage, type ElectionMessageKind, elec
 import { electionSettled, electionWon, leaderFollowed } from "./fact-names.ts";
 import { bullyWorstCase, ringMean, roundExpected, roundMost } from "./formulas.ts";
 import { electionInvariants } from "./invariants.ts";
+import { joinsRoundsWhileAsking, roundToContinueFrom } from "./restart-rules.ts";
 import { RingElection } from "./ring-election.ts";
 
 const serviceName = "elections";
 const messageName = (kind: ElectionMessageKind): string => `election.${kind}`;
 const aliveMessage = "election.alive";
 const roundMessage = "election.round";
+/** Body of `roundMessage` that asks only members that have finished their start. */
+const witnessesOnly = "running";
 const checkTimer = "election.check";
 const waitAlarm = "election.wait";
 /** The leader's number, counted from 1; published when a member learns of a leader. */
@@ -32,9 +35,6 @@ const sentMeasure = "election.sent";
 const drawnBelow = 1_048_576;
 const identitiesApart = 2_048;
 
-/** More rounds than a member ever uses with one disk. */
-const roundsOfDisk = 1_000_000;
-
 class ElectionMember {
 	readonly #ctx: NodeContext;
 	readonly #config: ElectionConfig;
@@ -42,11 +42,14 @@ class ElectionMember {
 	readonly #core: ElectionCore;
 	readonly #identity: number;
 	readonly #alarm: Alarm;
-	#isReady = false;
+	/** After a start, the member reads its disk, then asks the others for their rounds. */
+	#phase: "loading" | "asking" | "running" = "loading";
 	/** Null for a node without a drive. */
 	readonly #journal: Journal | null;
 	/** Highest round in the journal. */
 	#savedRound = 0;
+	/** Highest round in the messages that arrived before the member took part. */
+	#ignoredRound = 0;
 	#sentRound = 0;
 	#sent = 0;
 	/** The last published fact about this member. */
@@ -93,23 +96,50 @@ class ElectionMember {
 	*live(): Task {
 		const ctx = this.#ctx;
 		const rounds = this.#journal === null ? [] : yield* this.#journal.load();
-		// After its disk was wiped, a member does not know its rounds. So it uses higher ones than with any earlier disk.
-		const lostRounds = ((ctx.drives[0]?.generation ?? 1) - 1) * roundsOfDisk;
-		this.#savedRound = Math.max(lostRounds, ...(rounds as readonly number[]));
-		this.#core.catchUp(this.#savedRound);
-		this.#isReady = true;
-		const asked = this.#others().map((name) => ctx.call<number>(name, roundMessage, null, { timeoutUs: this.#config.answerTimeoutUs }));
-		for (const call of asked) {
-			const answer = yield* call;
-			if (answer.ok && Number.isSafeInteger(answer.body)) this.#core.catchUp(answer.body);
-		}
+		this.#savedRound = Math.max(0, ...(rounds as readonly number[]));
+		this.#phase = "asking";
+		this.#core.catchUp(yield* this.#findLatestRound());
+		this.#phase = "running";
 		if (!this.#core.isElecting) this.#core.start();
 		this.#stateMember();
 		ctx.every(this.#config.checkPeriodUs, checkTimer, () => this.#checkLeader());
 	}
 
-	#others(): readonly string[] {
-		return this.#group.names.filter((_, index) => index !== this.#group.me);
+	/** A round that is at least as high as every round that began before this start, or the beginning of an unused block of rounds. */
+	*#findLatestRound(): Task<number> {
+		const { me, names } = this.#group;
+		const answers = yield* this.#askRounds(null);
+		const seesAllDisks = answers.length === names.length - 1 && this.#disk === 1;
+		if (seesAllDisks || this.#ctx.incarnation === 1) return Math.max(this.#knownRound, ...answers);
+		// By now, the last messages of a member that has crashed have arrived.
+		const witnessed = yield* this.#askRounds(witnessesOnly);
+		return roundToContinueFrom({
+			me,
+			members: names.length,
+			disk: this.#disk,
+			highestRound: Math.max(this.#knownRound, ...answers, ...witnessed),
+			witnessedRound: witnessed.length === 0 ? null : Math.max(...witnessed),
+		});
+	}
+
+	*#askRounds(request: null | typeof witnessesOnly): Task<readonly number[]> {
+		const others = this.#group.names.filter((_, index) => index !== this.#group.me);
+		const calls = others.map((name) => this.#ctx.call<number>(name, roundMessage, request, { timeoutUs: this.#config.answerTimeoutUs }));
+		const rounds: number[] = [];
+		for (const call of calls) {
+			const answer = yield* call;
+			if (answer.ok && Number.isSafeInteger(answer.body)) rounds.push(answer.body);
+		}
+		return rounds;
+	}
+
+	get #knownRound(): number {
+		return Math.max(this.#savedRound, this.#ignoredRound, this.#core.round);
+	}
+
+	/** Starts at 1 and increases whenever the stored rounds are lost: in a wipe or, without a drive, in every crash. */
+	get #disk(): number {
+		return this.#ctx.drives[0]?.generation ?? this.#ctx.incarnation;
 	}
 
 	*#checkLeader(): Task {
@@ -127,15 +157,21 @@ class ElectionMember {
 	}
 
 	answerRound(message: Message): void {
-		if (this.#isReady) this.#ctx.reply(message, this.#core.round);
+		if (this.#phase === "loading") return;
+		const knowsRound = this.#phase === "running" || (message.body !== witnessesOnly && this.#disk === 1);
+		this.#ctx.reply(message, knowsRound ? this.#knownRound : null);
 	}
 
 	receive(kind: ElectionMessageKind, message: Message): void {
 		this.#ctx.reply(message, null);
 		const from = this.#group.indexOf(message.from);
 		const { body } = message;
-		if (!this.#isReady || from < 0 || !isElectionBody(body)) return;
+		if (this.#phase === "loading" || from < 0 || !isElectionBody(body)) return;
 		const [round, identity, hops] = body;
+		if (this.#phase === "asking" && !joinsRoundsWhileAsking(this.#ctx.incarnation)) {
+			this.#ignoredRound = Math.max(this.#ignoredRound, round);
+			return;
+		}
 		this.#core.receive(from, { kind, round, identity, hops });
 		this.#stateMember();
 	}
@@ -252,7 +288,7 @@ export const electionBodies: MessageShapes = {
 
 export const electionsDefinition: ServiceDefinition = {
 	name: serviceName,
-	version: 2,
+	version: 3,
 	summary: "Nodes elect a leader with the bully algorithm, or with the ring algorithm of Chang and Roberts.",
 	names: [
 		...electionMessageKinds.map(messageName),

@@ -18,13 +18,15 @@ class OneLeaderPerRound implements InvariantFold {
 }
 
 class MessageCount implements InvariantFold {
-	readonly #sent = new Map<number, number>();
+	/** By round and member. A member that learns of a winner again repeats its count. */
+	readonly #sent = new Map<number, Map<string, number>>();
 
 	onFact(fact: Fact): string | null {
 		if (!isFact(fact, electionSettled)) return null;
 		const { algorithm, members, round, sent } = fact.value;
-		const sum = (this.#sent.get(round) ?? 0) + sent;
-		this.#sent.set(round, sum);
+		const byMember = this.#sent.get(round) ?? new Map<string, number>();
+		this.#sent.set(round, byMember.set(fact.node, Math.max(sent, byMember.get(fact.node) ?? 0)));
+		const sum = [...byMember.values()].reduce((total, count) => total + count, 0);
 		const most = roundMost(algorithm, members);
 		return sum <= most ? null : `round ${round} needed ${formatCount(sum, "message")}, expected ${most} at most`;
 	}
