@@ -165,6 +165,16 @@ describe("checks and runs", () => {
 		expect(services.flatMap(({ invariants }) => invariants).length).toBeGreaterThan(10);
 	});
 
+	test("a check locates errors and warnings, and refuses text beyond the limits", async () => {
+		const check = async (text: string) => (await client.call("editor.check", { text })).problems;
+		expect(await check(ping)).toEqual([]);
+		const invalid = ping.replace("timeout: 500ms", "timeout: soon");
+		const line = invalid.split("\n").findIndex((text) => text.includes("soon")) + 1;
+		expect(await check(invalid)).toMatchObject([{ severity: "error", line, from: invalid.indexOf("soon") }]);
+		expect(await check(`${ping}story:\n  - 11s crash server-1\n`)).toMatchObject([{ severity: "warning" }]);
+		expect(await check("[".repeat(100_000))).toMatchObject([{ message: expect.stringContaining("nested deeper") }]);
+	});
+
 	test("commands given by hand become scenario lines, without refused commands and hidden faults", async () => {
 		const labText = `${ping}story:\n  - 100ms to 200ms pause one of server-*\n`;
 		const { run } = (await client.call("runs.start", startRequest("mine", { labText, guide: "# Mine\n", startPaused: true, untilUs: 3_000_000 }))).run;

@@ -3,7 +3,7 @@ import { registry } from "../../os/registry.ts";
 import type { CallName, CallReply } from "../../shared/contract/calls.ts";
 import { guideCharsMax, type LabDocument, type LabOrigin, newLabDocument } from "../../shared/contract/editor-calls.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { ReaderClient } from "../log-queries/reader-client.ts";
+import type { ReaderClient } from "../log-queries/reader-client.ts";
 import { libraryLabsFolder } from "../run/lab-catalog.ts";
 import { libraryLessonsFolder } from "../run/lesson-catalog.ts";
 import { translateFileSystemError } from "../session-store/file-errors.ts";
@@ -13,6 +13,7 @@ import { WriteLock } from "./durable-files.ts";
 import type { FileTransfers } from "./file-transfers.ts";
 import { FolderWatch } from "./folder-watch.ts";
 import { encodeLab, requireEditable } from "./lab-bytes.ts";
+import { LabChecker } from "./lab-checker.ts";
 import { LabFiles, labIdFor } from "./lab-files.ts";
 import type { Library } from "./library.ts";
 import type { OwnLabs } from "./own-labs.ts";
@@ -45,8 +46,7 @@ const rejectAsUserError = (error: unknown): Promise<never> => Promise.reject(tra
 
 export class LabEditor {
 	readonly #dependencies: LabEditorDependencies;
-	/** A thread of its own, so that a text that is slow to check delays neither runs nor lists. It starts on first use. */
-	readonly #checker = new ReaderClient();
+	readonly #checker = new LabChecker();
 	readonly #lock: WriteLock;
 	readonly #labs: LabFiles;
 	readonly #drafts: Drafts;
@@ -71,7 +71,7 @@ export class LabEditor {
 		const { files, runs, reader, onChange } = this.#dependencies;
 		return {
 			"editor.services": () => ({ services: describeServices() }),
-			"editor.check": (request, _, signal) => this.#checker.query("checkLab", request, { signal }),
+			"editor.check": (request, _, signal) => this.#checker.check(request, signal),
 			"editor.read": async ({ origin }) => ({ document: await this.#read(origin).catch(rejectAsUserError) }),
 			"editor.save": ({ document, newName }) => this.#labs.save(document, newName).finally(onChange),
 			"editor.export": ({ document, name }) => ({

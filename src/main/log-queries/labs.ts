@@ -1,8 +1,10 @@
 /** Lists and describes labs for the window. Only reads files. */
 import type { ServiceRegistry } from "../../core/node-api.ts";
 import type { CallReply } from "../../shared/contract/calls.ts";
+import { labProblemsMax } from "../../shared/contract/editor-calls.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { describeLab } from "../../shared/lab/compile.ts";
+import { checkLab } from "../../shared/lab-editor/check-lab.ts";
 import type { CatalogFolders } from "../run/catalog-folders.ts";
 import { FileSummaries } from "../run/file-summaries.ts";
 import { compile, guideOfIdenticalLab, type LabText, readCatalogue, readLab, readLabFile, resolveLabName, stripFileName } from "../run/lab-catalog.ts";
@@ -74,12 +76,10 @@ export function readUserLab({ path, fileName }: { readonly path: string; readonl
 	}
 }
 
+/** Limits the problems to what the contract carries. */
 export function checkLabText(text: string, registry: ServiceRegistry): CallReply<"editor.check"> {
-	try {
-		compile({ text, fileName: "", guide: "" }, registry, {});
-		return { problems: [] };
-	} catch (error) {
-		if (!(error instanceof QuorateError) || error.code === "internal") throw error;
-		return { problems: [{ severity: "error", message: error.message.slice(0, problemCharsMax), from: 0, to: 0, line: 1, column: 1, variant: "" }] };
-	}
+	const problems = checkLab({ text, services: registry.values() }).problems.slice(0, labProblemsMax);
+	return {
+		problems: problems.map((problem) => ({ ...problem, message: problem.message.slice(0, problemCharsMax), variant: problem.variant.slice(0, 1_024) })),
+	};
 }
