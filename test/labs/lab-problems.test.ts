@@ -1,6 +1,7 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: lab files use this syntax for parameters
 /** The compiler with the real services: typed substitution, invariant names, and the positions of errors and warnings. */
 import { describe, expect, test } from "vitest";
+import { prepareLab } from "../../src/main/run/options.ts";
 import { compileLabText } from "../../src/main/run/recover-overrides.ts";
 import { registry } from "../../src/os/registry.ts";
 import { type CompiledLab, compileLab } from "../../src/shared/lab/compile.ts";
@@ -14,7 +15,7 @@ const labWith = (service: string, config: string, rest = ""): string => `${labHe
 links: [{ between: [a-1, a-2], latency: 1ms }]
 ${rest}`;
 
-const compile = (text: string): CompiledLab => compileLab({ text, fileName: "lab.yaml", services: registry.values(), isSaved: false });
+const compile = (text: string): CompiledLab => compileLab({ text, fileName: "lab.yaml", services: registry.values() });
 const configsOf = (text: string) => compile(text).plan.nodes.map(({ services }) => services[0]?.config);
 
 function problemsOf(text: string): readonly LabProblem[] {
@@ -83,7 +84,9 @@ describe("holds", () => {
 	});
 
 	test("does not stop the lab of a saved session from compiling", () => {
-		expect(compileLabText(labHolding("store", "store.read"), {}).checks).toHaveLength(1);
+		const text = labHolding("store", "store.read");
+		expect(compileLabText(text, {}).checks).toHaveLength(1);
+		expect(prepareLab({ lab: "small", stored: { text, guide: "" } }, registry).warnings).toEqual([expect.stringContaining(":11:32: unknown invariant")]);
 	});
 });
 

@@ -10,7 +10,7 @@ import { eventSchemaVersion } from "../../shared/event-schema.ts";
 import type { LabDescription } from "../../shared/lab/describe.ts";
 import type { Plan } from "../../shared/plan.ts";
 import { guideFile, lessonTitleFile, type SessionDetail, type SessionHeader, sessionFormatVersion } from "../../shared/session.ts";
-import { normaliseQuantity } from "../../shared/typed-text.ts";
+import { normaliseNumber, normaliseQuantity } from "../../shared/typed-text.ts";
 import type { NewSession } from "../session-store/recording.ts";
 import { type ExecutorName, type ExecutorOptions, type RunTask, type Speed, speedMax, speedMin } from "../simulation/cluster-protocol.ts";
 import { compile, type LabText, readLab } from "./lab-catalog.ts";
@@ -71,7 +71,7 @@ export interface PreparedLab {
 
 /** @throws QuorateError `lab-not-found`, `lab-invalid`, `usage`, `command-invalid`, `check-invalid` */
 export function prepareLab({ lab: name, stored, variant, parameters, untilUs, story, exploreRaces }: LabOptions, registry: ServiceRegistry): PreparedLab {
-	const lab = stored === undefined ? readLab(name) : { ...stored, fileName: `${name} of the session` };
+	const lab = stored === undefined ? readLab(name) : { ...stored, fileName: `${name} of the session`, isSaved: true };
 	return { lab, ...compile(lab, registry, { variant, parameters, untilUs, story, exploreRaces }) };
 }
 
@@ -87,7 +87,8 @@ export function parseSeed(text: string | undefined): number {
 /** Parses `1x`, `0.5x`, `10` or `max`. @throws QuorateError `usage` */
 export function parseSpeed(text: string): Speed {
 	if (text === "max") return "max";
-	const speed = /^\d+(\.\d+)?x?$/.test(normaliseQuantity(text)) ? Number.parseFloat(text) : Number.NaN;
+	const factor = normaliseQuantity(normaliseNumber(text));
+	const speed = /^\d+(\.\d+)?x?$/.test(factor) ? Number.parseFloat(factor) : Number.NaN;
 	if (speed >= speedMin && speed <= speedMax) return speed;
 	throw new QuorateError("usage", `"${text}" is not a speed; use ${speedMin}x to ${speedMax}x, or max`);
 }

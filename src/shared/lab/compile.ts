@@ -60,7 +60,7 @@ export interface CompiledLab {
  * @throws LabProblemsError (the file), or QuorateError `usage` (an overriding variant or parameter) or `command-invalid` (an added
  * command)
  */
-export function compileLab({ text, fileName, services: catalogue, overrides = {}, isSaved = true }: LabInput): CompiledLab {
+export function compileLab({ text, fileName, services: catalogue, overrides = {}, isSaved = false }: LabInput): CompiledLab {
 	const services = [...catalogue];
 	const source = readLabSource(text, fileName);
 	source.problems.throwIfAny();
