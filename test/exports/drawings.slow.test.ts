@@ -3,15 +3,14 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { DOMParser, type Element } from "@xmldom/xmldom";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { layOutNodes } from "../../src/main/export/node-layout.ts";
 import type { Point } from "../../src/shared/drawing/message-path.ts";
 import { palettes } from "../../src/shared/drawing/palette.ts";
+import { messagePaths } from "../../src/shared/drawing/topology/small-symbols.ts";
 import { eventKinds } from "../../src/shared/event-schema.ts";
 import { rootDirectory } from "../architecture/files.ts";
 import { openBrowser } from "../support/browser.ts";
 import { TempFolder } from "../support/command-line.ts";
 import { exportEvents, exportText, type JsonlEvent, recordFaultySession, withSession } from "../support/export-helpers.ts";
-import { labIds, labPlan } from "../support/lab-run.ts";
 import { MemorySource } from "../support/memory-source.ts";
 import { logEvent, playSyntheticRun, syntheticPlan } from "../support/synthetic-run.ts";
 
@@ -46,9 +45,9 @@ function countMarkers(root: Element): { readonly requests: number; readonly repl
 		elementsByTag(root, name).filter((element) => Object.entries(attributes).every(([key, value]) => element.getAttribute(key) === value)).length;
 	const { message, reply, bad } = palettes.light;
 	return {
-		requests: count("rect", { width: "16", rx: "2.4", fill: message }),
-		replies: count("circle", { r: "5.6", stroke: reply }),
-		losses: count("path", { stroke: bad, "stroke-width": "3", "stroke-linecap": "round" }),
+		requests: count("path", { d: messagePaths.envelope, fill: message }),
+		replies: count("path", { d: messagePaths.ring, stroke: reply }),
+		losses: count("path", { d: messagePaths.cross, stroke: bad }),
 	};
 }
 
@@ -120,7 +119,9 @@ describe("the topology SVG", () => {
 			logEvent(source.log, "messageDelivered", { atUs, node: 1 }, { ...arrival, sequence, copy });
 		const markersAt = async (atUs: number): Promise<object> => {
 			const root = parseSvg(await exportText(source, "svg-topology", { drawing: { atUs, theme: "light" } }));
-			const duplicateMarkers = elementsByTag(root, "path").filter((path) => path.getAttribute("stroke") === palettes.light.warning).length;
+			const duplicateMarkers = elementsByTag(root, "path").filter(
+				(path) => path.getAttribute("stroke") === palettes.light.warning && path.getAttribute("d") !== messagePaths.bars,
+			).length;
 			return { messages: countMarkers(root).requests, duplicates: duplicateMarkers, hasLegendEntry: textLabels(root).includes("duplicate") };
 		};
 		// The legend has one envelope, plus one with a duplicate marker while a duplicate is shown.
@@ -132,16 +133,20 @@ describe("the topology SVG", () => {
 	});
 
 	test("uses the node positions passed by the window", async () => {
-		const positions = new Map(Array.from({ length: 7 }, (_, vertex) => [vertex, { x: vertex * 200, y: 0 }]));
-		const root = parseSvg(await withSession(path, (session) => exportText(session, "svg-topology", { drawing: { positions } })));
-		const xs = ["crowd", "balancer", "web-1", "web-2"].map((name) =>
-			Number(
-				elementsByTag(root, "text")
-					.find(({ textContent }) => textContent === name)
-					?.getAttribute("x"),
-			),
-		);
-		expect(xs.map((x) => x - (xs[0] as number))).toEqual([0, 200, 400, 600]);
+		const nameYs = async (positions: ReadonlyMap<number, Point>): Promise<readonly number[]> => {
+			const root = parseSvg(await withSession(path, (session) => exportText(session, "svg-topology", { drawing: { positions } })));
+			return ["crowd", "web-3"].map((name) =>
+				Number(
+					elementsByTag(root, "text")
+						.find(({ textContent }) => textContent === name)
+						?.getAttribute("y"),
+				),
+			);
+		};
+		const [crowdY = 0, serverY] = await nameYs(new Map());
+		const moved = await nameYs(new Map([[0, { x: 100, y: 0 }]]));
+		expect(moved[0]).toBeLessThan(crowdY - 100);
+		expect(moved[1]).toBe(serverY);
 	});
 
 	test("has a deterministic layout when no positions are given", async () => {
@@ -153,23 +158,6 @@ describe("the topology SVG", () => {
 			.filter(({ textContent }) => /^web-/.test(textContent ?? ""))
 			.map((text) => `${text.getAttribute("x")} ${text.getAttribute("y")}`);
 		expect(new Set(positions).size).toBe(9);
-	});
-});
-
-describe("automatic layout", () => {
-	test.each(labIds)("of %s gives each vertex its own position and keeps the order of the lab's positions", async (lab) => {
-		const plan = labPlan(lab);
-		const positions = [...(await layOutNodes(plan)).values()];
-		expect(positions.length).toBe(plan.nodes.length + plan.switches.length);
-		const minDistance = Math.min(...positions.flatMap((a, i) => positions.slice(i + 1).map((b) => Math.max(Math.abs(a.x - b.x), Math.abs(a.y - b.y)))));
-		expect(minDistance).toBeGreaterThan(20);
-		const pinned = plan.nodes.flatMap(({ position }, node) => (position === undefined ? [] : [{ position, laidOut: positions[node] as Point }]));
-		// A row of nodes may be folded, or bent so that its links do not overlap. That changes the order.
-		const isLine = (coordinate: ({ position }: (typeof pinned)[number]) => number): boolean => new Set(pinned.map(coordinate)).size === 1;
-		const wasLine = isLine(({ position }) => position[0]) || isLine(({ position }) => position[1]);
-		if (wasLine && new Set(pinned.map(({ laidOut }) => laidOut.x)).size > 1 && new Set(pinned.map(({ laidOut }) => laidOut.y)).size > 1) return;
-		// Positions may be scaled to avoid overlaps, but are never reordered.
-		for (const a of pinned) for (const b of pinned) if (a.position[0] < b.position[0]) expect(a.laidOut.x).toBeLessThan(b.laidOut.x);
 	});
 });
 

@@ -1,40 +1,79 @@
-/** In a lab's default layout, links should not cross unrelated nodes, to which they would appear to connect. */
-import { expect, test } from "vitest";
-import { layOutNodes } from "../../src/main/export/node-layout.ts";
-import { distance, interpolate, type Point } from "../../src/shared/drawing/message-path.ts";
-import { nodeRadius } from "../../src/shared/drawing/topology/node-radius.ts";
+/** The geometry of every lab's topology, at the sizes that its canvas has in the window. */
+import { describe, expect, test } from "vitest";
+import { layOutLesson } from "../../src/renderer/views/drawing/lesson-layout.ts";
+import { type Box, boundingBox, overlapArea, type Size } from "../../src/shared/drawing/boxes.ts";
+import { linkTexts } from "../../src/shared/drawing/topology/link-labels.ts";
+import { edgeLines, placeLinkLabels } from "../../src/shared/drawing/topology/link-painter.ts";
+import { layOutTopology, type TopologyLayout } from "../../src/shared/drawing/topology/topology-layout.ts";
+import { namedNodesMax } from "../../src/shared/drawing/topology/topology-model.ts";
+import { layOutForExport } from "../../src/shared/drawing/topology/topology-svg.ts";
+import type { Plan } from "../../src/shared/plan.ts";
 import { labIds, labPlan } from "../support/lab-run.ts";
+import { layoutProblems, runsThrough } from "../support/topology-geometry.ts";
 
-/**
- * Accepted crossing counts. Causes: many nodes around a hub are laid out as a block; in five regions with two dense rows each, links
- * to the far row cross the near one; two single crossings come from the automatic layout.
- */
-const acceptedCrossings: { readonly [lab: string]: number } = {
-	gossip: 38,
-	"fifty-servers": 86,
-	"slowest-answer": 272,
-	"ten-thousand-drives": 15,
-	leaderless: 1,
-	"server-on-fire": 1,
-};
+/** In layout units. `zoomMin` allows the fullest labs to be drawn smaller than the smallest style. */
+const canvases: readonly (Size & { readonly name: string; readonly zoomMin: number })[] = [
+	{ name: "1024x768", width: 576, height: 544, zoomMin: 1 },
+	{ name: "1024x768 above the timeline", width: 576, height: 302, zoomMin: 1 },
+	{ name: "1024x768 above a service's view", width: 576, height: 254, zoomMin: 0.85 },
+	{ name: "1280x720 above the timeline", width: 761, height: 265, zoomMin: 0.85 },
+	{ name: "1920x1080", width: 903, height: 591, zoomMin: 1 },
+];
+const lessonCanvas = { width: 715, height: 560 };
 
-function distanceToSegment(point: Point, from: Point, to: Point): number {
-	const [x, y] = [to.x - from.x, to.y - from.y];
-	const ratio = ((point.x - from.x) * x + (point.y - from.y) * y) / (x * x + y * y);
-	return distance(point, interpolate(from, to, Math.min(1, Math.max(0, ratio))));
+const largerLabs: readonly (readonly [string, { readonly [name: string]: string }])[] = [
+	["front-door", { servers: "3" }],
+	["front-door", { servers: "11" }],
+	["front-door", { servers: "18" }],
+	["front-door", { servers: "19" }],
+	["gossip", { members: "20" }],
+	["slowest-answer", { servers: "19" }],
+	["mutual-exclusion", { members: "12" }],
+	["two-phase-commit", { participants: "8" }],
+];
+
+function expectClearLinkLabels(plan: Plan, layout: TopologyLayout): void {
+	const links = linkTexts(plan).map((text) => ({ state: "up", isForwardCut: false, text }) as const);
+	const labels = placeLinkLabels(layout, edgeLines(layout, { nodes: [], links, partition: null })).map(({ box }) => box);
+	const others = [...labels, ...layout.items.flatMap(({ body, label }) => [body, label])];
+	const isCovered = (box: Box): boolean => others.some((other) => other !== box && overlapArea(box, other) > 0);
+	expect(labels.filter((box) => isCovered(box) || layout.edges.some(({ points }) => runsThrough(points, box)))).toEqual([]);
 }
 
-test.each(labIds)("in the layout of %s, links cross no more nodes than the accepted count", async (lab) => {
-	const { nodes, links, ...plan } = labPlan(lab);
-	const positions = await layOutNodes({ nodes, links, ...plan });
-	const crossings = links.flatMap(({ a, b, name }) =>
-		nodes.flatMap((node, index) => {
-			const [from, to, point] = [positions.get(a), positions.get(b), positions.get(index)];
-			if (index === a || index === b || from === undefined || to === undefined || point === undefined) return [];
-			return distanceToSegment(point, from, to) < nodeRadius ? [`${name} over ${node.name}`] : [];
-		}),
-	);
-	const accepted = acceptedCrossings[lab];
-	if (accepted === undefined) expect(crossings).toEqual([]);
-	else expect(crossings.length).toBeLessThanOrEqual(accepted);
+describe.each([...labIds.map((lab) => [lab, {}] as const), ...largerLabs])("the topology of %s %o", (lab, parameters) => {
+	const plan = labPlan(lab, { parameters });
+
+	test("fills each canvas of Explore, without overlaps and with links clear of nodes and labels", () => {
+		for (const { name, zoomMin, ...size } of canvases) {
+			const layout = layOutTopology({ plan, size, hasLoad: true });
+			expect(layoutProblems(layout), name).toEqual([]);
+			expect(size.width / layout.size.width, name).toBeGreaterThanOrEqual(zoomMin);
+			expect(
+				layout.items.some(({ kind }) => kind === "summary"),
+				name,
+			).toBe(plan.nodes.length > namedNodesMax);
+			const { left, right } = boundingBox(layout.items.flatMap(({ body, label }) => [body, label])) as Box;
+			expect((right - left) / layout.size.width, name).toBeGreaterThan(0.85);
+			expectClearLinkLabels(plan, layout);
+		}
+	});
+
+	test("is clear in a lesson, and in an export with its groups expanded", () => {
+		const inLesson = layOutLesson(plan, lessonCanvas, { hasLoad: true, noteWidthEm: 9 });
+		expect([layoutProblems(inLesson), inLesson.size]).toEqual([[], lessonCanvas]);
+		const exported = layOutForExport(plan);
+		expect(layoutProblems(exported)).toEqual([]);
+		expect(exported.vertices.filter((vertex) => vertex === undefined || vertex.item.kind === "summary")).toEqual([]);
+	});
 });
+
+test.each(["budget-pdf", "front-door", "one-box-or-many", "quorum-of-three", "split-brain", "which-came-first"])(
+	"%s keeps the order of its positions",
+	(lab) => {
+		const plan = labPlan(lab);
+		const { vertices } = layOutTopology({ plan, size: { width: 576, height: 544 }, hasLoad: true });
+		const nodes = plan.nodes.map(({ position = [0, 0] }, node) => ({ position, drawn: [vertices[node]?.x ?? 0, vertices[node]?.y ?? 0] }));
+		for (const axis of [0, 1] as const)
+			for (const a of nodes) for (const b of nodes) if (a.position[axis] < b.position[axis] - 0.05) expect(a.drawn[axis]).toBeLessThan(b.drawn[axis] as number);
+	},
+);

@@ -30,6 +30,23 @@ test("Shift-drag selects the enclosed nodes, and Shift-click adds another node t
 	await driver.page.getByText("partition {web-3 web-4 web-5} {crowd balancer web-1 web-2}").first().waitFor();
 });
 
+test("a left click on a node or a link shows its actions as buttons, and keeps a note that was being typed", async () => {
+	const [balancer, web1] = [await driver.positionOf("balancer"), await driver.positionOf("web-1")];
+	const action = (name: string) => driver.page.locator(".inspect-actions").getByRole("button", { name, exact: true });
+	const openNotes = () => driver.page.getByRole("tab", { name: "Notes" }).click();
+	await openNotes();
+	await driver.page.getByRole("textbox", { name: "Add note" }).fill("half a thought");
+	await driver.page.mouse.click(web1.x, web1.y);
+	await action("Pause").waitFor();
+	await action("Crash").click();
+	await action("Restart").waitFor();
+	await openNotes();
+	expect(await driver.page.getByRole("textbox", { name: "Add note" }).inputValue()).toBe("half a thought");
+	await driver.page.mouse.click((balancer.x + web1.x) / 2, (balancer.y + web1.y) / 2);
+	await action("Cut link").click();
+	await action("Heal link").waitFor();
+});
+
 test("the timeline zooms to single messages, while playing and when paused", async () => {
 	await driver.keyboard.press("3");
 	const status = driver.page.locator(".timeline-bar [role=status]");

@@ -6,12 +6,11 @@ import { type DrawingTheme, palettes } from "../../shared/drawing/palette.ts";
 import { type Heading, withMetadata } from "../../shared/drawing/svg.ts";
 import { timelineSvg } from "../../shared/drawing/timeline/timeline-svg.ts";
 import type { TimelineTimeBase } from "../../shared/drawing/timeline/timeline-types.ts";
-import { topologySvg } from "../../shared/drawing/topology/topology-svg.ts";
+import { layOutForExport, topologySvg } from "../../shared/drawing/topology/topology-svg.ts";
 import { type ExportMetadata, serialiseMetadataAscii } from "../../shared/export-metadata.ts";
 import { formatTime } from "../../shared/projection/event-text.ts";
 import { snapshotAt } from "./cluster-snapshots.ts";
 import { buildMetadata, describeOmissions } from "./metadata.ts";
-import { layOutNodes } from "./node-layout.ts";
 import type { ExportFilter, ExportSource } from "./source.ts";
 import { readTimelineData } from "./timeline-data.ts";
 
@@ -48,12 +47,12 @@ function embedMetadata(svg: string, metadata: ExportMetadata): string {
 	return withMetadata(svg, serialiseMetadataAscii(metadata));
 }
 
-export async function* topologyFile(source: ExportSource, filter: ExportFilter, options: DrawingOptions): AsyncGenerator<string> {
+export function* topologyFile(source: ExportSource, filter: ExportFilter, options: DrawingOptions): Generator<string> {
 	const atUs = options.atUs ?? rangeEndUs(source, filter);
 	const snapshot = yield* snapshotAt(source, { branch: filter.branch ?? 0, atUs });
-	const positions = await layOutNodes(source.plan, options.positions);
+	const layout = layOutForExport(source.plan, options.positions);
 	const heading = buildHeading(source, drawingLabels.at(formatTime(atUs)));
-	const svg = topologySvg({ ...snapshot, plan: source.plan, positions, heading, palette: palettes[options.theme ?? "light"] });
+	const svg = topologySvg({ ...snapshot, plan: source.plan, layout, heading, palette: palettes[options.theme ?? "light"] });
 	const { branch = 0 } = filter;
 	yield embedMetadata(svg, buildMetadata(source, { branch }, "svg-topology", atUs));
 }

@@ -4,11 +4,10 @@ import { drawingLabels } from "../../shared/drawing/labels.ts";
 import { pagePalette } from "../../shared/drawing/palette.ts";
 import { shortDuration } from "../../shared/drawing/time-scale.ts";
 import { timelineSvg } from "../../shared/drawing/timeline/timeline-svg.ts";
-import { topologySvg } from "../../shared/drawing/topology/topology-svg.ts";
+import { layOutForExport, topologySvg } from "../../shared/drawing/topology/topology-svg.ts";
 import { formatTime } from "../../shared/projection/event-text.ts";
 import { formatCount } from "../../shared/units.ts";
 import { buildHeading, type DrawingOptions, filteredNodes } from "./drawings.ts";
-import { layOutNodes } from "./node-layout.ts";
 import type { ReportData } from "./report-data.ts";
 import { captioned, figure, htmlElement, section, text } from "./report-html.ts";
 import { computeSeries } from "./series.ts";
@@ -42,17 +41,17 @@ function timelineFigure(data: ReportData, timeline: TimelineData, id: string): s
 	});
 }
 
-export async function drawingSections(data: ReportData, options: DrawingOptions): Promise<string> {
+export function drawingSections(data: ReportData, options: DrawingOptions): string {
 	const { overview, focus } = data;
-	return [await snapshotFigures(data, options), timelinesSection(data, overview, focus)].join("\n");
+	return [snapshotFigures(data, options), timelinesSection(data, overview, focus)].join("\n");
 }
 
 /** Topology drawings before, at and after the faults. */
-async function snapshotFigures({ source, keySnapshots, undrawnFaultCount }: ReportData, options: DrawingOptions): Promise<string> {
-	const positions = await layOutNodes(source.plan, options.positions);
+function snapshotFigures({ source, keySnapshots, undrawnFaultCount }: ReportData, options: DrawingOptions): string {
+	const layout = layOutForExport(source.plan, options.positions);
 	const figures = keySnapshots.map(({ atUs, title, description, snapshot }, i) => {
 		const heading = buildHeading(source, drawingLabels.at(formatTime(atUs)));
-		const svg = topologySvg({ ...snapshot, plan: source.plan, positions, heading, palette: pagePalette, isInline: true, id: `moment-${i + 1}` });
+		const svg = topologySvg({ ...snapshot, plan: source.plan, layout, heading, palette: pagePalette, isInline: true, id: `moment-${i + 1}` });
 		return captioned(
 			svg,
 			`<strong>${i + 1}. ${text(title)}</strong>, <span class="mono">${formatTime(atUs)}</span>${description === "" ? "" : `: ${text(description)}`}`,

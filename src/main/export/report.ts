@@ -268,7 +268,7 @@ ${summaryTiles(data)}
 	yield checksSection(data);
 	yield notesSection(data);
 	yield historySection(data);
-	yield await drawingSections(data, options);
+	yield drawingSections(data, options);
 	yield chartsSection(data);
 	yield statisticsSection(data);
 	yield htmlElement("div", verificationSection(data), "together");

@@ -4,7 +4,6 @@ import type { ExportFormat } from "../../shared/export-formats.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { shownUs } from "../state/run-state.ts";
 import { currentTheme } from "../state/theme.ts";
-import { positionRegistry } from "../topology/position-registry.ts";
 import { fullScope, type Scope } from "./scope.ts";
 
 /** @param author name for the report; if empty, it is taken from the notes */
@@ -13,7 +12,7 @@ export function buildExportRequest(
 	format: ExportFormat,
 	{ scope, author }: { readonly scope: Scope; readonly author: string },
 ): CallRequest<"jobs.export"> {
-	const places = [...(positionRegistry.read(run.id) ?? run.state.positions)].map(([vertex, { x, y }]) => ({ vertex, x, y }));
+	const places = [...run.state.positions].map(([vertex, { x, y }]) => ({ vertex, x, y }));
 	const hasDrawing = format === "svg-topology" || format === "svg-timeline" || format === "html";
 	// A drawing of the whole run shows its end; one of the visible part shows the cursor time.
 	const atUs = scope === fullScope ? null : Math.max(0, Math.floor(shownUs(run.state)));

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { syntheticPlan } from "../../../test/support/synthetic-run.ts";
+import { ViewRegistry } from "../drawing/view-registry.ts";
 import { timelineRegistry } from "../timeline/timeline-registry.ts";
-import { positionRegistry } from "../topology/position-registry.ts";
 import { type ScopedRun, visibleScope } from "./scope.ts";
 
 const plan = syntheticPlan();
@@ -32,6 +32,7 @@ test("an invalid search filters nothing, as on screen", () => {
 });
 
 test("unregistering a replaced provider keeps the new one", () => {
+	const positionRegistry = new ViewRegistry<ReadonlyMap<number, object>>();
 	const unregisterFirst = positionRegistry.register("r9", () => new Map([[0, { x: 1, y: 1 }]]));
 	const unregisterSecond = positionRegistry.register("r9", () => new Map([[0, { x: 2, y: 2 }]]));
 	unregisterFirst();

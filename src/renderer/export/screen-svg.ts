@@ -12,7 +12,7 @@ import type { RunController } from "../state/run-controller.ts";
 import { shownUs } from "../state/run-state.ts";
 import { currentTheme } from "../state/theme.ts";
 import { timelineRegistry } from "../timeline/timeline-registry.ts";
-import { positionRegistry } from "../topology/position-registry.ts";
+import { layoutRegistry } from "../topology/layout-registry.ts";
 
 function buildHeading({ plan, state }: RunController, timeLabel: string): Heading {
 	const variant = plan.variant === "" ? [] : [`variant ${plan.variant}`];
@@ -33,12 +33,12 @@ function withExportMetadata(svg: string, { plan, state: { run } }: RunController
 
 /** Null if the topology is not mounted. */
 export function renderTopologySvg(run: RunController): string | null {
-	const positions = positionRegistry.read(run.id);
+	const layout = layoutRegistry.read(run.id);
 	const { shown, nodeRoles } = run.state;
-	if (positions === null || shown === null) return null;
+	if (layout === null || shown === null) return null;
 	const svg = topologySvg({
 		plan: run.plan,
-		positions,
+		layout,
 		view: shown.view,
 		flights: shown.flights,
 		nodeRoles,

@@ -29,10 +29,6 @@ export class LayoutController {
 		if (layout !== undefined) this.#store.set(layout);
 	}
 
-	moveNode(node: number, position: Point): void {
-		this.setPositions(new Map(this.#store.get().positions).set(node, position));
-	}
-
 	setPositions(positions: ReadonlyMap<number, Point>): void {
 		this.#store.set({ positions });
 		this.#scheduleSave();

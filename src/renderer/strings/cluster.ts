@@ -9,6 +9,8 @@ export const clusterStrings = {
 		zoomIn: "Zoom in",
 		zoomOut: "Zoom out",
 		layOut: "Arrange",
+		expandGroups: "Expand groups",
+		collapseGroups: "Collapse groups",
 		lasso: "Lasso",
 		lassoHint: "Draw a line around the nodes to separate, or hold Shift and draw",
 		partitionPicked: (count: number) => `Partition ${plural(count, "node")} from the rest`,
@@ -28,9 +30,7 @@ export const clusterStrings = {
 		suspectedBy: (count: number) => `suspected by ${count}`,
 		omitted: (count: number) => `${plural(count, "more message")} in transit`,
 		loadLimit: "80% load",
-		overLimit: "above 80%",
-		ahead: (maximum: string) => `clocks ahead by up to ${maximum}`,
-		behind: (maximum: string) => `clocks behind by up to ${maximum}`,
+		clockOffset: "clock offset",
 		waiting: "waiting",
 		boundary: "partition",
 		past: "causes",
@@ -38,7 +38,7 @@ export const clusterStrings = {
 		/** Used when all nodes are among the causes or effects. */
 		pastNear: "nearest causes",
 		futureNear: "nearest effects",
-		commonDelay: (text: string) => `latency ${text} unless shown`,
+		commonDelay: drawingLabels.commonLatency,
 	},
 	/** Shared with the exported drawings. */
 	nodeStates: drawingLabels.nodeStates,

@@ -2,19 +2,18 @@
  * Overlay for selecting nodes for a partition by drawing around them. Started by the lasso button or Shift+drag. A click without
  * movement toggles one node.
  */
-import type { Core } from "cytoscape";
 import { type PointerEvent, type ReactElement, useEffect, useRef, useState } from "react";
 import type { Point } from "../../shared/drawing/message-path.ts";
+import { isInPolygon } from "../../shared/drawing/topology/partition-shapes.ts";
 import { useRun } from "../parts/context.ts";
 import { strings } from "../strings.ts";
-import { nodeId, nodeRadius } from "./graph.ts";
-import { isInside } from "./hit-testing.ts";
+import type { TopologyGraph } from "./graph.ts";
 
 /** Less movement counts as a click. */
 const dragPxMin = 8;
 
 export interface LassoProps {
-	readonly graph: { readonly current: Core | null };
+	readonly graph: { readonly current: TopologyGraph | null };
 	/** Start point if the pointer is already down; otherwise null. */
 	readonly from: Point | null;
 	readonly onDone: () => void;
@@ -36,14 +35,17 @@ export function LassoLayer({ graph, from, onDone }: LassoProps): ReactElement {
 		setPoints([...path.current]);
 	};
 	const finish = (): void => {
-		const core = graph.current;
+		const topology = graph.current;
 		const [first] = path.current;
-		if (core !== null && first !== undefined) {
+		if (topology !== null && first !== undefined) {
 			const isDrag = path.current.some(({ x, y }) => Math.hypot(x - first.x, y - first.y) >= dragPxMin);
-			const positions = run.plan.nodes.map((_, node) => core.getElementById(nodeId(node)).renderedPosition());
-			if (isDrag) run.pick(positions.flatMap((position, node) => (isInside(path.current, position) ? [node] : [])));
+			const circles = run.plan.nodes.map((_, node) => {
+				const { x = 0, y = 0, radius = 0 } = topology.layout.vertices[node] ?? {};
+				return { ...topology.toStage({ x, y }), radius: radius * topology.core.zoom() };
+			});
+			if (isDrag) run.pick(circles.flatMap((centre, node) => (isInPolygon(path.current, centre) ? [node] : [])));
 			else {
-				const node = positions.findIndex(({ x, y }) => Math.hypot(x - first.x, y - first.y) <= nodeRadius * core.zoom() * 1.2);
+				const node = circles.findIndex(({ x, y, radius }) => Math.hypot(x - first.x, y - first.y) <= radius * 1.2);
 				if (node >= 0) run.togglePicked(node);
 			}
 		}

@@ -2,38 +2,37 @@
  * The topology view: nodes, links and messages in flight, with context menus, lasso and keyboard navigation. The nodes panel offers
  * the same actions.
  */
-import type { Core, EdgeSingular } from "cytoscape";
-import { Lasso, Maximize, Network, Unplug, X, ZoomIn, ZoomOut } from "lucide-react";
-import { type KeyboardEvent, type ReactElement, type MouseEvent as ReactMouseEvent, useEffect, useRef, useState } from "react";
-import type { Box } from "../../shared/drawing/boxes.ts";
-import type { Point } from "../../shared/drawing/message-path.ts";
-import { ActionMenu, type MenuAnchor, regionTarget } from "../actions/ActionMenu.tsx";
+import { ChevronsDownUp, ChevronsUpDown, Lasso, type LucideIcon, Maximize, Network, Unplug, X, ZoomIn, ZoomOut } from "lucide-react";
+import { type KeyboardEvent, type ReactElement, type MouseEvent as ReactMouseEvent, useCallback, useEffect, useRef, useState } from "react";
+import { type Point, pointAlong } from "../../shared/drawing/message-path.ts";
+import { ActionMenu, type MenuAnchor } from "../actions/ActionMenu.tsx";
 import { partitionCommand } from "../actions/actions.ts";
 import { frameScheduler } from "../drawing/page-frames.ts";
 import { useApp, useRun, useRunState } from "../parts/context.ts";
 import { isSameFlight, type Selection, type Target } from "../state/run-state.ts";
 import { strings } from "../strings.ts";
-import { arrange, createGraph, linkId, nodeId, parseElementIndex, readPositions, ViewportFitter } from "./graph.ts";
+import { TopologyGraph } from "./graph.ts";
 import { nearestInDirection } from "./hit-testing.ts";
 import { LassoLayer } from "./Lasso.tsx";
 import { Legend } from "./Legend.tsx";
-import { positionRegistry } from "./position-registry.ts";
+import { layoutRegistry } from "./layout-registry.ts";
+import { listenToPointer } from "./pointer-input.ts";
 import { Scene } from "./scene.ts";
-import { savedViewport, saveViewport } from "./viewport-cache.ts";
+import { savedView, saveView } from "./view-cache.ts";
+import "./topology.css";
 
 const labels = strings.topology;
-/** Hit radius for messages. */
-const messageHitRadiusPx = 14;
+const directions: { readonly [key: string]: Point } = {
+	ArrowLeft: { x: -1, y: 0 },
+	ArrowRight: { x: 1, y: 0 },
+	ArrowUp: { x: 0, y: -1 },
+	ArrowDown: { x: 0, y: 1 },
+};
 /** Menu position if its target is not visible. */
 const fallbackMenuPosition: Point = { x: 80, y: 80 };
 
 function isTarget(selection: NonNullable<Selection>): selection is Target {
 	return selection.kind === "node" || selection.kind === "link" || selection.kind === "message";
-}
-
-/** An overlay's box within the stage; empty if it is hidden. */
-function measureOverlay(stage: HTMLElement, { offsetLeft: left, offsetTop: top, offsetWidth, offsetHeight }: HTMLElement): readonly Box[] {
-	return stage.isConnected && offsetWidth > 0 ? [{ left, top, right: left + offsetWidth, bottom: top + offsetHeight }] : [];
 }
 
 export function Topology(): ReactElement {
@@ -43,102 +42,66 @@ export function Topology(): ReactElement {
 	const containerRef = useRef<HTMLDivElement>(null);
 	const staticCanvas = useRef<HTMLCanvasElement>(null);
 	const messageCanvas = useRef<HTMLCanvasElement>(null);
-	const graph = useRef<Core | null>(null);
+	const graph = useRef<TopologyGraph | null>(null);
 	const scene = useRef<Scene | null>(null);
 	const [menu, setMenu] = useState<MenuAnchor | null>(null);
 	const [lasso, setLasso] = useState<{ readonly from: Point | null } | null>(null);
 
-	const fitterRef = useRef<ViewportFitter | null>(null);
+	/** The first node of each group. */
+	const [groups, setGroups] = useState<readonly number[]>([]);
+	const [isExpanded, setExpanded] = useState(false);
+
+	const expand = useCallback((expanded: Iterable<number>): void => {
+		const firstNodes = new Set(expanded);
+		graph.current?.expand(firstNodes);
+		setExpanded(firstNodes.size > 0);
+	}, []);
+	const toggleGroup = useCallback(
+		(first: number): void => {
+			const expanded = new Set(graph.current?.view.expanded);
+			expand(expanded.delete(first) ? expanded : expanded.add(first));
+		},
+		[expand],
+	);
 
 	useEffect(() => {
-		if (containerRef.current === null || staticCanvas.current === null || messageCanvas.current === null) return;
-		const core = createGraph(containerRef.current, run.plan, run.state.positions);
-		const unregister = positionRegistry.register(run.id, () => readPositions(core));
-		const painter = new Scene(run, core, { staticLayer: staticCanvas.current, messageLayer: messageCanvas.current });
-		graph.current = core;
-		scene.current = painter;
-		const openMenu = (target: Target, event: MouseEvent): void => {
-			void run.select(target);
-			setMenu({ target, x: event.clientX, y: event.clientY });
-		};
-		const messageAt = (point: Point): Target | undefined => {
-			const message = painter.nearestMessage(point, messageHitRadiusPx);
-			return message === undefined ? undefined : { kind: "message", flight: message.flight };
-		};
-		core.on("tap", "node.node", ({ target }) => void run.select({ kind: "node", node: parseElementIndex(target.id()) }));
-		core.on("dbltap", "node.node", ({ target }) => run.inspect({ kind: "node", node: parseElementIndex(target.id()) }));
-		core.on("cxttap", "node.node", ({ target, originalEvent }) =>
-			openMenu({ kind: "node", node: parseElementIndex(target.id()) }, originalEvent as MouseEvent),
-		);
-		// A message near the pointer takes precedence over its link.
-		core.on(
-			"tap",
-			"edge",
-			({ target, renderedPosition }) => void run.select(messageAt(renderedPosition) ?? { kind: "link", link: parseElementIndex(target.id()) }),
-		);
-		core.on("dbltap", "edge", ({ target, renderedPosition }) =>
-			run.inspect(messageAt(renderedPosition) ?? { kind: "link", link: parseElementIndex(target.id()) }),
-		);
-		core.on("cxttap", "edge", ({ target, renderedPosition, originalEvent }) =>
-			openMenu(messageAt(renderedPosition) ?? { kind: "link", link: parseElementIndex(target.id()) }, originalEvent as MouseEvent),
-		);
-		core.on("tap", ({ target, renderedPosition }) => {
-			if (target === core || target.isParent?.()) void run.select(messageAt(renderedPosition) ?? null);
-		});
-		core.on("dbltap cxttap", ({ target, type, renderedPosition, originalEvent }) => {
-			const isRegion = target !== core && target.isParent?.() === true;
-			const message = target === core || isRegion ? messageAt(renderedPosition) : undefined;
-			if (message === undefined) {
-				const { clientX: x, clientY: y } = originalEvent as MouseEvent;
-				if (isRegion && type === "cxttap") setMenu({ target: regionTarget(run, parseElementIndex(target.id())), x, y });
-				return;
-			}
-			if (type === "cxttap") openMenu(message, originalEvent as MouseEvent);
-			else run.inspect(message);
-		});
-		core.on("mouseover mouseout", "node.node", ({ target, type }) => {
-			painter.hovered = type === "mouseover" ? parseElementIndex(target.id()) : -1;
-		});
-		core.on("dragfree", "node", ({ target }) => {
-			if (target.isParent()) run.arrangement.setPositions(readPositions(core));
-			else run.arrangement.moveNode(parseElementIndex(target.id()), { ...target.position() });
-		});
+		const container = containerRef.current;
+		if (container === null || staticCanvas.current === null || messageCanvas.current === null) return;
+		const view = savedView(run.state.run.session);
+		const onMoved = (positions: ReadonlyMap<number, Point>): void => run.arrangement.setPositions(positions);
+		const topology = new TopologyGraph({ container, plan: run.plan, view, positions: run.state.positions, onMoved });
+		const painter = new Scene(run, topology, { staticLayer: staticCanvas.current, messageLayer: messageCanvas.current });
+		[graph.current, scene.current] = [topology, painter];
+		setGroups(topology.layout.items.flatMap(({ vertices }) => (vertices.length > 1 ? [vertices[0]] : [])));
+		setExpanded(view.expanded.size > 0);
+		listenToPointer({ run, graph: topology, scene: painter, openMenu: setMenu, toggleGroup });
+		const unregisterLayout = layoutRegistry.register(run.id, () => topology.layout);
 		const unregisterDrawing = frameScheduler.register(painter);
-		const stage = containerRef.current;
-		const overlays = [...(stage.parentElement?.querySelectorAll<HTMLElement>(".floating") ?? [])];
-		const fitter = new ViewportFitter(core, stage.parentElement?.querySelector<HTMLElement>(".legend") ?? null);
-		fitterRef.current = fitter;
-		const saved = savedViewport(run.state.run.session);
-		if (saved === undefined) fitter.fit();
-		else fitter.restore(saved);
-		const resizeObserver = new ResizeObserver((entries) => {
-			fitter.onResize();
-			if (entries.some(({ target }) => target === stage)) painter.resize();
-			painter.setOverlays(overlays.flatMap((overlay) => measureOverlay(stage, overlay)));
+		const resizeObserver = new ResizeObserver(() => {
+			painter.resize();
+			topology.resize();
 		});
-		for (const observed of [stage, ...overlays]) resizeObserver.observe(observed);
+		resizeObserver.observe(container);
 		return () => {
 			unregisterDrawing();
 			resizeObserver.disconnect();
-			saveViewport(run.state.run.session, fitter.userViewport);
-			unregister();
-			core.destroy();
+			saveView(run.state.run.session, topology.view);
+			unregisterLayout();
+			topology.core.destroy();
 		};
-	}, [run]);
+	}, [run, toggleGroup]);
 
 	const onKeyDown = (event: KeyboardEvent): void => {
-		const directions: { readonly [key: string]: Point } = {
-			ArrowLeft: { x: -1, y: 0 },
-			ArrowRight: { x: 1, y: 0 },
-			ArrowUp: { x: 0, y: -1 },
-			ArrowDown: { x: 0, y: 1 },
-		};
 		const direction = directions[event.key];
 		const { selection } = run.state;
-		if (direction !== undefined && graph.current !== null) {
-			const node = nearestInDirection(readPositions(graph.current), selection?.kind === "node" ? selection.node : undefined, direction, run.plan.nodes.length);
+		const nodes = graph.current?.layout.vertices.slice(0, run.plan.nodes.length) ?? [];
+		const selectedNode = selection?.kind === "node" ? selection.node : undefined;
+		const selectedItem = nodes[selectedNode ?? -1]?.item;
+		if (direction !== undefined) {
+			const node = nearestInDirection(nodes, selectedNode, direction);
 			if (node !== undefined) void run.select({ kind: "node", node });
-		} else if (event.key === "Enter" && selection !== null) run.inspect(selection);
+		} else if (event.key === "Enter" && selectedItem?.kind === "summary") toggleGroup(selectedItem.vertices[0]);
+		else if (event.key === "Enter" && selection !== null) run.inspect(selection);
 		else if ((event.key === "ContextMenu" || (event.key === "F10" && event.shiftKey)) && selection !== null && isTarget(selection)) {
 			const box = containerRef.current?.getBoundingClientRect();
 			const at = positionOf(selection);
@@ -150,8 +113,9 @@ export function Topology(): ReactElement {
 
 	const positionOf = (target: Target): Point => {
 		if (target.kind === "message") return scene.current?.messages.find(({ flight }) => isSameFlight(flight, target.flight))?.at ?? fallbackMenuPosition;
-		if (target.kind === "node") return graph.current?.getElementById(nodeId(target.node)).renderedPosition() ?? fallbackMenuPosition;
-		return (graph.current?.getElementById(linkId(target.link)) as EdgeSingular | undefined)?.renderedMidpoint() ?? fallbackMenuPosition;
+		const layout = graph.current?.layout;
+		const at = target.kind === "node" ? layout?.vertices[target.node] : layout && pointAlong(layout.routeOf(target.link), 0.5);
+		return (at && graph.current?.toStage(at)) ?? fallbackMenuPosition;
 	};
 	/** Shift+press starts a lasso. Runs in the capture phase, so the graph never sees the event. */
 	const onMouseDown = (event: ReactMouseEvent): void => {
@@ -160,11 +124,6 @@ export function Topology(): ReactElement {
 		setLasso({ from: { x: event.clientX - box.x, y: event.clientY - box.y } });
 		event.stopPropagation();
 		event.preventDefault();
-	};
-
-	const zoomBy = (factor: number): void => {
-		const core = graph.current;
-		core?.zoom({ level: core.zoom() * factor, renderedPosition: { x: core.width() / 2, y: core.height() / 2 } });
 	};
 
 	return (
@@ -183,50 +142,43 @@ export function Topology(): ReactElement {
 			<canvas ref={staticCanvas} className="topology-canvas" />
 			<canvas ref={messageCanvas} className="topology-canvas" />
 			{lasso !== null && <LassoLayer graph={graph} from={lasso.from} onDone={() => setLasso(null)} />}
-			<div className="floating top">
-				<button type="button" className="button icon" aria-label={labels.zoomIn} title={labels.zoomIn} onClick={() => zoomBy(1.25)}>
-					<ZoomIn size={18} aria-hidden="true" />
-				</button>
-				<button type="button" className="button icon" aria-label={labels.zoomOut} title={labels.zoomOut} onClick={() => zoomBy(0.8)}>
-					<ZoomOut size={18} aria-hidden="true" />
-				</button>
-				<button type="button" className="button icon" aria-label={labels.fit} title={labels.fit} onClick={() => fitterRef.current?.fit()}>
-					<Maximize size={18} aria-hidden="true" />
-				</button>
+			<div className="topology-prompt">
+				{lasso !== null && <p className="lasso-hint">{labels.lassoHint}</p>}
+				{picked.size > 0 && <PartitionButtons picked={picked} />}
+			</div>
+			<div className="topology-bar">
+				<Legend />
 				<button
 					type="button"
-					className="button icon"
-					aria-label={labels.layOut}
-					title={labels.layOut}
-					onClick={() => {
-						if (graph.current === null) return;
-						arrange(graph.current, run.plan, new Map());
-						fitterRef.current?.fit();
-						run.arrangement.setPositions(new Map());
-					}}
+					className="button quiet lasso-button"
+					aria-pressed={lasso !== null}
+					title={labels.lassoHint}
+					onClick={() => setLasso(lasso === null ? { from: null } : null)}
 				>
-					<Network size={18} aria-hidden="true" />
+					<Lasso size={17} aria-hidden="true" /> {labels.lasso}
 				</button>
-			</div>
-			<div className="floating tools">
-				{picked.size > 0 ? (
-					<PartitionButtons picked={picked} />
-				) : (
-					<button
-						type="button"
-						className="button"
-						aria-pressed={lasso !== null}
-						title={labels.lassoHint}
-						onClick={() => setLasso(lasso === null ? { from: null } : null)}
-					>
-						<Lasso size={17} aria-hidden="true" /> {labels.lasso}
-					</button>
+				{groups.length > 0 && (
+					<IconButton
+						Icon={isExpanded ? ChevronsDownUp : ChevronsUpDown}
+						label={isExpanded ? labels.collapseGroups : labels.expandGroups}
+						onClick={() => expand(isExpanded ? [] : groups)}
+					/>
 				)}
-				{lasso !== null && <p className="lasso-hint">{labels.lassoHint}</p>}
+				<IconButton Icon={ZoomIn} label={labels.zoomIn} onClick={() => graph.current?.zoomBy(1.25)} />
+				<IconButton Icon={ZoomOut} label={labels.zoomOut} onClick={() => graph.current?.zoomBy(0.8)} />
+				<IconButton Icon={Maximize} label={labels.fit} onClick={() => graph.current?.fit()} />
+				<IconButton Icon={Network} label={labels.layOut} onClick={() => graph.current?.arrange()} />
 			</div>
-			<Legend />
 			<ActionMenu app={app} run={run} menu={menu} onClose={() => setMenu(null)} />
 		</section>
+	);
+}
+
+function IconButton({ Icon, label, onClick }: { readonly Icon: LucideIcon; readonly label: string; readonly onClick: () => void }): ReactElement {
+	return (
+		<button type="button" className="button quiet icon" aria-label={label} title={label} onClick={onClick}>
+			<Icon size={18} aria-hidden="true" />
+		</button>
 	);
 }
 

@@ -1,232 +1,166 @@
 /**
- * The invisible Cytoscape graph under the topology's canvases. It provides positions, regions, layout, zoom and hit testing, and
- * draws nothing. Depends on the plan, not on the run's state.
+ * The invisible Cytoscape graph under the topology's canvases. It provides panning, zooming, dragging and pointer events for the
+ * shared layout, which it recomputes for each size of the stage. Depends on the plan, not on the run's state.
  */
-import cytoscape, { type Core, type ElementDefinition, type StylesheetJson } from "cytoscape";
-import fcose from "cytoscape-fcose";
-import { shapeForRole } from "../../shared/drawing/node-state.ts";
-import { initialPositions } from "../../shared/drawing/topology/initial-positions.ts";
-import { labelTypography } from "../../shared/drawing/topology/node-labels.ts";
-import { nodeRadius } from "../../shared/drawing/topology/node-radius.ts";
+import type { Core, ElementDefinition, NodeSingular, StylesheetJson } from "cytoscape";
+import { type Box, centreOf } from "../../shared/drawing/boxes.ts";
+import type { Point } from "../../shared/drawing/message-path.ts";
+import { fromSavedPositions, layOutTopology, type TopologyLayout, toSavedPosition, toUnit } from "../../shared/drawing/topology/topology-layout.ts";
 import type { Plan } from "../../shared/plan.ts";
-import type { Point } from "../state/run-state.ts";
+import { createCytoscape } from "../drawing/cytoscape.ts";
 import { textScale } from "../state/text-size.ts";
+import { fittedViewport, type SavedView, type Viewport } from "./view-cache.ts";
 
-cytoscape.use(fcose);
+/** Sizes for dragging only. Everything is transparent, so no theme colours are needed. */
+const handleStyles = [
+	{
+		selector: "node",
+		style: { width: "data(width)", height: "data(height)", shape: "rectangle", "background-opacity": 0, "overlay-opacity": 0, "z-index": 1 },
+	},
+	{ selector: ".region", style: { "z-index": 0 } },
+] as unknown as StylesheetJson;
+/** For a stage that is not visible yet. */
+const defaultSize = { width: 760, height: 400 };
 
-export { nodeRadius };
-
-const layoutSeed = 1;
-const marginsPx = { top: 48, bottom: 34, left: 48, right: 112 };
-/** Alternative margins that keep the buttons beside the drawing, which suits a short, wide stage. */
-const sideMarginsPx = { ...marginsPx, top: 14, left: 120, right: 180 };
-/** Label lines to reserve below the lowest node; a short stage has no room for the clock line. */
-const labelLines = { tallStage: 3, shortStage: 2 };
-const shortStagePx = 260;
-/** Gap between the lowest label and the legend, including the label's offset from its node. */
-const legendGapPx = 14;
-const fitZoomMax = 1.5;
-/** Labels are enlarged so that they can be read from a distance. */
-const labelScale = 1.15;
-export const topologyTextScale = (): number => labelScale * textScale();
-
-export const nodeId = (vertex: number): string => `n${vertex}`;
-const regionId = (region: number): string => `r${region}`;
-export const linkId = (link: number): string => `l${link}`;
-/** The vertex, link or region index in an element ID. */
-export const parseElementIndex = (id: string): number => Number(id.slice(1));
-
-/** The content security policy forbids style elements. Cytoscape does not add its own if this ID exists. */
-function suppressCytoscapeStylesheet(): void {
-	const id = "__________cytoscape_stylesheet";
-	if (document.getElementById(id) !== null) return;
-	const marker = document.createElement("template");
-	marker.id = id;
-	document.head.append(marker);
+/** @param vertices identify the items that move with the element */
+function handle(id: string, box: Box, vertices: readonly number[]): ElementDefinition {
+	return { data: { id, width: box.right - box.left, height: box.bottom - box.top, vertices }, position: { ...centreOf(box) } };
 }
 
-/** A distinct initial position, because a link between coincident nodes has zero length. */
-function initialPosition(vertex: number): Point {
-	return { x: (vertex % 16) * 100, y: Math.floor(vertex / 16) * 100 };
-}
-
-function buildElements(plan: Plan): ElementDefinition[] {
-	const parent = (region: number): { parent?: string } => (region < 0 ? {} : { parent: regionId(region) });
+function handlesOf({ items, regions }: TopologyLayout): ElementDefinition[] {
+	const verticesIn = (region: number): readonly number[] => items.flatMap((item) => (item.region === region ? [item.vertices[0]] : []));
 	return [
-		...plan.regions.map((_, region): ElementDefinition => ({ data: { id: regionId(region) }, classes: "region", selectable: false })),
-		...plan.nodes.map(
-			(node, index): ElementDefinition => ({
-				data: { id: nodeId(index), ...parent(node.region) },
-				classes: `node ${shapeForRole(node.role)}`,
-				position: initialPosition(index),
-			}),
-		),
-		...plan.switches.map(
-			(node, index): ElementDefinition => ({
-				data: { id: nodeId(plan.nodes.length + index), ...parent(node.region) },
-				classes: "switch",
-				position: initialPosition(plan.nodes.length + index),
-			}),
-		),
-		...plan.links.map((link, index): ElementDefinition => ({ data: { id: linkId(index), source: nodeId(link.a), target: nodeId(link.b) }, classes: "link" })),
+		...regions.map((box) => ({ ...handle(`r${box.region}`, box, verticesIn(box.region)), classes: "region" })),
+		...items.map(({ body, vertices: [first] }) => handle(`n${first}`, body, [first])),
 	];
 }
 
-const cytoscapeShapes: { readonly [shape: string]: string } = {
-	circle: "ellipse",
-	diamond: "diamond",
-	hexagon: "hexagon",
-	octagon: "octagon",
-	cylinder: "barrel",
-	square: "round-rectangle",
-};
-
-/** Shapes and sizes for hit testing only. Everything is transparent, so no theme colours are needed. */
-const hitTestStyles = [
-	{ selector: "node", style: { width: nodeRadius * 2, height: nodeRadius * 2, "background-opacity": 0, "border-width": 0, "overlay-opacity": 0 } },
-	...Object.entries(cytoscapeShapes).map(([shape, cytoscapeShape]) => ({ selector: `node.${shape}`, style: { shape: cytoscapeShape } })),
-	{ selector: "node.switch", style: { width: 24, height: 24, shape: "octagon" } },
-	{ selector: "node.region", style: { shape: "round-rectangle", padding: "34px" } },
-	{ selector: "edge", style: { width: 9, "line-opacity": 0, "curve-style": "straight", "overlay-opacity": 0 } },
-] as unknown as StylesheetJson;
-
-/** Creates the graph and lays out the nodes that have no saved position. */
-export function createGraph(container: HTMLElement, plan: Plan, positions: ReadonlyMap<number, Point>): Core {
-	suppressCytoscapeStylesheet();
-	const graph = cytoscape({
-		container,
-		elements: buildElements(plan),
-		style: hitTestStyles,
-		minZoom: 0.03,
-		maxZoom: 4,
-		boxSelectionEnabled: false,
-		autounselectify: true,
-		layout: { name: "preset" },
-	});
-	arrange(graph, plan, positions);
-	return graph;
+export interface GraphOptions {
+	readonly container: HTMLElement;
+	readonly plan: Plan;
+	readonly view: SavedView;
+	/** Of the nodes that the user has moved, as saved with the session. */
+	readonly positions: ReadonlyMap<number, Point>;
+	onMoved(positions: ReadonlyMap<number, Point>): void;
 }
 
-/** Positions each node by its saved position, else the lab's, else the automatic layout. */
-export function arrange(graph: Core, plan: Plan, positions: ReadonlyMap<number, Point>): void {
-	const knownPositions = initialPositions(plan);
-	for (const [vertex, position] of positions) knownPositions.set(vertex, position);
-	graph.batch(() => {
-		for (const [vertex, position] of knownPositions) graph.getElementById(nodeId(vertex)).position({ ...position });
-	});
-	const vertexCount = plan.nodes.length + plan.switches.length;
-	if (knownPositions.size < vertexCount) layOut(graph, knownPositions);
-}
-
-function layOut(graph: Core, knownPositions: ReadonlyMap<number, Point>): void {
-	const fixed = [...knownPositions].map(([vertex, position]) => ({ nodeId: nodeId(vertex), position }));
-	const originalRandom = Math.random;
-	let state = layoutSeed;
-	// fCoSE uses Math.random; seed it so that a lab always gets the same layout.
-	Math.random = () => {
-		state = (Math.imul(state, 48_271) >>> 0) % 2_147_483_647 || 1;
-		return state / 2_147_483_647;
-	};
-	try {
-		const options = {
-			name: "fcose",
-			animate: false,
-			quality: "proof",
-			nodeSeparation: 140,
-			idealEdgeLength: 170,
-			nodeRepulsion: 14_000,
-			padding: 60,
-			...(fixed.length > 0 ? { fixedNodeConstraint: fixed, randomize: false } : { randomize: true }),
-		};
-		graph.layout(options as unknown as cytoscape.LayoutOptions).run();
-	} finally {
-		Math.random = originalRandom;
-	}
-}
-
-/** A viewport that the user has set. */
-export interface SavedViewport {
-	readonly zoom: number;
-	/** The graph coordinates at the centre of the stage. */
-	readonly centre: Readonly<Point>;
-}
-
-/** Keeps the graph fitted to the stage until the user pans or zooms, then preserves their viewport. */
-export class ViewportFitter {
-	readonly #graph: Core;
-	readonly #legend: HTMLElement | null;
-	#fittedZoom = 0;
-	#fittedPan: Readonly<Point> = { x: 0, y: 0 };
+export class TopologyGraph {
+	readonly core: Core;
+	readonly #options: GraphOptions;
+	#expanded: ReadonlySet<number>;
+	#positions: ReadonlyMap<number, Point>;
 	/** The stage's size when it was last visible. */
-	#size = { width: 0, height: 0 };
+	#stage = defaultSize;
+	#layout: TopologyLayout;
+	/** Incremented whenever the layout or the viewport changes. */
+	version = 0;
 
-	/** @param legend overlays the bottom edge */
-	constructor(graph: Core, legend: HTMLElement | null) {
-		this.#graph = graph;
-		this.#legend = legend;
+	constructor(options: GraphOptions) {
+		const { container, view, positions, onMoved } = options;
+		[this.#options, this.#expanded, this.#positions] = [options, view.expanded, positions];
+		this.core = createCytoscape({ container, style: handleStyles, minZoom: 0.03, maxZoom: 5, boxSelectionEnabled: false, autounselectify: true });
+		this.#layout = this.#layOut();
+		this.#show(view.viewport);
+		this.core.on("viewport", () => void this.version++);
+		let start = { layout: this.#layout, position: { x: 0, y: 0 } };
+		this.core.on("grab", "node", ({ target }) => {
+			start = { layout: this.#layout, position: { ...target.position() } };
+		});
+		this.core.on("drag", "node", ({ target }) => this.#drag(target, start));
+		this.core.on("dragfree", "node", () => {
+			this.#syncHandles();
+			onMoved(this.#positions);
+		});
 	}
 
-	/** Fits the graph, leaving room for labels, buttons and the legend. */
+	get layout(): TopologyLayout {
+		return this.#layout;
+	}
+
+	get view(): SavedView {
+		const [zoom, pan, { size }] = [this.core.zoom(), this.core.pan(), this.#layout];
+		const centre = { x: (this.#stage.width / 2 - pan.x) / zoom / size.width, y: (this.#stage.height / 2 - pan.y) / zoom / size.height };
+		return { viewport: { zoomRatio: zoom / this.#fittedZoom, centre }, expanded: this.#expanded };
+	}
+
+	/** Converts from layout coordinates to the stage's pixels. */
+	toStage({ x, y }: Point): Point {
+		const [zoom, pan] = [this.core.zoom(), this.core.pan()];
+		return { x: x * zoom + pan.x, y: y * zoom + pan.y };
+	}
+
+	/** Call when the stage resizes. Keeps the user's zoom and centre. */
+	resize(): void {
+		this.core.resize();
+		const { viewport } = this.view;
+		this.#layout = this.#layOut();
+		this.#show(viewport);
+	}
+
 	fit(): void {
-		const graph = this.#graph;
-		const box = graph.elements().boundingBox({ includeLabels: false, includeOverlays: false });
-		const fitted = [marginsPx, sideMarginsPx].map((margins) => this.#fitWithin(margins, box)).reduce((best, other) => (other.zoom > best.zoom ? other : best));
-		if (fitted.zoom > 0) graph.viewport(fitted);
-		[this.#fittedZoom, this.#fittedPan] = [graph.zoom(), { ...graph.pan() }];
-		this.#size = { width: graph.width(), height: graph.height() };
+		this.#show(fittedViewport);
 	}
 
-	/** @returns a zoom of 0 if there is no room */
-	#fitWithin(
-		margins: typeof marginsPx,
-		box: { readonly x1: number; readonly y1: number; readonly w: number; readonly h: number },
-	): { zoom: number; pan: Point } {
-		const graph = this.#graph;
-		const width = graph.width() - margins.left - margins.right;
-		const zoomFor = (heightPx: number): number => Math.min(width / box.w, heightPx / box.h, fitZoomMax * textScale());
-		const legendPx = this.#legend?.offsetHeight ? graph.height() - this.#legend.offsetTop + legendGapPx : 0;
-		const freeHeightPx = graph.height() - margins.top - Math.max(margins.bottom, legendPx);
-		// The label size depends on the zoom, so estimate it from the zoom without labels.
-		const height =
-			freeHeightPx -
-			labelTypography(nodeRadius * zoomFor(freeHeightPx), topologyTextScale()).lineHeight *
-				(freeHeightPx < shortStagePx ? labelLines.shortStage : labelLines.tallStage);
-		if (box.w <= 0 || width <= 0 || height <= 0) return { zoom: 0, pan: { x: 0, y: 0 } };
-		const zoom = zoomFor(height);
-		return { zoom, pan: { x: margins.left + (width - box.w * zoom) / 2 - box.x1 * zoom, y: margins.top + (height - box.h * zoom) / 2 - box.y1 * zoom } };
+	zoomBy(factor: number): void {
+		this.core.zoom({ level: this.core.zoom() * factor, renderedPosition: { x: this.#stage.width / 2, y: this.#stage.height / 2 } });
 	}
 
-	/** Restores a saved viewport on a stage of any size. */
-	restore({ zoom, centre }: SavedViewport): void {
-		const [width, height] = [this.#graph.width(), this.#graph.height()];
-		this.#graph.viewport({ zoom, pan: { x: width / 2 - centre.x * zoom, y: height / 2 - centre.y * zoom } });
-		this.#size = { width, height };
+	/** @param expanded the first node of each group to expand */
+	expand(expanded: ReadonlySet<number>): void {
+		this.#expanded = expanded;
+		this.#layout = this.#layOut();
+		this.fit();
 	}
 
-	/** Call when the stage or an overlay resizes. Refits, or keeps the user's centre and zoom. */
-	onResize(): void {
-		this.#graph.resize();
-		// A hidden stage has no usable size.
-		if (this.#graph.width() <= 0 || this.#graph.height() <= 0) return;
-		const saved = this.userViewport;
-		if (saved === null) this.fit();
-		else this.restore(saved);
+	/** Returns the nodes that the user has moved to their places. */
+	arrange(): void {
+		this.#positions = new Map();
+		this.#options.onMoved(this.#positions);
+		this.expand(this.#expanded);
 	}
 
-	/** The user's viewport; null if it is still the fitted one. */
-	get userViewport(): SavedViewport | null {
-		const { x, y } = this.#graph.pan();
-		const zoom = this.#graph.zoom();
-		if (zoom === this.#fittedZoom && x === this.#fittedPan.x && y === this.#fittedPan.y) return null;
-		return { zoom, centre: { x: (this.#size.width / 2 - x) / zoom, y: (this.#size.height / 2 - y) / zoom } };
+	get #fittedZoom(): number {
+		return Math.min(this.#stage.width / this.#layout.size.width, this.#stage.height / this.#layout.size.height);
 	}
-}
 
-/** The current position of every vertex. */
-export function readPositions(graph: Core): Map<number, Point> {
-	const positions = new Map<number, Point>();
-	graph.nodes(".node, .switch").forEach((node) => {
-		positions.set(parseElementIndex(node.id()), { ...node.position() });
-	});
-	return positions;
+	#layOut(): TopologyLayout {
+		const { container, plan } = this.#options;
+		if (container.clientWidth > 0 && container.clientHeight > 0) this.#stage = { width: container.clientWidth, height: container.clientHeight };
+		// The smallest style is already at the limit of legibility.
+		const scale = Math.max(1, textScale());
+		const size = { width: this.#stage.width / scale, height: this.#stage.height / scale };
+		return layOutTopology({ plan, size, expanded: this.#expanded, hasLoad: true }).withPinned(fromSavedPositions(this.#positions));
+	}
+
+	#show({ zoomRatio, centre }: Viewport): void {
+		this.#syncHandles();
+		const [zoom, { size }] = [this.#fittedZoom * zoomRatio, this.#layout];
+		this.core.viewport({ zoom, pan: { x: this.#stage.width / 2 - centre.x * size.width * zoom, y: this.#stage.height / 2 - centre.y * size.height * zoom } });
+		this.version++;
+	}
+
+	#syncHandles(): void {
+		const handles = handlesOf(this.#layout);
+		const ids = new Set(handles.map(({ data }) => data.id));
+		this.core.batch(() => {
+			this.core.remove(this.core.nodes().filter((node) => !ids.has(node.id())));
+			for (const definition of handles) {
+				const node = this.core.getElementById(definition.data.id ?? "");
+				if (node.empty()) this.core.add(definition);
+				else node.data(definition.data).position(definition.position as Point);
+			}
+		});
+	}
+
+	#drag(node: NodeSingular, start: { readonly layout: TopologyLayout; readonly position: Point }): void {
+		const positions = new Map(this.#positions);
+		for (const { x, y, vertices } of start.layout.items) {
+			if (!(node.data("vertices") as readonly number[]).includes(vertices[0])) continue;
+			const moved = { x: x + node.position("x") - start.position.x, y: y + node.position("y") - start.position.y };
+			positions.set(vertices[0], toSavedPosition(toUnit(moved, start.layout.size)));
+		}
+		this.#positions = positions;
+		this.#layout = this.#layout.withPinned(fromSavedPositions(positions));
+		this.version++;
+	}
 }

@@ -1,5 +1,6 @@
 /** Rectangle geometry for drawings. Pure. */
 import type { Point } from "./message-path.ts";
+import type { Area } from "./surface.ts";
 
 export interface Box {
 	readonly left: number;
@@ -24,24 +25,6 @@ export function overlapArea(a: Box, b: Box): number {
 	return width > 0 && height > 0 ? width * height : 0;
 }
 
-/** Length of the part of a line segment that lies inside the box (Liang-Barsky clipping). */
-export function lengthWithin(from: Point, to: Point, box: Box): number {
-	const [dx, dy] = [to.x - from.x, to.y - from.y];
-	let [enterRatio, exitRatio] = [0, 1];
-	for (const [delta, edgeDistance] of [
-		[-dx, from.x - box.left],
-		[dx, box.right - from.x],
-		[-dy, from.y - box.top],
-		[dy, box.bottom - from.y],
-	] as const) {
-		if (delta === 0) {
-			if (edgeDistance < 0) return 0;
-		} else if (delta < 0) enterRatio = Math.max(enterRatio, edgeDistance / delta);
-		else exitRatio = Math.min(exitRatio, edgeDistance / delta);
-	}
-	return exitRatio > enterRatio ? (exitRatio - enterRatio) * Math.sqrt(dx * dx + dy * dy) : 0;
-}
-
 /** Undefined for an empty list. */
 export function boundingBox(boxes: readonly Box[]): Box | undefined {
 	const [first, ...others] = boxes;
@@ -55,4 +38,30 @@ export function boundingBox(boxes: readonly Box[]): Box | undefined {
 		}),
 		first,
 	);
+}
+
+export function inflate({ left, top, right, bottom }: Box, byPx: number): Box {
+	return { left: left - byPx, top: top - byPx, right: right + byPx, bottom: bottom + byPx };
+}
+
+export function areaOf({ left, top, right, bottom }: Box, cornerRadiusPx: number): Area {
+	return { x: left, y: top, width: right - left, height: bottom - top, cornerRadiusPx };
+}
+
+export const centreOf = ({ left, top, right, bottom }: Box): Point => ({ x: (left + right) / 2, y: (top + bottom) / 2 });
+
+export const contains = ({ left, top, right, bottom }: Box, { x, y }: Point): boolean => x > left && x < right && y > top && y < bottom;
+
+/** Whether a line segment passes through the box. */
+export function segmentCrosses(from: Point, to: Point, { left, top, right, bottom }: Box): boolean {
+	if (Math.max(from.x, to.x) <= left || Math.min(from.x, to.x) >= right || Math.max(from.y, to.y) <= top || Math.min(from.y, to.y) >= bottom) return false;
+	// The remaining separating axis is the segment's normal.
+	const [dx, dy] = [to.x - from.x, to.y - from.y];
+	const offset = dx * (top + bottom - 2 * from.y) - dy * (left + right - 2 * from.x);
+	return Math.abs(offset) <= Math.abs(dx) * (bottom - top) + Math.abs(dy) * (right - left);
+}
+
+export function polylineCrosses(points: readonly Point[], box: Box): boolean {
+	for (let i = 1; i < points.length; i++) if (segmentCrosses(points[i - 1] as Point, points[i] as Point, box)) return true;
+	return false;
 }

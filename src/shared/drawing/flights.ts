@@ -38,7 +38,9 @@ export const isCopy = ({ copy }: { readonly copy?: number }): boolean => copy !=
 
 /** Recognises replies by name, because programs may also respond with plain messages. */
 const replyNamePattern = /respon|reply|ack|pong|answer|voted|result|granted/i;
-const lineOffsetPx = 5;
+/** Keeps the messages of both directions apart. */
+const lineOffsetPx = 4;
+const endMarginPx = 16;
 
 export class InFlightPositions {
 	readonly #plan: Plan;
@@ -68,15 +70,17 @@ export class InFlightPositions {
 
 	/**
 	 * The message's position at `atUs`, or undefined if it is not visible.
-	 * @param radius node radius, in the units of `positions`
+	 * @param pathOf a link's path from its end `a` to `b`; empty if the link is not drawn
 	 */
-	at(flight: FlightInfo, positions: readonly (Point | undefined)[], radius: number, atUs: number): Point | undefined {
+	at(flight: FlightInfo, pathOf: (link: number) => readonly Point[], atUs: number): Point | undefined {
 		const vertices = this.#routeOf(flight);
-		const points = vertices.flatMap((vertex) => positions[vertex] ?? []);
-		const [first, last] = [points[0], points.at(-1)];
-		if (first === undefined || last === undefined || points.length < 2) return undefined;
 		const ratio = this.#progressRatio(flight, vertices, atUs);
-		return ratio === undefined ? undefined : offsetFromLine(first, last, pointAlong(points, insetRatio(ratio, points, radius)), lineOffsetPx);
+		if (ratio === undefined) return undefined;
+		const points = vertices.slice(1).flatMap((vertex, hop) => {
+			const link = flight.link >= 0 ? flight.link : (planIndexOf(this.#plan).linkBetween(vertices[hop] as number, vertex) ?? -1);
+			return this.#plan.links[link]?.b === vertex ? pathOf(link) : pathOf(link).toReversed();
+		});
+		return points.length < 2 ? undefined : pointBeside(points, ratio);
 	}
 
 	/** Fraction of the route to show as covered. */
@@ -105,9 +109,11 @@ export class InFlightPositions {
 	}
 }
 
-/** Rescales `ratio` to run between the edges of the two nodes, which would otherwise hide the message. */
-function insetRatio(ratio: number, points: readonly Point[], radius: number): number {
-	const length = points.slice(1).reduce((sum, point, i) => sum + distance(points[i] as Point, point), 0);
-	const margin = Math.min(0.3, (radius * 1.05) / Math.max(1, length));
-	return margin + ratio * (1 - 2 * margin);
+/** The point at `ratio` between the two nodes, which would otherwise hide the message, and to the right of the path. */
+function pointBeside(points: readonly Point[], ratio: number): Point {
+	const lengths = points.slice(1).map((point, i) => distance(points[i] as Point, point));
+	const margin = Math.min(0.3, endMarginPx / lengths.reduce((sum, length) => sum + length, 1));
+	const along = margin + ratio * (1 - 2 * margin);
+	const point = pointAlong(points, along, lengths);
+	return offsetFromLine(point, pointAlong(points, along + 0.01, lengths), point, lineOffsetPx);
 }

@@ -25,6 +25,9 @@ export const drawingLabels = {
 	loadLimit: "load, with a line at 80%",
 	queue: (count: number) => `queue ${count}`,
 	suspectedBy: (count: number) => `suspected by ${count}`,
+	blockedLinks: (count: number) => (count === 1 ? "1 link blocked" : `${count} links blocked`),
+	skewedClocks: (count: number) => (count === 1 ? "1 clock off" : `${count} clocks off`),
+	commonLatency: (text: string) => `latency ${text} unless shown`,
 	partition: "partition",
 	/** Labels of fault bands. */
 	bands: {

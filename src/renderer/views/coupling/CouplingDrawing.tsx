@@ -2,7 +2,7 @@
 import { type CSSProperties, type ReactElement, useMemo } from "react";
 import { timeText } from "../../parts/time-text.ts";
 import { lessonCouplingStrings as labels } from "../../strings/views/lesson-coupling.ts";
-import { MessageIcon } from "../drawing/ClusterDrawing.tsx";
+import { MessageIcon } from "../drawing/NodeIcon.tsx";
 import { useRunFacts } from "../drawing/use-run-facts.ts";
 import type { DrawingProps } from "../view.ts";
 import { buildCouplingModel, type WorkloadTimes } from "./drawing-model.ts";

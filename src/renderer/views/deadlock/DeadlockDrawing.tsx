@@ -1,10 +1,14 @@
 /** Lesson drawing of a wait-for graph: an arrow from each waiting node to the lock holder. */
 import { type ReactElement, useId, useMemo, useRef } from "react";
 import type { Point } from "../../../shared/drawing/message-path.ts";
+import { pagePalette } from "../../../shared/drawing/palette.ts";
+import { estimateWidth } from "../../../shared/drawing/topology/item-sizes.ts";
+import { paintNode } from "../../../shared/drawing/topology/node-painter.ts";
+import type { PlacedVertex } from "../../../shared/drawing/topology/topology-layout.ts";
+import { Painted } from "../../drawing/Painted.tsx";
 import { useStore } from "../../state/store.ts";
 import { lessonDeadlockStrings as labels } from "../../strings/views/lesson-deadlock.ts";
-import { layoutCluster, type PlacedNode } from "../drawing/cluster-layout.ts";
-import { NodeIcon } from "../drawing/NodeIcon.tsx";
+import { layOutLesson } from "../drawing/lesson-layout.ts";
 import { useDrawingSize } from "../drawing/use-drawing-size.ts";
 import { useRunFacts } from "../drawing/use-run-facts.ts";
 import type { DrawingProps } from "../view.ts";
@@ -21,21 +25,26 @@ export function DeadlockDrawing({ run }: DrawingProps): ReactElement {
 		() => readDeadlockMembers({ plan, facts, statusOf: (node) => nodes?.[node]?.status ?? "down", nameOf: ({ name }) => plan.names[name] ?? "" }),
 		[plan, facts, nodes],
 	);
-	const layout = useMemo(() => (size === null ? null : layoutCluster(plan, size, () => false, false, true)), [plan, size]);
-	const placementOf = (memberIndex: number): PlacedNode | undefined => layout?.nodes.find(({ vertex }) => vertex === members[memberIndex]?.node);
+	const layout = useMemo(() => {
+		const noteWidthEm = Math.max(...[labels.notWaiting, ...plan.nodes.map(({ name }) => labels.waitsFor(name))].map((text) => estimateWidth(text, 1)));
+		return size === null ? null : layOutLesson(plan, size, { noteWidthEm });
+	}, [plan, size]);
+	const placementOf = (memberIndex: number): PlacedVertex | undefined => layout?.vertices[members[memberIndex]?.node ?? -1];
 	const isAtStart = facts.length === 0;
 	return (
 		<div ref={containerRef} className="lesson-figure">
-			{size !== null && layout !== null && (
-				<svg viewBox={`0 0 ${size.width} ${size.height}`} className="lesson-drawing" role="img" aria-label={labels.label}>
+			{layout !== null && (
+				<svg viewBox={`0 0 ${layout.size.width} ${layout.size.height}`} className="lesson-drawing" role="img" aria-label={labels.label}>
 					{members.map(({ name, waitsFor, isInCycle }, memberIndex) => {
 						const [from, to] = [placementOf(memberIndex), waitsFor === null ? undefined : placementOf(waitsFor)];
 						return from === undefined || to === undefined ? null : <Arrow key={name} from={from} to={to} isInCycle={isInCycle} />;
 					})}
 					{members.map(({ name, waitsFor, isInCycle }, memberIndex) => {
 						const placement = placementOf(memberIndex);
-						const caption = isAtStart ? "" : waitsFor === null ? labels.notWaiting : labels.waitsFor(members[waitsFor]?.name ?? "");
-						return placement === undefined ? null : <Member key={name} placement={placement} name={name} caption={caption} isInCycle={isInCycle} />;
+						const text = isAtStart ? "" : waitsFor === null ? labels.notWaiting : labels.waitsFor(members[waitsFor]?.name ?? "");
+						const caption = { text, tone: isInCycle ? "bad" : "soft" } as const;
+						const look = { name, role: "member", state: "up", loadRatio: null, queueLength: 0, suspicionCount: 0, skew: "", caption } as const;
+						return placement && <Painted key={name} paint={(surface) => paintNode({ surface, palette: pagePalette, layout }, placement, look)} />;
 					})}
 				</svg>
 			)}
@@ -43,7 +52,7 @@ export function DeadlockDrawing({ run }: DrawingProps): ReactElement {
 	);
 }
 
-function Arrow({ from, to, isInCycle }: { readonly from: PlacedNode; readonly to: PlacedNode; readonly isInCycle: boolean }): ReactElement {
+function Arrow({ from, to, isInCycle }: { readonly from: PlacedVertex; readonly to: PlacedVertex; readonly isInCycle: boolean }): ReactElement {
 	const markerId = useId();
 	const length = Math.hypot(to.x - from.x, to.y - from.y) || 1;
 	const pointAt = (distance: number): Point => ({ x: from.x + ((to.x - from.x) * distance) / length, y: from.y + ((to.y - from.y) * distance) / length });
@@ -61,30 +70,3 @@ function Arrow({ from, to, isInCycle }: { readonly from: PlacedNode; readonly to
 }
 
 const offsetPx = 12;
-
-interface MemberProps {
-	readonly placement: PlacedNode;
-	readonly name: string;
-	readonly caption: string;
-	readonly isInCycle: boolean;
-}
-
-function Member({ placement: { x, y, radius, shape, labelSide }, name, caption, isInCycle }: MemberProps): ReactElement {
-	const labelAt = {
-		right: { x: x + radius + 18, y: y - 8, anchor: "start" },
-		left: { x: x - radius - 14, y: y - 8, anchor: "end" },
-		below: { x, y: y + radius + 26, anchor: "middle" },
-		above: { x, y: y - radius - 34, anchor: "middle" },
-	}[labelSide] as Point & { readonly anchor: "start" | "end" | "middle" };
-	return (
-		<g>
-			<NodeIcon x={x} y={y} radius={radius} shape={shape} nodeRole="member" state="up" />
-			<text className="name" x={labelAt.x} y={labelAt.y} textAnchor={labelAt.anchor}>
-				{name}
-			</text>
-			<text className={isInCycle ? "fact is-bad" : "fact"} x={labelAt.x} y={labelAt.y + 23} textAnchor={labelAt.anchor}>
-				{caption}
-			</text>
-		</g>
-	);
-}

@@ -19,7 +19,7 @@ export function NodeButton({ model: { node, name, status }, run, nodeRole = "ser
 	const content = (
 		<>
 			<svg viewBox="0 0 64 64" className="lesson-drawing node-button-face" aria-hidden="true">
-				<NodeIcon x={29} y={35} radius={25} shape={nodeRole === "database" ? "cylinder" : "square"} nodeRole={nodeRole} state={status} />
+				<NodeIcon x={29} y={35} radius={25} nodeRole={nodeRole} state={status} />
 			</svg>
 			<span>
 				<strong>{name}</strong>

@@ -68,7 +68,7 @@ function ServerCard({ server: { node, name, status, role, votes }, side, model: 
 	const head = (
 		<>
 			<svg viewBox="0 0 64 64" className="lesson-drawing pair-face" aria-hidden="true">
-				<NodeIcon x={29} y={35} radius={25} shape="square" nodeRole="server" state={state} />
+				<NodeIcon x={29} y={35} radius={25} nodeRole="server" state={state} />
 			</svg>
 			<span>
 				<strong className="pair-name">{name}</strong>
@@ -138,7 +138,7 @@ function LinkAndWitness({ model: { link, linkStatus, witness }, run, isInteracti
 	const witnessContent = (
 		<>
 			<svg viewBox="0 0 64 64" className="lesson-drawing pair-face" aria-hidden="true">
-				<NodeIcon x={29} y={35} radius={25} shape="square" nodeRole="witness" state={witnessStatus} />
+				<NodeIcon x={29} y={35} radius={25} nodeRole="witness" state={witnessStatus} />
 			</svg>
 			<strong>{name}</strong>
 			{witnessStatus !== "up" && <span className="tone-bad">{strings.nodeStates[witnessStatus]}</span>}

@@ -62,7 +62,7 @@ function Server({ row: { node, name, status, isLeader, entries, missingCount }, 
 	const head = (
 		<>
 			<svg viewBox="0 0 64 64" className="lesson-drawing log-face" aria-hidden="true">
-				<NodeIcon x={29} y={35} radius={25} shape="square" nodeRole="server" state={state} />
+				<NodeIcon x={29} y={35} radius={25} nodeRole="server" state={state} />
 			</svg>
 			<span>
 				<strong>{name}</strong>

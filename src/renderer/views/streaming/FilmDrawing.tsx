@@ -49,7 +49,7 @@ function City({ city: { name, isDown, isSource }, position }: { readonly city: F
 	return (
 		<li className={`film-city ${cityClass(position)} ${isDown ? "is-down" : ""} ${isSource && !isDown ? "is-source" : ""}`}>
 			<svg viewBox="0 0 64 64" className="lesson-drawing film-face" aria-hidden="true">
-				<NodeIcon x={29} y={35} radius={25} shape="square" nodeRole="edge" state={isDown ? "down" : "up"} />
+				<NodeIcon x={29} y={35} radius={25} nodeRole="edge" state={isDown ? "down" : "up"} />
 			</svg>
 			<span>
 				<strong className="film-name">{name}</strong>

@@ -6,7 +6,7 @@ import { shortDuration } from "../time-scale.ts";
 /** With more links than this, only changed ones are labelled. */
 const labelledLinksMax = 60;
 /** With more links than this, the most common label is shown once instead of on each link. */
-const repeatedLabelsMax = 9;
+const repeatedLabelsMax = 4;
 
 type Link = Plan["links"][number];
 

@@ -1,19 +1,17 @@
 import { expect, test } from "vitest";
-import type { VertexCircle } from "./label-placement.ts";
 import { groupOutlines } from "./partition-shapes.ts";
 
-const circle = (x: number, y: number): VertexCircle => ({ x, y, radius: 20 });
+const circle = (x: number, y: number, label = { left: x, right: x, top: y, bottom: y }) => ({ x, y, radius: 20, label, item: { kind: "node" } }) as const;
 const row = [circle(0, 0), circle(100, 0), circle(200, 0), circle(300, 0)];
 
 test("a group has one outline around its nodes and their labels", () => {
-	const label = { box: { left: -30, right: 30, top: 30, bottom: 90 } };
+	const label = { left: -30, right: 30, top: 30, bottom: 90 };
 	const shapes = groupOutlines(
 		[
 			[0, 1],
 			[2, 3],
 		],
-		row,
-		[label],
+		row.with(0, circle(0, 0, label)),
 	);
 	expect(shapes.map(({ groupIndex }) => groupIndex)).toEqual([0, 1]);
 	expect(Math.max(...(shapes[0]?.corners ?? []).map(({ y }) => y))).toBeGreaterThan(90);
@@ -27,7 +25,6 @@ test("if a group's outline would enclose a foreign node, each of its nodes gets 
 			[1, 3],
 		],
 		row,
-		[],
 	);
 	expect(shapes.map(({ groupIndex }) => groupIndex)).toEqual([0, 0, 1, 1]);
 	for (const { groupIndex, corners } of shapes) {
@@ -37,7 +34,7 @@ test("if a group's outline would enclose a foreign node, each of its nodes gets 
 });
 
 test("a group without drawn nodes has no outline", () => {
-	expect(groupOutlines([[7], []], row, [])).toEqual([]);
+	expect(groupOutlines([[7], []], row)).toEqual([]);
 });
 
 test("a group's letter is at the corner farthest from other groups", () => {
@@ -47,7 +44,6 @@ test("a group's letter is at the corner farthest from other groups", () => {
 			[2, 3],
 		],
 		row,
-		[],
 	);
 	expect(left?.letterPosition.x).toBeLessThan(0);
 	expect(right?.letterPosition.x).toBeGreaterThan(300);

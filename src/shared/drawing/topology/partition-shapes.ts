@@ -2,17 +2,19 @@
  * Outlines of the groups of a network partition: one convex hull around a group's nodes and labels or, if that would enclose a node
  * of another group, one hull per node. Pure.
  */
-import type { Box } from "../boxes.ts";
+import { inflate } from "../boxes.ts";
 import { convexHull } from "../hull.ts";
 import { distance, type Point } from "../message-path.ts";
-import type { PlacedLabel, VertexCircle } from "./label-placement.ts";
+import type { PlacedVertex } from "./topology-layout.ts";
+
+type Vertex = Pick<PlacedVertex, "x" | "y" | "radius" | "label"> & { readonly item: Pick<PlacedVertex["item"], "kind"> };
 
 export interface GroupOutline {
 	/** Index of the group; selects its letter and dash pattern. */
 	readonly groupIndex: number;
 	readonly corners: readonly Point[];
-	/** Position of the letter: the corner farthest from other groups. */
-	readonly letterPosition: Point;
+	/** Position of the letter: the corner farthest from other groups. Undefined around one cell of a group, which it would hide. */
+	readonly letterPosition: Point | undefined;
 }
 
 const dashes: readonly (readonly number[])[] = [
@@ -25,9 +27,8 @@ const dashes: readonly (readonly number[])[] = [
 export const groupDashes = (groupIndex: number): readonly number[] => dashes[groupIndex % dashes.length] ?? [];
 export const groupLetter = (groupIndex: number): string => String.fromCharCode(65 + (groupIndex % 26));
 
-const paddingRatio = 1.45;
-const paddingPx = 7;
-const labelPaddingPx = 5;
+const paddingRatio = 1.2;
+const paddingPx = 3;
 /** Smaller differences in distance count as a tie. */
 const tieTolerancePx = 4;
 /** A regular octagon around the unit circle, which is round enough for an outline. */
@@ -42,20 +43,15 @@ const octagon: readonly Point[] = [
 	[1, -0.414],
 ].map(([x = 0, y = 0]) => ({ x, y }));
 
-function cornersAround({ x, y, radius }: VertexCircle, labelBox: Box | undefined): readonly Point[] {
-	const paddedRadius = radius * paddingRatio + paddingPx;
+function cornersAround({ x, y, radius, label, item }: Vertex): readonly Point[] {
+	const paddedRadius = item.kind === "summary" ? radius * paddingRatio : radius * paddingRatio + paddingPx;
 	const nodeCorners = octagon.map((corner) => ({ x: x + corner.x * paddedRadius, y: y + corner.y * paddedRadius }));
-	if (labelBox === undefined) return nodeCorners;
-	const [left, right, top, bottom] = [
-		labelBox.left - labelPaddingPx,
-		labelBox.right + labelPaddingPx,
-		labelBox.top - labelPaddingPx,
-		labelBox.bottom + labelPaddingPx,
-	];
+	const { left, right, top, bottom } = inflate(label, paddingPx);
 	return [...nodeCorners, { x: left, y: top }, { x: right, y: top }, { x: right, y: bottom }, { x: left, y: bottom }];
 }
 
-function isInPolygon(corners: readonly Point[], { x, y }: Point): boolean {
+/** Point-in-polygon test by ray casting. */
+export function isInPolygon(corners: readonly Point[], { x, y }: Point): boolean {
 	let isInside = false;
 	for (let i = 0, j = corners.length - 1; i < corners.length; j = i++) {
 		const [a, b] = [corners[i] as Point, corners[j] as Point];
@@ -64,22 +60,19 @@ function isInPolygon(corners: readonly Point[], { x, y }: Point): boolean {
 	return isInside;
 }
 
-export function groupOutlines(
-	groups: readonly (readonly number[])[],
-	circles: readonly VertexCircle[],
-	labels: readonly (Pick<PlacedLabel, "box"> | undefined)[],
-): readonly GroupOutline[] {
-	return groups.flatMap((nodes, groupIndex): GroupOutline[] => {
-		const cornersByNode = nodes.flatMap((node): (readonly Point[])[] => {
-			const circle = circles[node];
-			return circle === undefined ? [] : [cornersAround(circle, labels[node]?.box)];
-		});
-		if (cornersByNode.length === 0) return [];
-		const hull = convexHull(cornersByNode.flat());
-		const others = groups.flatMap((group, other) => (other === groupIndex ? [] : group.flatMap((node) => circles[node] ?? [])));
-		const toOutline = (corners: readonly Point[]): GroupOutline => ({ groupIndex, corners, letterPosition: farthestCorner(corners, others) });
-		if (!others.some((other) => isInPolygon(hull, other))) return [toOutline(hull)];
-		return cornersByNode.map((corners) => toOutline(convexHull(corners)));
+/** @param vertices undefined for hidden ones */
+export function groupOutlines(groups: readonly (readonly number[])[], vertices: readonly (Vertex | undefined)[]): readonly GroupOutline[] {
+	const placedGroups = groups.map((nodes) => nodes.flatMap((node) => vertices[node] ?? []));
+	return placedGroups.flatMap((members, groupIndex): GroupOutline[] => {
+		if (members.length === 0) return [];
+		const others = placedGroups.filter((group) => group !== members).flat();
+		const outlineOf = (enclosed: readonly Vertex[]): GroupOutline => {
+			const corners = convexHull(enclosed.flatMap(cornersAround));
+			const isCell = enclosed.length === 1 && enclosed[0]?.item.kind !== "node";
+			return { groupIndex, corners, letterPosition: isCell ? undefined : farthestCorner(corners, others) };
+		};
+		const whole = outlineOf(members);
+		return others.some((other) => isInPolygon(whole.corners, other)) ? members.map((member) => outlineOf([member])) : [whole];
 	});
 }
 

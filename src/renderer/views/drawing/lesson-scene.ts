@@ -1,0 +1,58 @@
+/** The topology's scene as a lesson shows it: with captions and highlights, and without latencies and queues. Pure. */
+import { type LinkState, shapeForRole } from "../../../shared/drawing/node-state.ts";
+import { describeScene, isBlocked, type NodeLook, type TopologyScene } from "../../../shared/drawing/topology/topology-scene.ts";
+import type { Plan } from "../../../shared/plan.ts";
+import { planIndexOf } from "../../../shared/plan-index.ts";
+import { formatThousands } from "../../../shared/units.ts";
+import type { RunState } from "../../state/run-state.ts";
+import { strings } from "../../strings.ts";
+import type { Captions } from "../view.ts";
+
+const labels = strings.lesson.drawing;
+const linkStateLabels: { readonly [state in LinkState]?: string } = { cut: labels.cut, clogged: labels.held, oneWay: labels.oneWay };
+/** A client's message rate is shown from this many per second. */
+const shownRateMin = 10;
+
+export interface LessonSceneSource extends Pick<RunState, "nodeRoles" | "selection"> {
+	readonly plan: Plan;
+	readonly shown: NonNullable<RunState["shown"]>;
+	/** Names and globs of nodes, and pairs of names for links. */
+	readonly highlight: readonly string[];
+	readonly captions: Captions | undefined;
+	readonly hasLoad: boolean;
+}
+
+export function describeLessonScene({ plan, shown, nodeRoles, selection, highlight, captions, hasLoad }: LessonSceneSource): TopologyScene {
+	const { view, clocks } = shown;
+	const { vertexNames, nodesMatching } = planIndexOf(plan);
+	const leaders = captions?.leaders ?? nodeRoles.leaders;
+	const scene = describeScene({ plan, view, nodeRoles: { ...nodeRoles, leaders }, skewsUs: clocks.map(({ skewUs }) => skewUs) });
+	const highlighted = new Set(highlight.flatMap((pattern) => nodesMatching(pattern)));
+	const captionOf = (node: number, role: string): NodeLook["caption"] => {
+		const [caption, rate] = [captions?.byNode.get(node), view.nodes[node]?.messagesOutPerSecond ?? 0];
+		if (caption !== undefined) return { text: caption.text, tone: caption.tone === "plain" ? "soft" : caption.tone };
+		return shapeForRole(role) === "circle" && rate >= shownRateMin ? { text: labels.perSecond(formatThousands(rate)), tone: "soft" } : undefined;
+	};
+	const nodes = scene.nodes.map((look, node) => ({
+		...look,
+		// Every node is still booting at time 0, which is not a fault.
+		state: view.virtualUs === 0 ? "up" : look.state,
+		loadRatio: hasLoad && !["circle", "diamond"].includes(shapeForRole(look.role)) ? look.loadRatio : null,
+		queueLength: 0,
+		suspicionCount: 0,
+		caption: captionOf(node, look.role),
+		isSelected: selection?.kind === "node" && selection.node === node,
+		isMarked: highlighted.has(node),
+		isDimmed: captions?.dimmed?.has(node) ?? false,
+	}));
+	const links = scene.links.map((look, link) => {
+		const ends = [plan.links[link]?.a, plan.links[link]?.b].map((vertex) => vertexNames[vertex ?? -1]);
+		return {
+			...look,
+			text: isBlocked(look.state) && look.text !== "" ? (linkStateLabels[look.state] ?? "") : "",
+			isSelected: selection?.kind === "link" && selection.link === link,
+			isMarked: highlight.includes(ends.join(" ")) || highlight.includes(ends.toReversed().join(" ")),
+		};
+	});
+	return { ...scene, nodes, links };
+}

@@ -1,0 +1,147 @@
+/** Paints a node with its rings and its label: the name, then as much of state, clock skew, caption, load and queue as fits. Pure. */
+import type { Box } from "../boxes.ts";
+import { drawingLabels } from "../labels.ts";
+import type { Point } from "../message-path.ts";
+import { loadLimitRatio, nodeTones, type Tone } from "../node-state.ts";
+import type { DrawingPalette } from "../palette.ts";
+import type { Surface } from "../surface.ts";
+import { displayName, estimateWidth, type LabelSide, labelSides, lineHeight, loadWidthEm, notePx, type TopologyStyle } from "./item-sizes.ts";
+import { type NodeSymbol, paintNodeSymbol, paintOutline } from "./node-symbol.ts";
+import { paintClock, paintLoadBar, paintQueueBadge } from "./small-symbols.ts";
+import type { PlacedVertex, TopologyLayout } from "./topology-layout.ts";
+import type { Emphasis, NodeLook } from "./topology-scene.ts";
+
+export interface Painter {
+	readonly surface: Surface;
+	readonly palette: DrawingPalette;
+	readonly layout: TopologyLayout;
+}
+
+/** A part of a label's line. */
+export interface Run {
+	readonly widthPx: number;
+	/** @param at the left end, at the middle of the line */
+	paint(at: Point): void;
+}
+
+export const dimOpacity = 0.42;
+const runGapEm = 0.4;
+
+export function textRun({ surface, palette }: Painter, text: string, sizePx: number, tone: Tone | "ink" | "soft"): Run {
+	const style = { sizePx, weight: tone === "soft" ? 400 : 600, fill: palette[tone] };
+	return { widthPx: estimateWidth(text, sizePx), paint: ({ x, y }) => surface.text(text, { ...style, x, y: y + sizePx * 0.35 }) };
+}
+
+function skewRun(painter: Painter, skew: string, sizePx: number): Run {
+	const text = textRun(painter, skew, sizePx, "warning");
+	const paint = ({ x, y }: Point): void => {
+		paintClock(painter.surface, { x: x + sizePx * 0.45, y, sizePx: sizePx * 0.9 }, painter.palette);
+		text.paint({ x: x + sizePx * 1.05, y });
+	};
+	return { widthPx: text.widthPx + sizePx * 1.05, paint };
+}
+
+/** A bar, with the percentage if there is room; undefined if there is no room for the bar. */
+export function loadRun(painter: Painter, ratio: number, sizePx: number, roomPx: number): Run | undefined {
+	const widthPx = Math.min(roomPx, sizePx * loadWidthEm);
+	if (widthPx < sizePx * 1.7) return undefined;
+	const hasText = widthPx >= sizePx * 5;
+	const [width, height] = [hasText ? widthPx - sizePx * 3 : Math.min(widthPx, sizePx * 3.5), sizePx * 0.62];
+	const text = textRun(painter, `${Math.round(ratio * 100)}%`, sizePx, ratio > loadLimitRatio ? "bad" : "soft");
+	const paint = ({ x, y }: Point): void => {
+		paintLoadBar(painter.surface, { x, y: y - height / 2, width, height }, ratio, painter.palette);
+		if (hasText) text.paint({ x: x + width + sizePx * 0.35, y });
+	};
+	// Two digits are usual, and a constant width keeps the bar still.
+	return { widthPx: hasText ? widthPx - sizePx * 0.4 : width, paint };
+}
+
+/** Collects runs while they fit into a width. */
+export class Line {
+	readonly runs: Run[] = [];
+	readonly #widthPx: number;
+	readonly #gapPx: number;
+
+	constructor(widthPx: number, style: TopologyStyle) {
+		this.#widthPx = widthPx;
+		this.#gapPx = notePx(style) * runGapEm;
+	}
+
+	get roomPx(): number {
+		return this.runs.reduce((room, { widthPx }) => room - widthPx - this.#gapPx, this.#widthPx);
+	}
+
+	/** Adds the first alternative that fits. @returns false if none does */
+	add(...alternatives: readonly (Run | undefined)[]): boolean {
+		const run = alternatives.find((alternative) => alternative !== undefined && alternative.widthPx <= this.roomPx + 0.01);
+		if (run !== undefined) this.runs.push(run);
+		return run !== undefined;
+	}
+
+	/** Aligns the line towards the symbol. */
+	paint(box: Box, y: number, side: LabelSide): void {
+		let x = box.left + ((this.roomPx + this.#gapPx) * (1 - labelSides[side].x)) / 2;
+		for (const run of this.runs) {
+			run.paint({ x, y });
+			x += run.widthPx + this.#gapPx;
+		}
+	}
+}
+
+/** @returns whether the label shows the queue */
+function paintLabel(painter: Painter, { label, side, item }: PlacedVertex, look: NodeLook): boolean {
+	const { style } = painter.layout;
+	const { state, skew, caption, loadRatio, queueLength, suspicionCount } = look;
+	const [sizePx, widthPx] = [notePx(style), label.right - label.left];
+	const [first, second] = [new Line(widthPx, style), new Line(widthPx, style)];
+	const name = textRun(painter, displayName(look.name), style.fontPx, "ink");
+	const loadOffsetPx = side === "right" ? item.loadOffsetPx : undefined;
+	first.add(loadOffsetPx === undefined ? name : { ...name, widthPx: loadOffsetPx });
+	const suspicion = suspicionCount === 0 ? undefined : textRun(painter, drawingLabels.suspectedBy(suspicionCount), sizePx, "warning");
+	const stateWord = textRun(painter, drawingLabels.nodeStates[state], sizePx, nodeTones[state]);
+	// The skew comes first, because the badge also shows the state.
+	if (skew !== "") second.add(skewRun(painter, skew, sizePx), textRun(painter, skew, sizePx, "warning"));
+	const hasCaption = caption !== undefined && (state === "up" || state === "leader");
+	if (hasCaption) second.add(textRun(painter, caption.text, sizePx, caption.tone));
+	else if (state !== "up") (loadOffsetPx !== undefined && loadRatio === null ? first : second).add(state === "suspected" ? suspicion : undefined, stateWord);
+	const loadLine = loadOffsetPx === undefined ? second : first;
+	if (loadRatio !== null) loadLine.add(loadRun(painter, loadRatio, sizePx, loadLine.roomPx));
+	const showsQueue = queueLength > 0 && second.add(textRun(painter, drawingLabels.queue(queueLength), sizePx, "warning"));
+	if (state !== "suspected") second.add(suspicion);
+	// A single line stays next to the symbol.
+	const top = label.top + (second.runs.length > 0 ? 0 : (lineHeight(style) * (1 - labelSides[side].y)) / 2);
+	first.paint(label, top + lineHeight(style) * 0.5, side);
+	second.paint(label, top + lineHeight(style) * 1.5, side);
+	return showsQueue;
+}
+
+/** A solid ring for the selection and a dashed one for a mark; outside them, a dotted ring for causes and a solid one for effects. */
+function paintRings({ surface, palette }: Painter, symbol: NodeSymbol, { isSelected, isMarked, cone }: Emphasis): void {
+	const widthPx = Math.min(4.5, 1.5 + symbol.radius * 0.11);
+	let { radius } = symbol;
+	const paintRing = (stroke: string, dash?: readonly number[]): void => {
+		radius += widthPx + 1;
+		paintOutline(surface, { ...symbol, radius }, { stroke, widthPx, ...(dash && { dash }) });
+	};
+	if (isSelected || isMarked) paintRing(palette.select, isSelected ? undefined : [widthPx * 2.5, widthPx]);
+	if (cone !== undefined && cone !== "future") paintRing(palette.past, [widthPx, widthPx]);
+	if (cone !== undefined && cone !== "past") paintRing(palette.future);
+}
+
+/** @param paintText replaces the label; returns whether it shows the queue */
+export function paintNode(painter: Painter, vertex: PlacedVertex, look: NodeLook, paintText = paintLabel): void {
+	const { surface, palette } = painter;
+	const { x, y, radius } = vertex;
+	const symbol = { x, y, radius, role: look.role, state: look.state };
+	paintRings(painter, symbol, look);
+	const isDimmed = look.isDimmed === true && !look.isSelected;
+	if (isDimmed) paintOutline(surface, symbol, { fill: palette.paper });
+	surface.faded(isDimmed ? dimOpacity : 1, () => paintNodeSymbol(surface, symbol, palette));
+	if (!paintText(painter, vertex, look) && look.queueLength > 0)
+		paintQueueBadge(
+			surface,
+			look.queueLength > 999 ? "999+" : String(look.queueLength),
+			{ x, y: y + radius - 4, sizePx: Math.max(10, radius * 0.42) },
+			palette,
+		);
+}

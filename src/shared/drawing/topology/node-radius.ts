@@ -1,2 +1,0 @@
-/** Radius of a node in layout units. */
-export const nodeRadius = 30;

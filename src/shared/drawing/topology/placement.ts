@@ -1,0 +1,123 @@
+/** Scales an arrangement to the canvas, chooses the side of each label, and finds the boxes that overlap. Pure. */
+import { type Box, boundingBox, boxAround, inflate, overlapArea, type Size, segmentCrosses } from "../boxes.ts";
+import { regionPaddingPx } from "./facing-columns.ts";
+import { type ItemSize, type LabelSide, labelBox, labelSides, type Place } from "./item-sizes.ts";
+import { groupBy, type Item, type TopologyModel } from "./topology-model.ts";
+
+export interface PlacedItem extends Item, Place {
+	readonly body: Box;
+	readonly label: Box;
+	readonly loadOffsetPx: ItemSize["loadOffsetPx"];
+}
+
+export interface RegionBox extends Box {
+	readonly region: number;
+}
+
+export interface Board {
+	readonly model: TopologyModel;
+	readonly sizes: readonly ItemSize[];
+	readonly canvas: Size;
+}
+
+export function placeItems({ model, sizes }: Board, places: readonly Place[]): readonly PlacedItem[] {
+	return model.items.map((item, index) => {
+		const [place, size] = [places[index] as Place, sizes[index] as ItemSize];
+		return {
+			...item,
+			x: place.x,
+			y: place.y,
+			side: place.side,
+			body: boxAround(place, size.body),
+			label: labelBox(place, size),
+			loadOffsetPx: size.loadOffsetPx,
+		};
+	});
+}
+
+/** Stretches the places on both axes as far as all symbols and labels stay on the canvas. */
+export function fillCanvas(board: Board, places: readonly Place[]): readonly Place[] {
+	const atOrigin = places.map(({ side }) => ({ x: 0, y: 0, side }));
+	const extents = placeItems(board, atOrigin).map(({ body, label, region }) =>
+		inflate(boundingBox([body, label]) as Box, region < 0 ? 1 : regionPaddingPx + 1),
+	);
+	const stretch = (axis: "x" | "y", start: "left" | "top", end: "right" | "bottom", lengthPx: number): readonly number[] => {
+		const spans = places.map((place, item) => ({ at: place[axis], start: (extents[item] as Box)[start], end: (extents[item] as Box)[end] }));
+		let scale = Number.POSITIVE_INFINITY;
+		for (const a of spans) for (const b of spans) if (b.at - a.at > 1e-6) scale = Math.min(scale, (lengthPx + a.start - b.end) / (b.at - a.at));
+		scale = Number.isFinite(scale) ? Math.max(0, scale) : 0;
+		const shift =
+			(lengthPx - Math.min(...spans.map((span) => span.at * scale + span.start)) - Math.max(...spans.map((span) => span.at * scale + span.end))) / 2;
+		return spans.map(({ at }) => at * scale + shift);
+	};
+	const [xs, ys] = [stretch("x", "left", "right", board.canvas.width), stretch("y", "top", "bottom", board.canvas.height)];
+	return places.map(({ side }, item) => ({ x: xs[item] as number, y: ys[item] as number, side }));
+}
+
+const sideNames = Object.keys(labelSides) as readonly LabelSide[];
+const costs = { overlap: 20, overlapPerPx2: 0.02, link: 4, otherSide: 1, diagonal: 1.5, perSideRank: 0.1 };
+
+const areaOutside = (box: Box, { width, height }: Size): number =>
+	(box.right - box.left) * (box.bottom - box.top) - overlapArea(box, { left: 0, top: 0, right: width, bottom: height });
+
+/**
+ * Moves labels away from symbols, other labels and straight links, one at a time.
+ * @param canMove whether `fillCanvas` follows, so that a label may leave the canvas
+ */
+export function chooseSides(board: Board, initial: readonly Place[], canMove: boolean): readonly Place[] {
+	const places = [...initial];
+	const placed = placeItems(board, places);
+	const bodies = placed.map(({ body }) => inflate(body, 1));
+	const labels = placed.map(({ label }) => label);
+	const costOf = (item: number, side: LabelSide, box: Box): number => {
+		let overlap = canMove ? 0 : areaOutside(box, board.canvas);
+		for (const [other, body] of bodies.entries()) if (other !== item) overlap += overlapArea(box, body) + overlapArea(box, labels[other] as Box);
+		let cost = overlap > 0.01 ? costs.overlap * board.model.items.length + overlap * costs.overlapPerPx2 : 0;
+		const padded = inflate(box, 2);
+		for (const { a, b } of board.model.edges) if (segmentCrosses(places[a] as Place, places[b] as Place, padded)) cost += costs.link;
+		const rank = sideNames.indexOf(side);
+		return side === initial[item]?.side ? cost : cost + costs.otherSide + rank * costs.perSideRank + (rank > 3 ? costs.diagonal : 0);
+	};
+	for (let round = 0, hasChanged = true; round < 3 && hasChanged; round++) {
+		hasChanged = false;
+		for (const [item, place] of places.entries()) {
+			let bestCost = costOf(item, place.side, labels[item] as Box);
+			for (const side of bestCost === 0 ? [] : sideNames) {
+				const box = labelBox({ ...place, side }, board.sizes[item] as ItemSize);
+				const cost = costOf(item, side, box);
+				if (cost < bestCost) [bestCost, places[item], labels[item], hasChanged] = [cost, { ...place, side }, box, true];
+			}
+		}
+	}
+	return places;
+}
+
+export function regionBoxes(items: readonly PlacedItem[]): readonly RegionBox[] {
+	const members = items.filter(({ region }) => region >= 0);
+	return groupBy(members, ({ region }) => region).map((group) => ({
+		...inflate(boundingBox(group.flatMap(({ body, label }) => [body, label])) as Box, regionPaddingPx),
+		region: group[0]?.region ?? -1,
+	}));
+}
+
+/** Whether all boxes are on the canvas and clear of each other. @param gapPx minimum distance between symbols */
+export function isClear(items: readonly PlacedItem[], canvas: Size, gapPx: number): boolean {
+	const overlaps = (a: Box, b: Box): boolean => overlapArea(a, b) > 0;
+	return items.every(
+		({ body, label }, item) =>
+			areaOutside(body, canvas) + areaOutside(label, canvas) < 0.01 &&
+			items.every(
+				(other, index) => index === item || !(overlaps(inflate(body, gapPx), other.body) || overlaps(label, other.body) || overlaps(label, other.label)),
+			),
+	);
+}
+
+/** Whether each region's frame contains only its own items. */
+export function areRegionsClear(items: readonly PlacedItem[]): boolean {
+	const regions = regionBoxes(items);
+	return regions.every(
+		(frame) =>
+			regions.every((other) => other === frame || overlapArea(frame, other) === 0) &&
+			items.every(({ region, body, label }) => region >= 0 || overlapArea(frame, body) + overlapArea(frame, label) === 0),
+	);
+}

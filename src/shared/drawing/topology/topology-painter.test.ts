@@ -1,0 +1,56 @@
+import { expect, test } from "vitest";
+import { palettes } from "../palette.ts";
+import { SvgSurface } from "../svg-surface.ts";
+import { topologyStyles } from "./item-sizes.ts";
+import { layOutTopology } from "./topology-layout.ts";
+import { paintTopology } from "./topology-painter.ts";
+import { type NodeLook, skewText } from "./topology-scene.ts";
+
+interface Cluster {
+	readonly serverCount: number;
+	/** Of the first server. */
+	readonly look: Partial<NodeLook>;
+	readonly cutLinks?: readonly number[];
+	readonly radiusMax?: number;
+	readonly name?: string;
+}
+
+/** Paints a balancer with its servers. @returns the texts, as markup */
+function paintedTexts({ serverCount, look, cutLinks = [], radiusMax = 44, name = "door" }: Cluster): readonly string[] {
+	const servers = Array.from({ length: serverCount }, (_, index) => ({ name: `web-${index + 1}`, role: "web", region: -1 }));
+	const plan = {
+		nodes: [{ name, role: "balancer", region: -1 }, ...servers],
+		links: servers.map((_, index) => ({ a: 0, b: index + 1 })),
+		switches: [],
+		regions: [],
+	};
+	const idle = { state: "up", loadRatio: null, queueLength: 0, suspicionCount: 0, skew: "" } as const;
+	const nodes = plan.nodes.map((node, index) => ({ ...node, ...idle, ...(index === 1 ? look : {}) }));
+	const links = plan.links.map((_, link) => ({ state: cutLinks.includes(link) ? "cut" : "up", isForwardCut: false, text: "" }) as const);
+	const [surface, layout] = [new SvgSurface("test"), layOutTopology({ plan, size: { width: 576, height: 302 }, hasLoad: true, radiusMax })];
+	paintTopology({ surface, layout, palette: palettes.light }, { nodes, links, partition: null });
+	return [...surface.take().matchAll(/<text[^>]*>(.*?)<\/text>/g)].map(([, text = ""]) => text);
+}
+
+test("the load and the queue stand beside the name", () => {
+	const texts = paintedTexts({ serverCount: 2, look: { loadRatio: 0.97, queueLength: 12, state: "slow" } });
+	expect(texts).toEqual(["door", "web-1", "97%", "slow", "queue 12", "web-2"]);
+});
+
+test.each(topologyStyles)("a skewed clock shows its offset at radius $radius, whatever else the label has", ({ radius }) => {
+	const look = { skew: skewText(-1_250_000), state: "suspected", suspicionCount: 3, loadRatio: 0.5, queueLength: 4 } as const;
+	for (const serverCount of [2, 19]) expect(paintedTexts({ serverCount, look, radiusMax: radius })).toContain("−1.25 s");
+});
+
+test("a skew below half a millisecond is not shown", () => expect([skewText(499), skewText(2_000_000)]).toEqual(["", "+2 s"]));
+
+test("a summary names a single failed node, and counts failures and blocked links", () => {
+	expect(paintedTexts({ serverCount: 50, look: {} })).toEqual(["door", "web-*", "50 up"]);
+	expect(paintedTexts({ serverCount: 50, look: { state: "down" } })).toEqual(["door", "web-*", "web-1 down", "49 up"]);
+	expect(paintedTexts({ serverCount: 50, look: { state: "down" }, cutLinks: [4, 5] })).toEqual(expect.arrayContaining(["1 down", "2 links blocked"]));
+});
+
+test("names are escaped, and long ones keep their end", () => {
+	expect(paintedTexts({ serverCount: 1, look: {}, name: "<b>&" })[0]).toBe("&lt;b&gt;&amp;");
+	expect(paintedTexts({ serverCount: 1, look: {}, name: `${"a".repeat(60)}-17` })[0]).toMatch(/^a{15}…a{5}-17$/);
+});

@@ -1,0 +1,92 @@
+/** What a topology shows at one time: the state of each node and link, independent of the layout. Plain data. Pure. */
+import type { Plan } from "../../plan.ts";
+import type { ConeSide } from "../../projection/causal-cone.ts";
+import type { NodeRoles } from "../../projection/node-roles.ts";
+import type { ProjectionSnapshot } from "../../projection/snapshot.ts";
+import { drawingLabels } from "../labels.ts";
+import { estimateQueueLength, type LinkState, linkStateOf, type NodeState, nodeStateOf, shapeForRole, type Tone } from "../node-state.ts";
+import { shortDuration } from "../time-scale.ts";
+import { linkTexts } from "./link-labels.ts";
+
+/** Ways in which a node or link stands out. */
+export interface Emphasis {
+	readonly isSelected?: boolean;
+	/** Picked for a partition, or pointed out by a lesson. */
+	readonly isMarked?: boolean;
+	readonly isDimmed?: boolean;
+	/** Its side of the selected event's causal cone. */
+	readonly cone?: ConeSide | undefined;
+}
+
+export interface NodeLook extends Emphasis {
+	readonly name: string;
+	readonly role: string;
+	readonly state: NodeState;
+	/** Rounded to percent; null if no load is shown. */
+	readonly loadRatio: number | null;
+	readonly queueLength: number;
+	readonly suspicionCount: number;
+	/** Offset of its clock; empty if there is none. */
+	readonly skew: string;
+	readonly caption?: { readonly text: string; readonly tone: Tone | "soft" } | undefined;
+}
+
+export interface LinkLook extends Emphasis {
+	readonly state: LinkState;
+	/** From end a to end b. */
+	readonly isForwardCut: boolean;
+	readonly text: string;
+}
+
+export interface TopologyScene {
+	readonly nodes: readonly NodeLook[];
+	readonly links: readonly LinkLook[];
+	readonly partition: ProjectionSnapshot["partition"];
+}
+
+export interface SceneSource {
+	readonly plan: Plan;
+	readonly view: ProjectionSnapshot;
+	readonly nodeRoles: NodeRoles;
+	/** Clock skew of each node; empty if unknown. */
+	readonly skewsUs: readonly number[];
+}
+
+/** Smaller skews are not shown. */
+const shownSkewUsMin = 500;
+/** Less load is shown only on servers, which are expected to have some. */
+const shownLoadRatioMin = 0.02;
+/** With more faulty links, only their marks are drawn. */
+const namedFaultsMax = 3;
+
+export function skewText(skewUs: number): string {
+	return Math.abs(skewUs) < shownSkewUsMin ? "" : `${skewUs > 0 ? "+" : "−"}${shortDuration(Math.abs(skewUs))}`;
+}
+
+export const isBlocked = (state: LinkState): boolean => state !== "up" && state !== "changed";
+
+export function describeScene({ plan, view, nodeRoles, skewsUs }: SceneSource): TopologyScene {
+	const busyRoles = new Set(["web", ...view.nodes.flatMap(({ role, utilisationRatio }) => (utilisationRatio >= shownLoadRatioMin ? [role] : []))]);
+	const nodes = view.nodes.map((nodeView, node): NodeLook => {
+		const { name, role, utilisationRatio } = nodeView;
+		const state = nodeStateOf(nodeView, { isLeader: nodeRoles.leaders.has(node), isSuspected: nodeRoles.suspicionCounts.has(node) });
+		const hasLoad = state !== "down" && state !== "booting" && (shapeForRole(role) === "circle" ? utilisationRatio >= shownLoadRatioMin : busyRoles.has(role));
+		return {
+			name,
+			role,
+			state,
+			loadRatio: hasLoad ? Math.round(utilisationRatio * 100) / 100 : null,
+			queueLength: estimateQueueLength(nodeView),
+			suspicionCount: nodeRoles.suspicionCounts.get(node) ?? 0,
+			skew: state === "down" ? "" : skewText(skewsUs[node] ?? 0),
+		};
+	});
+	const texts = linkTexts(plan, view.links);
+	const namesFaults = view.links.filter((link) => isBlocked(linkStateOf(link))).length <= namedFaultsMax;
+	const links = view.links.map((linkView, link): LinkLook => {
+		const state = linkStateOf(linkView);
+		const text = isBlocked(state) ? (namesFaults ? drawingLabels.linkStates[state] : "") : (texts[link] ?? "");
+		return { state, isForwardCut: linkView.forward === "cut", text };
+	});
+	return { nodes, links, partition: view.partition };
+}
