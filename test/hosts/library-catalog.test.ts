@@ -74,11 +74,11 @@ test("a library lesson is listed and carries its library lab; unusable files are
 
 test("the command line finds the library's labs and lessons by name", async () => {
 	const options = { env: { QUORATE_LIBRARY: lab.folder }, cwd: lab.folder };
-	const run = await quorate(["run", "fast-pings", "--until", "100ms"], options);
+	const run = await quorate(["run", "fast-pings", "--until", "100ms", "--library", lab.folder]);
 	expect(run.out + run.err).toContain("Fast pings");
 	const taken = await quorate(["run", "ping", "--until", "100ms"], options);
 	expect(taken.out + taken.err).toMatch(/Quorate has a lab with the name ping/);
-	const checked = await quorate(["lessons", "one-link", "--seeds", "1", "--json"], options);
+	const checked = await quorate(["lessons", "one-link", "--seeds", "1", "--json", "--library", lab.folder]);
 	expect(parseLastJson(checked)).toMatchObject({ steps: 2, findings: [] });
 });
 

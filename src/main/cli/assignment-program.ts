@@ -6,6 +6,7 @@ import { type NewAssignmentFlags, newAssignmentCommand, type WorkFlags, workComm
 import { addPoolOptions, collect } from "./batch-flags.ts";
 import { type CorrectFlags, correctCommand } from "./correct-command.ts";
 import type { ExitCode } from "./exit-codes.ts";
+import { libraryOption } from "./library-flag.ts";
 import { type MarkFlags, markCommand } from "./mark-command.ts";
 import type { Terminal } from "./terminal.ts";
 
@@ -20,6 +21,7 @@ export function addAssignmentCommands(program: Command, terminal: Terminal, fini
 		.option("--points <name=n>", "points of a question, such as load-balancer/spare=3 (default: 2); can be repeated", collect, [])
 		.option("--out <folder>", "folder for the two files", ".")
 		.option("--force", "replace existing files, and keep them as backups")
+		.option(...libraryOption)
 		.hook("preAction", requireAnswersOn)
 		.action(async (lessons: readonly string[], flags: NewAssignmentFlags) => finish(await newAssignmentCommand(lessons, flags, terminal)));
 	assignment

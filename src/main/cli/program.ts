@@ -15,6 +15,7 @@ import { type InfoFlags, infoCommand } from "./info-command.ts";
 import { labsCommand } from "./labs-command.ts";
 import { exportLessonsCommand, type LessonExportFlags } from "./lesson-export-command.ts";
 import { type LessonsFlags, lessonsCommand } from "./lessons-command.ts";
+import { libraryOption } from "./library-flag.ts";
 import { replayCommand } from "./replay-command.ts";
 import { runCommand } from "./run-command.ts";
 import type { RunFlags } from "./run-flags.ts";
@@ -63,6 +64,7 @@ function buildProgram(terminal: Terminal, finish: (code: ExitCode) => void): Com
 		.command("labs")
 		.description("list the labs with their parameters and variants")
 		.option("--json", "print JSON")
+		.option(...libraryOption)
 		.action((flags: { json?: boolean }) => finish(labsCommand(flags, terminal)));
 
 	program
@@ -74,6 +76,7 @@ function buildProgram(terminal: Terminal, finish: (code: ExitCode) => void): Com
 		.option("--format <name>", `export it as ${lessonFormats.map((format) => `${format}: ${lessonFormatInfo[format].summary}`).join("; ")}`)
 		.option("--out <file>", "file of the export (default: standard output)")
 		.option("--force", "replace an existing file")
+		.option(...libraryOption)
 		.hook("preAction", (command) => {
 			// A check's findings can reveal answers, as an export does.
 			if (command.args.length > 0 || command.opts().format !== undefined) requireAnswersOn();
@@ -105,6 +108,7 @@ function buildProgram(terminal: Terminal, finish: (code: ExitCode) => void): Com
 		.option("--watchdog <duration>", "stop a node whose program does not respond for this time (default: 5s)")
 		.option("--heap-mb <n>", "memory of each node with --executor threads (default: 64), or of each thread that nodes share (default: 512)")
 		.option("--ring-bytes <n>", "size of the buffers between threads, a power of two; only changes the speed")
+		.option(...libraryOption)
 		.action(async (lab: string | undefined, flags: RunFlags) => finish(await runCommand(lab, flags, terminal)));
 
 	addSweepCommand(program, terminal, finish);
@@ -164,7 +168,7 @@ function buildProgram(terminal: Terminal, finish: (code: ExitCode) => void): Com
 		.description("open the window in a browser, and print its address, which works once")
 		.option("--port <n>", "port (default: any free port)")
 		.option("--address <ip>", "address for other computers, at your own risk (default: 127.0.0.1, this computer only)")
-		.option("--library <folder>", "session folder (default: Quorate in your home folder)")
+		.option("--library <folder>", "folder with your sessions, labs and lessons (default: Quorate in your home folder)")
 		.option("--executor <name>", "for all runs: inline (one thread for all nodes, for slow computers), threads (one for each node) or groups; same result")
 		.option("--no-open", "do not open a browser")
 		.action(async (files: readonly string[], flags: ServeFlags) => finish(await serveCommand(files, flags, terminal)));
