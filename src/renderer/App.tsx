@@ -1,6 +1,6 @@
 /** Root component: renders the current screen, the open dialog and the overlays. */
 import { LoaderCircle } from "lucide-react";
-import { type ReactElement, useEffect } from "react";
+import { lazy, type ReactElement, Suspense, useEffect } from "react";
 import { runWindowAction } from "./actions/window-actions.ts";
 import { AnswerKeyCorrectionDialog } from "./dialogs/AnswerKeyCorrectionDialog.tsx";
 import { CommandPalette } from "./dialogs/CommandPalette.tsx";
@@ -31,6 +31,9 @@ import type { AppController } from "./state/app-controller.ts";
 import { useStore } from "./state/store.ts";
 import { strings } from "./strings.ts";
 
+const BuildScreen = lazy(async () => ({ default: (await import("./screens/BuildScreen.tsx")).BuildScreen }));
+const EditorScreen = lazy(async () => ({ default: (await import("./editor/EditorScreen.tsx")).EditorScreen }));
+
 export function App({ app }: { readonly app: AppController }): ReactElement {
 	const connection = useStore(app.store, (state) => state.connection);
 	const disconnectReason = useStore(app.store, (state) => state.disconnectReason);
@@ -44,7 +47,9 @@ export function App({ app }: { readonly app: AppController }): ReactElement {
 	if (connection !== "open") return <Splash isLost={connection === "lost"} reason={disconnectReason} />;
 	return (
 		<AppContext value={app}>
-			<Screen />
+			<Suspense fallback={null}>
+				<Screen />
+			</Suspense>
 			<Dialogs />
 			<OpeningIndicator />
 			<InlineNotice />
@@ -54,13 +59,16 @@ export function App({ app }: { readonly app: AppController }): ReactElement {
 }
 
 function Screen(): ReactElement {
-	const { store } = useApp();
+	const { store, editors } = useApp();
+	const editor = useStore(editors.store, (state) => state.current);
 	const run = useStore(store, (state) => state.current);
 	const lesson = useStore(store, (state) => state.lesson);
 	const isExploring = useStore(store, (state) => state.isExploring);
 	const page = useStore(store, (state) => state.page);
 	if (lesson !== null && !isExploring) return <LessonScreen key={lesson.id} lesson={lesson} />;
 	if (run !== null) return <ExploreScreen key={run.id} run={run} />;
+	if (page === "editor" && editor !== null) return <EditorScreen editor={editor} />;
+	if (page === "build") return <BuildScreen />;
 	if (page === "teacher") return <TeacherScreen />;
 	if (page === "assignment") return <AssignmentScreen />;
 	if (page === "marking") return <MarkingScreen />;

@@ -63,7 +63,15 @@ function press(
 	const run = spyOn(calls, { state, plan, commands: spyOn(calls, {}) });
 	const app = spyOn(calls, { state: { current: isRunOpen ? run : null, dialog: null, beside: null } });
 	let isHandled = false;
-	const event = { key, ctrlKey: isCtrl, altKey: false, metaKey: false, defaultPrevented: false, target: null, preventDefault: () => (isHandled = true) };
+	const event = {
+		key,
+		ctrlKey: isCtrl,
+		altKey: false,
+		metaKey: false,
+		defaultPrevented: false,
+		composedPath: () => [],
+		preventDefault: () => (isHandled = true),
+	};
 	keys.onWindowKey(app, event);
 	return { isHandled, calls };
 }

@@ -5,6 +5,7 @@
 
 import { assignmentStrings } from "./strings/assignment.ts";
 import { clusterStrings } from "./strings/cluster.ts";
+import { editorStrings } from "./strings/editor.ts";
 import { exploreStrings } from "./strings/explore.ts";
 import { filesStrings } from "./strings/files.ts";
 import { inspectionStrings } from "./strings/inspection.ts";
@@ -37,4 +38,5 @@ export const strings = {
 	...noteChangeStrings,
 	...ownLabFileStrings,
 	...lessonStrings,
+	...editorStrings,
 } as const;

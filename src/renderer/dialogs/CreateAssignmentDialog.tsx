@@ -113,7 +113,7 @@ export function CreateAssignmentDialog(): ReactElement {
 							</label>
 						))}
 					</fieldset>
-					{selectedIds.length > 0 && <p className="soft">{labels.practiceOnly}</p>}
+					{lessons.some(({ id, isOwn }) => !isOwn && selectedIds.includes(id)) && <p className="soft">{labels.practiceOnly}</p>}
 					<button type="button" className="button" onClick={() => fileInputRef.current?.click()}>
 						<FilePlus2 aria-hidden="true" /> {labels.addCustomLesson}
 					</button>

@@ -1,5 +1,5 @@
 /** Banners for the user's open lab files: offer to run the latest version, or list its errors. */
-import { Play, X } from "lucide-react";
+import { Pencil, Play, X } from "lucide-react";
 import type { ReactElement } from "react";
 import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
@@ -9,7 +9,9 @@ const labels = strings.ownLabFiles;
 
 export function OwnLabRows(): ReactElement {
 	const app = useApp();
-	const labs = useStore(app.store, (state) => state.ownLabs);
+	// The editor reports changes of its own file.
+	const edited = useStore(app.editors.store, ({ route }) => (route?.source?.kind === "file" ? route.source.own : null));
+	const labs = useStore(app.store, (state) => state.ownLabs).filter(({ own }) => own !== edited);
 	return (
 		<div role="status">
 			{labs.map((ownLab) => {
@@ -27,6 +29,9 @@ export function OwnLabRows(): ReactElement {
 								<Play aria-hidden="true" /> {hasErrors ? labels.runLast : labels.run}
 							</button>
 						)}
+						<button type="button" className="button" onClick={() => void app.editors.open({ kind: "file", own })}>
+							<Pencil aria-hidden="true" /> {strings.building.edit}
+						</button>
 						<button type="button" className="button quiet icon" aria-label={strings.app.dismiss} onClick={() => app.dismissOwnLab(own)}>
 							<X aria-hidden="true" />
 						</button>

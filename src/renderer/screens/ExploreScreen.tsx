@@ -1,6 +1,6 @@
 /** The "Explore with all tools" screen: tool rail, one or two views, side panel and playback controls. */
 import * as Tabs from "@radix-ui/react-tabs";
-import { ArrowLeft, Copy, Dices, Download, LoaderCircle, SquareTerminal, Undo2 } from "lucide-react";
+import { ArrowLeft, Copy, Dices, Download, ListPlus, LoaderCircle, SquareTerminal, Undo2 } from "lucide-react";
 import { type ComponentType, lazy, type ReactElement, type ReactNode, Suspense, useEffect } from "react";
 import { Checks } from "../panels/Checks.tsx";
 import { summariseChecks } from "../panels/check-summary.ts";
@@ -75,6 +75,7 @@ function Header(): ReactElement {
 	const variant = useRunState((state) => state.run.variant);
 	const hasLesson = useStore(app.store, (state) => state.lesson !== null);
 	const isMarking = useStore(app.store, (state) => state.page === "marking");
+	const isEditing = useStore(app.store, (state) => state.page === "editor");
 	const copySeed = (): void => {
 		navigator.clipboard.writeText(String(seed)).then(
 			() => app.notify("note", strings.run.seedCopied),
@@ -93,6 +94,10 @@ function Header(): ReactElement {
 			{hasLesson ? (
 				<button type="button" className="button quiet to-lesson" onClick={() => app.lessons.returnToLesson()}>
 					<ArrowLeft aria-hidden="true" /> {strings.explore.toLesson}
+				</button>
+			) : isEditing ? (
+				<button type="button" className="button quiet home" onClick={() => app.editors.show()}>
+					<ArrowLeft aria-hidden="true" /> {strings.editor.toEditor}
 				</button>
 			) : isMarking ? (
 				<button type="button" className="button quiet home" onClick={() => app.goHome("marking")}>
@@ -185,6 +190,19 @@ function CheckPill(): ReactElement | null {
 	);
 }
 
+/** Hidden in lessons and while marking, which the editor would close. */
+function KeepScenarioButton(): ReactElement | null {
+	const app = useApp();
+	const run = useRun();
+	const isHidden = useStore(app.store, ({ lesson, page }) => lesson !== null || page === "marking");
+	if (isHidden) return null;
+	return (
+		<button type="button" className="button quiet" title={strings.editor.keepScenarioHint} onClick={() => void app.editors.keepScenario(run.state.run)}>
+			<ListPlus aria-hidden="true" /> {strings.editor.keepScenario}
+		</button>
+	);
+}
+
 function Stage(): ReactElement {
 	const app = useApp();
 	const stage = useRunState((state) => state.stage);
@@ -196,6 +214,7 @@ function Stage(): ReactElement {
 			<div className="stage-bar">
 				<h2>{visibleViews.map((view) => strings.stage.names[view]).join(" · ")}</h2>
 				<NoteLine />
+				<KeepScenarioButton />
 			</div>
 			{beside === null ? (
 				<div className={visibleViews.length > 1 ? "stage-body has-two" : "stage-body"}>

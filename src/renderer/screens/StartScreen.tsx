@@ -1,5 +1,5 @@
 /** The start screen: lessons, current learner and recent sessions. */
-import { ChevronRight, FlaskConical, GraduationCap } from "lucide-react";
+import { ChevronRight, FlaskConical, GraduationCap, PencilRuler } from "lucide-react";
 import type { ReactElement } from "react";
 import { useApp } from "../parts/context.ts";
 import { LearnerButton } from "../parts/LearnerButton.tsx";
@@ -9,6 +9,7 @@ import { TopBar } from "../parts/TopBar.tsx";
 import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
 import { Lessons } from "./start/Lessons.tsx";
+import { Drafts } from "./start/OwnLabs.tsx";
 import { SessionRow } from "./start/SessionRow.tsx";
 
 const labels = strings.startPage;
@@ -26,6 +27,7 @@ export function StartScreen(): ReactElement {
 					<Lessons />
 					<aside className="shelf">
 						<RecentSessions />
+						<Drafts />
 						<MoreLinks />
 					</aside>
 				</div>
@@ -76,6 +78,15 @@ function MoreLinks(): ReactElement {
 						<span>
 							<strong>{labels.allLabs}</strong>
 							<small>{labels.labCount(labCount)}</small>
+						</span>
+					</button>
+				</li>
+				<li>
+					<button type="button" className="shelf-row" onClick={() => app.goHome("build")}>
+						<PencilRuler aria-hidden="true" />
+						<span>
+							<strong>{strings.building.title}</strong>
+							<small>{strings.building.about}</small>
 						</span>
 					</button>
 				</li>

@@ -11,6 +11,7 @@ import { AppScreens } from "./app-screens.ts";
 import { type AppState, type Dialog, initialAppState } from "./app-state.ts";
 import { ComparisonController } from "./comparison-controller.ts";
 import type { RunView } from "./contract-types.ts";
+import { Editors } from "./editor/editors.ts";
 import { Jobs } from "./jobs.ts";
 import { Learners } from "./learner.ts";
 import { Lessons } from "./lessons.ts";
@@ -44,6 +45,7 @@ export class AppController implements AppHost {
 	/** Learner profiles and their progress. */
 	readonly learners: Learners;
 	readonly marking: Marking;
+	readonly editors: Editors;
 	readonly storedRuns: StoredRuns;
 	readonly #initialStage: AppDependencies["initialStage"];
 	readonly #menuListeners = new Set<(action: Push<"menu">["action"]) => void>();
@@ -66,6 +68,7 @@ export class AppController implements AppHost {
 			isTeaching: () => this.state.page === "teacher" || this.state.page === "marking",
 		});
 		this.lessons = new Lessons(this);
+		this.editors = new Editors(this);
 		this.beside = new ComparisonController(this);
 		this.#listen();
 		client.welcome.then(
@@ -116,6 +119,7 @@ export class AppController implements AppHost {
 	goHome(page: AppState["page"] = "start"): void {
 		this.leaveRun();
 		this.state.lesson?.close();
+		if (page !== "editor") this.editors.close();
 		this.store.set({ lesson: null, page });
 		document.title = strings.app.name;
 		void this.listings.refreshAll(this.learners.load());
@@ -139,11 +143,12 @@ export class AppController implements AppHost {
 
 	// --- runs and sessions
 
-	async start(request: CallRequest<"runs.start">): Promise<void> {
+	async start(request: CallRequest<"runs.start">): Promise<RunView | undefined> {
 		this.store.set({ isOpening: true });
 		const started = await this.client.call("runs.start", request).catch((error: unknown) => this.fail(error, { isOfDialog: this.state.dialog !== null }));
 		this.store.set({ isOpening: false });
 		if (started !== undefined) await this.openRun(started.run);
+		return started?.run;
 	}
 
 	async openSession(session: string, branch = 0): Promise<void> {

@@ -2,6 +2,7 @@
 import { assignCases } from "../../shared/assignment/student.ts";
 import { strings } from "../strings.ts";
 import type { AppHost } from "./app-host.ts";
+import type { Editors } from "./editor/editors.ts";
 import type { Lessons } from "./lessons.ts";
 import type { Marking } from "./marking.ts";
 import type { Screens } from "./navigation.ts";
@@ -10,6 +11,7 @@ import type { Route } from "./route.ts";
 interface ScreensHost extends AppHost {
 	readonly lessons: Lessons;
 	readonly marking: Marking;
+	readonly editors: Editors;
 	openSession(session: string, branch: number): Promise<void>;
 }
 
@@ -26,14 +28,17 @@ export class AppScreens implements Screens {
 	subscribe(listener: () => void): void {
 		this.#app.store.subscribe(listener);
 		this.#app.marking.store.subscribe(listener);
+		this.#app.editors.store.subscribe(listener);
 	}
 
 	route(): Route | null {
 		const { isOpening, page, assignment, lesson, current } = this.#app.state;
 		if (isOpening) return null;
 		const markedAssignment = page === "marking" ? this.#app.marking.store.get().opened?.assignment : undefined;
+		const editor = page === "editor" ? this.#app.editors.store.get().route : null;
 		return {
 			page,
+			...(editor === null ? {} : { editor }),
 			assignment: (page === "assignment" ? assignment?.id : markedAssignment) ?? null,
 			lesson: lesson?.id ?? null,
 			run: current === null ? null : { session: current.state.run.session, branch: current.state.run.branch },
@@ -58,9 +63,14 @@ export class AppScreens implements Screens {
 		await app.openSession(route.run.session, route.run.branch);
 	}
 
-	/** @returns false when the start page is shown instead */
-	async #showPage({ page, assignment }: Route): Promise<boolean> {
+	/** @returns false when another page is shown instead */
+	async #showPage({ page, assignment, editor }: Route): Promise<boolean> {
 		const app = this.#app;
+		if (page === "editor") {
+			if (editor !== undefined && (await app.editors.restore(editor))) return true;
+			app.goHome("build");
+			return false;
+		}
 		if (page === "assignment") {
 			await this.#loaded; // otherwise the page would ask a known student for their name
 			if (assignment !== null && app.lessons.reopenAssignment(assignment)) return true;

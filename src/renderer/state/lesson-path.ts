@@ -1,8 +1,11 @@
 /** Orders the lessons for the start screen's lesson path. Pure. */
 import type { LessonSummary } from "../../shared/lesson/lesson.ts";
 
-export function lessonPath<Listed extends Pick<LessonSummary, "number">>(lessons: readonly Listed[]): readonly Listed[] {
-	return [...lessons].sort((a, b) => (a.number ?? Number.MAX_SAFE_INTEGER) - (b.number ?? Number.MAX_SAFE_INTEGER));
+type OrderedLesson = Pick<LessonSummary, "number"> & { readonly isOwn?: true | undefined };
+
+/** Lessons from the library come last, so that the shipped ones keep their numbers. */
+export function lessonPath<Listed extends OrderedLesson>(lessons: readonly Listed[]): readonly Listed[] {
+	return [...lessons].sort((a, b) => Number(a.isOwn ?? false) - Number(b.isOwn ?? false) || (a.number ?? Number.MAX_SAFE_INTEGER) - (b.number ?? Number.MAX_SAFE_INTEGER));
 }
 
 /** The displayed lesson number: its position on the path, from 1, without gaps. 0 if it is not on the path. */

@@ -12,7 +12,8 @@ export interface FileHandle {
 	getFile(): Promise<File>;
 }
 
-async function upload(app: AppController, file: File, own: string | null): Promise<OwnLabView | undefined> {
+/** @param own the lab that the file replaces, if any */
+export async function uploadOwnLab(app: AppController, file: File, own: string | null): Promise<OwnLabView | undefined> {
 	if (file.size > ownLabBytesMax) {
 		app.notify("warning", labels.tooLarge(file.name));
 		return undefined;
@@ -23,7 +24,7 @@ async function upload(app: AppController, file: File, own: string | null): Promi
 
 /** @param handle if given, the file is reloaded when it changes */
 export async function openOwnLab(app: AppController, file: File, handle: FileHandle | null): Promise<void> {
-	const lab = await upload(app, file, null);
+	const lab = await uploadOwnLab(app, file, null);
 	if (lab === undefined) return;
 	app.showOwnLab(lab, { isOpened: true });
 	if (handle !== null) pollForChanges(app, lab.own, handle, file.lastModified);
@@ -38,7 +39,7 @@ function pollForChanges(app: AppController, own: string, handle: FileHandle, las
 	setTimeout(async () => {
 		const file = await handle.getFile().catch(ignoreUnreadable);
 		const isChanged = file !== undefined && file.lastModified !== lastModifiedMs;
-		const lab = isChanged ? await upload(app, file, own).catch(ignoreUnreadable) : undefined;
+		const lab = isChanged ? await uploadOwnLab(app, file, own).catch(ignoreUnreadable) : undefined;
 		if (lab !== undefined) app.showOwnLab(lab, { isOpened: false });
 		pollForChanges(app, own, handle, file?.lastModified ?? lastModifiedMs);
 	}, pollIntervalMs);

@@ -1,12 +1,14 @@
 /** A location in the app, as stored in a browser history entry. Pure. */
 import { branchNumber, type Infer, sessionId, text, z } from "../../shared/contract/schema.ts";
+import { editorRoute } from "./editor/editor-route.ts";
 
 /** An open run takes precedence over the lesson, and the lesson over the page. */
 const routeSchema = z.object({
-	page: z.enum(["start", "labs", "teacher", "assignment", "marking"]),
+	page: z.enum(["start", "labs", "teacher", "assignment", "marking", "build", "editor"]),
 	/** Id of the assignment that the page shows or marks. */
 	assignment: text(64).nullable(),
 	lesson: text(64).nullable(),
+	editor: editorRoute.optional(),
 	run: z.object({ session: sessionId, branch: branchNumber }).nullable(),
 });
 
@@ -24,6 +26,10 @@ export function isSameScreen(a: Route, b: Route): boolean {
 	return a.page === b.page && a.lesson === b.lesson && a.run?.session === b.run?.session && (a.page === "marking" || a.assignment === b.assignment);
 }
 
+function isSameEditor({ editor: a }: Route, { editor: b }: Route): boolean {
+	return a?.draft === b?.draft && JSON.stringify(a?.source) === JSON.stringify(b?.source);
+}
+
 export function isSameRoute(a: Route, b: Route): boolean {
-	return isSameScreen(a, b) && a.assignment === b.assignment && a.run?.branch === b.run?.branch;
+	return isSameScreen(a, b) && a.assignment === b.assignment && a.run?.branch === b.run?.branch && isSameEditor(a, b);
 }

@@ -15,8 +15,8 @@ const labsFolder = /^resources[\\/]labs[\\/]/;
 
 export function Labs(): ReactElement {
 	const app = useApp();
-	const labs = useStore(app.store, (state) => state.labs);
-	const invalid = useStore(app.store, (state) => state.invalidLabs);
+	const labs = useStore(app.store, (state) => state.labs).filter(({ isOwn }) => !isOwn);
+	const invalid = useStore(app.store, (state) => state.invalidLabs).filter(({ lab }) => lab === undefined);
 	const [search, setSearch] = useState("");
 	const query = search.trim().toLowerCase();
 	const matches = labs.filter(({ id, title, shows, topic }) =>

@@ -50,7 +50,7 @@ export function Lessons(): ReactElement {
 					<ol className="path-row">{lessons.map(renderItem)}</ol>
 				) : (
 					<div className="path">
-						{[...Map.groupBy(lessons, ({ chapter }) => chapter)].map(([chapter, group]) => (
+						{[...Map.groupBy(lessons, ({ chapter, isOwn }) => (isOwn ? strings.building.ownLessons : chapter))].map(([chapter, group]) => (
 							<section key={chapter} className="path-part">
 								<h2>{chapter}</h2>
 								<ol>{group.map(renderItem)}</ol>

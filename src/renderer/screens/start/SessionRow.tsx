@@ -39,7 +39,7 @@ function sessionActions(app: AppController, { session, content, problem }: Sessi
 }
 
 /** Formats a wall-clock time in the local time zone. */
-function formatDate(ms: number): string {
+export function formatDate(ms: number): string {
 	return new Date(ms).toLocaleString("en", { month: "short", day: "numeric", hour: "2-digit", minute: "2-digit", hour12: false });
 }
 

@@ -1,0 +1,105 @@
+/** The user's own labs and unsaved drafts, with their actions. */
+import { FilePen, Pencil, Trash2, TriangleAlert } from "lucide-react";
+import { type ReactElement, useEffect } from "react";
+import { useApp } from "../../parts/context.ts";
+import { useStore } from "../../state/store.ts";
+import { strings } from "../../strings.ts";
+import { formatDate } from "./SessionRow.tsx";
+import { ClusterThumbnail } from "./Thumbnail.tsx";
+
+const labels = strings.building;
+
+/** @param isHiddenIfEmpty otherwise an empty list says how to fill it */
+export function OwnLabs({ isHiddenIfEmpty = false }: { readonly isHiddenIfEmpty?: boolean }): ReactElement | null {
+	const app = useApp();
+	const labs = useStore(app.store, (state) => state.labs).filter(({ isOwn }) => isOwn);
+	const invalid = useStore(app.store, (state) => state.invalidLabs).flatMap(({ lab }) => lab ?? []);
+	const isEmpty = labs.length + invalid.length === 0;
+	if (isEmpty && isHiddenIfEmpty) return null;
+	return (
+		<section className="own-labs" aria-labelledby="own-labs-title">
+			<h2 id="own-labs-title">{labels.ownLabs}</h2>
+			{isEmpty ? (
+				<p className="soft">{labels.noOwnLabs}</p>
+			) : (
+				<ul className="rows">
+					{labs.map((lab) => (
+						<li key={lab.id}>
+							<button type="button" className="shelf-row" aria-label={labels.runLab(lab.title)} onClick={() => app.openDialog({ kind: "newRun", lab: lab.id })}>
+								<ClusterThumbnail cluster={lab.cluster} />
+								<span>
+									<strong>{lab.title}</strong>
+									<small>{lab.id}</small>
+								</span>
+							</button>
+							<LabButtons id={lab.id} title={lab.title} />
+						</li>
+					))}
+					{invalid.map((id) => (
+						<li key={id}>
+							<button type="button" className="shelf-row" onClick={() => void app.editors.open({ kind: "library", lab: id })}>
+								<TriangleAlert className="tone-warning" aria-hidden="true" />
+								<span>
+									<strong>{id}</strong>
+									<small>{labels.hasErrors}</small>
+								</span>
+							</button>
+							<LabButtons id={id} title={id} />
+						</li>
+					))}
+				</ul>
+			)}
+		</section>
+	);
+}
+
+function LabButtons({ id, title }: { readonly id: string; readonly title: string }): ReactElement {
+	const { editors } = useApp();
+	return (
+		<>
+			<button type="button" className="button" aria-label={labels.editLab(title)} onClick={() => void editors.open({ kind: "library", lab: id })}>
+				<Pencil aria-hidden="true" /> {labels.edit}
+			</button>
+			<TrashButton label={labels.deleteLab(title)} onClick={() => void editors.trashLab({ id, title })} />
+		</>
+	);
+}
+
+function TrashButton({ label, onClick }: { readonly label: string; readonly onClick: () => void }): ReactElement {
+	return (
+		<button type="button" className="button quiet icon" aria-label={label} title={label} onClick={onClick}>
+			<Trash2 aria-hidden="true" />
+		</button>
+	);
+}
+
+export function Drafts(): ReactElement | null {
+	const { editors } = useApp();
+	const drafts = useStore(editors.store, (state) => state.drafts);
+	useEffect(() => void editors.refreshDrafts(), [editors]);
+	if (drafts.length === 0) return null;
+	return (
+		<section className="own-labs" aria-labelledby="drafts-title">
+			<h2 id="drafts-title">{labels.drafts}</h2>
+			<ul className="rows">
+				{drafts.map((listed) => (
+					<li key={listed.draft}>
+						<button
+							type="button"
+							className="shelf-row"
+							aria-label={labels.continueDraft(listed.title)}
+							onClick={() => void editors.restore({ draft: listed.draft, source: listed.lab === null ? null : { kind: "library", lab: listed.lab } })}
+						>
+							<FilePen aria-hidden="true" />
+							<span>
+								<strong>{listed.title}</strong>
+								<small>{formatDate(listed.changedMs)}</small>
+							</span>
+						</button>
+						<TrashButton label={labels.discardDraft(listed.title)} onClick={() => void editors.discardDraft(listed)} />
+					</li>
+				))}
+			</ul>
+		</section>
+	);
+}

@@ -1,0 +1,184 @@
+/** Connects the lab that is being edited to the lab service: checks, the draft, saving and changes by other programs. No rendering. */
+import type { CallRequest } from "../../../shared/contract/calls.ts";
+import { type LabDocument, labCharsMax } from "../../../shared/contract/editor-calls.ts";
+import { QuorateError } from "../../../shared/errors.ts";
+import type { Catalogue } from "../../../shared/lab-editor/model.ts";
+import { outlinePlan } from "../../../shared/lab-editor/outline-plan.ts";
+import { initialSpeed } from "../../maths/speed-scale.ts";
+import { strings } from "../../strings.ts";
+import { LatestRequest } from "../latest-request.ts";
+import type { RunHost } from "../run-host.ts";
+import { Store } from "../store.ts";
+import { type Draft, DraftKeeper } from "./draft-keeper.ts";
+import { isError, labTitle } from "./editing-state.ts";
+import type { EditorRoute, LabSource } from "./editor-route.ts";
+import { LabEditing } from "./lab-editing.ts";
+
+const labels = strings.editor;
+const checkCooldownMs = 100;
+
+export type EditorHost = Pick<RunHost, "client" | "notify" | "fail" | "attempt">;
+
+export interface OpenedLab {
+	readonly document: LabDocument;
+	readonly catalogue: Catalogue;
+	readonly source: LabSource | null;
+	readonly draft: Draft;
+}
+
+export interface FileState extends EditorRoute {
+	/** The lab has a file that Save replaces. */
+	readonly hasFile: boolean;
+	readonly hasUnsavedChanges: boolean;
+	/** Another program has changed the file; `current` is null if it has deleted it. */
+	readonly conflict: { readonly current: LabDocument | null } | null;
+}
+
+export class EditorController {
+	readonly editing: LabEditing;
+	readonly store: Store<FileState>;
+	readonly #host: EditorHost;
+	readonly #drafts: DraftKeeper;
+	readonly #checks = new LatestRequest({ run: (_: undefined, signal) => this.#check(signal), cooldownMs: () => checkCooldownMs });
+	/** Saves and looks at the file run in turn, so that a look never mistakes our own save for another program's change. */
+	#fileQueue: Promise<unknown> = Promise.resolve();
+	readonly #unsubscribes: readonly (() => void)[];
+	#document: LabDocument;
+	/** The text that needs no draft: as it was opened or last saved. Null if unknown. */
+	#savedText: string | null;
+	#checkedText: string | null = null;
+
+	constructor(host: EditorHost, { document, catalogue, source, draft }: OpenedLab) {
+		const isRestored = draft.version !== null;
+		this.#host = host;
+		this.#document = document;
+		this.#savedText = isRestored ? null : document.text;
+		this.editing = new LabEditing(document.text, catalogue);
+		this.store = new Store<FileState>({ draft: draft.draft, source, hasFile: document.base !== null, hasUnsavedChanges: isRestored, conflict: null });
+		this.#drafts = new DraftKeeper({ client: host.client, fail: (error) => host.fail(error) }, draft, (id) => this.store.set({ draft: id }));
+		const lookAtFile = (): void => void this.#inTurn(() => this.#lookAtFile());
+		this.#unsubscribes = [
+			this.editing.document.subscribe(({ docChanged }) => {
+				if (!docChanged) return;
+				this.#checks.request(undefined);
+				this.#updateDraft();
+			}),
+			host.client.on("ownFiles", lookAtFile),
+			host.client.on("ownLab", lookAtFile),
+		];
+		this.#checks.request(undefined);
+		if (isRestored) lookAtFile();
+	}
+
+	/** Resolves when the draft is on disk. */
+	async close(): Promise<void> {
+		for (const unsubscribe of this.#unsubscribes) unsubscribe();
+		this.#checks.close();
+		await this.#fileQueue;
+		await this.#drafts.whenStored();
+	}
+
+	/** A lab with errors is saved too. @param asCopy adds a lab to the library, and continues with that */
+	save({ asCopy = false }: { readonly asCopy?: boolean } = {}): Promise<void> {
+		return this.#inTurn(async () => {
+			const { document } = this.editing;
+			const sent = this.#current;
+			const newName = asCopy || sent.base === null ? this.#title : null;
+			const reply = await this.#host.client.call("editor.save", { document: sent, newName });
+			if (reply.kind === "conflict") return this.store.set({ conflict: { current: reply.current } });
+			const isUntouched = document.matches(sent.text);
+			this.#adopt(reply.document);
+			// The library may have given the lab another id.
+			if (isUntouched) document.load(reply.document.text);
+			this.#updateDraft();
+			this.#host.notify("note", newName === null ? labels.saved : labels.savedInLibrary);
+		});
+	}
+
+	/** Resolves a conflict by overwriting the file, or by saving a deleted one again. */
+	keepMine(): Promise<void> {
+		const { conflict } = this.store.get();
+		if (conflict !== null) this.#document = { ...this.#document, base: conflict.current?.base ?? null };
+		return this.save();
+	}
+
+	/** Resolves a conflict by loading the file. Undo brings the edited text back. */
+	loadTheirs(): void {
+		const current = this.store.get().conflict?.current;
+		if (current == null) return;
+		this.#adopt(current);
+		this.editing.document.load(current.text);
+		this.#updateDraft();
+	}
+
+	/** @returns a ticket for the lab file, to save it outside the library */
+	async export(): Promise<string | undefined> {
+		return (await this.#host.attempt(this.#host.client.call("editor.export", { document: this.#current, name: this.#title })))?.ticket;
+	}
+
+	/** @returns undefined if the lab has errors; the first one is selected then */
+	async runRequest(): Promise<CallRequest<"runs.start"> | undefined> {
+		if (this.#checkedText !== this.editing.state.text) await this.#host.attempt(this.#check());
+		const { problems, outline, text } = this.editing.state;
+		const error = problems.find(isError);
+		if (error !== undefined) this.editing.goTo(error);
+		if (error !== undefined || outline === null) return undefined;
+		const source = { lab: "my-lab", labText: text, guide: this.#document.guide };
+		const options = { variant: null, seed: null, parameters: {}, untilUs: null, story: [], exploreRaces: false };
+		return { ...source, ...options, detail: "full", speed: initialSpeed(outlinePlan(outline).untilUs), startPaused: false, session: null };
+	}
+
+	get #current(): LabDocument {
+		return { ...this.#document, text: this.editing.document.fileText };
+	}
+
+	get #title(): string {
+		return labTitle(this.editing.state) || labels.untitled;
+	}
+
+	#inTurn(task: () => Promise<void>): Promise<void> {
+		const done = this.#fileQueue.then(task).catch((error: unknown) => this.#host.fail(error));
+		this.#fileQueue = done;
+		return done;
+	}
+
+	/** Takes `document` as the file's known state. */
+	#adopt(document: LabDocument): void {
+		this.#document = document;
+		this.#savedText = document.text;
+		this.store.set({ source: document.base?.place ?? this.store.get().source, hasFile: document.base !== null, conflict: null });
+	}
+
+	#updateDraft(): void {
+		const hasUnsavedChanges = this.#savedText === null || !this.editing.document.matches(this.#savedText);
+		this.store.set({ hasUnsavedChanges });
+		this.#drafts.keep(hasUnsavedChanges ? { title: this.#title, document: this.#current } : null);
+	}
+
+	async #lookAtFile(): Promise<void> {
+		const { base } = this.#document;
+		if (base === null) return;
+		const current = await this.#host.client.call("editor.read", { origin: base.place }).then(
+			({ document }) => document,
+			// An unreadable file is reported when the user saves.
+			(error: unknown) => (error instanceof QuorateError && error.code === "lab-not-found" ? null : undefined),
+		);
+		if (current === undefined) return;
+		if (current !== null && (current.base?.version === base.version || this.editing.document.matches(current.text))) this.#adopt(current);
+		else {
+			// The editor holds the only copy of a deleted lab.
+			if (current === null) this.#savedText = null;
+			this.store.set({ conflict: { current } });
+		}
+		this.#updateDraft();
+	}
+
+	async #check(signal?: AbortSignal): Promise<void> {
+		const { text } = this.editing.state;
+		const tooLong = { severity: "error", message: labels.tooLong(labCharsMax), from: 0, to: 0, line: 1, column: 1, variant: "" } as const;
+		const { problems } = text.length > labCharsMax ? { problems: [tooLong] } : await this.#host.client.call("editor.check", { text }, signal && { signal });
+		if (text !== this.editing.state.text) return;
+		this.#checkedText = text;
+		this.editing.setProblems(problems);
+	}
+}
