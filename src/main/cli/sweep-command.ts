@@ -16,7 +16,7 @@ import type { SweepSetup } from "../batch/sweep-job.ts";
 import { writeSweepCsv } from "../batch/sweep-table.ts";
 import type { WorkLimits } from "../batch/task-pool.ts";
 import { readLab } from "../run/lab-catalog.ts";
-import { parseSeed } from "../run/options.ts";
+import { seedDefault } from "../run/options.ts";
 import {
 	addPoolOptions,
 	addRunLimitOptions,
@@ -36,17 +36,19 @@ import { type SweepDetails, sweepDetails, sweepReportLines } from "./sweep-repor
 import type { Terminal } from "./terminal.ts";
 
 interface SweepFlags extends PoolFlags, RunLimitFlags, Pick<RunFlags, "variant" | "seed" | "until" | "set" | "at" | "exploreRaces" | "force"> {
-	readonly seeds: string;
+	readonly seeds?: string;
 	readonly measure: readonly string[];
 	readonly out?: string;
 }
+
+const seedsDefault = 100;
 
 export function addSweepCommand(program: Command, terminal: Terminal, finish: (code: ExitCode) => void): void {
 	const command = program
 		.command("sweep")
 		.argument("[lab]", "name of a lab, or path of your own lab file")
 		.description("run a lab with many seeds and parameter values, and count how often it fails")
-		.option("--seeds <n>", "number of seeds for each combination of values", "100")
+		.option("--seeds <n>", `number of seeds for each combination of values (default: ${seedsDefault})`)
 		.option("--seed <n>", "first seed (default: 1)")
 		.option("--set <name=values>", "values of a parameter, such as servers=3..9, think=100ms..1s:300ms or guard=none,lease; can be repeated", collect, [])
 		.option("--measure <value>", 'add a column, such as "p99 of visit"; can be repeated', collect, [])
@@ -69,11 +71,11 @@ interface Sweep {
 }
 
 function readSweep(labName: string, flags: SweepFlags): Sweep {
-	if (flags.seed === "random" && flags.part !== undefined) throw new QuorateError("usage", "All parts need the same seeds; give --seed a number");
 	const spec: SweepSpec = {
 		variant: flags.variant ?? "",
-		firstSeed: parseSeed(flags.seed),
-		seeds: parseWholeNumber("--seeds", flags.seeds, { min: 1 }),
+		// Not `random`: parts and a resumed sweep need the same seeds.
+		firstSeed: flags.seed === undefined ? seedDefault : parseWholeNumber("--seed", flags.seed, { min: 0 }),
+		seeds: flags.seeds === undefined ? seedsDefault : parseWholeNumber("--seeds", flags.seeds, { min: 1 }),
 		// One by one, so that a parameter that is set twice is noticed.
 		settings: flags.set.flatMap((text) => Object.entries(parseSettings([text]))).map(([name, values]) => ({ name, values })),
 		story: flags.at,
@@ -171,7 +173,9 @@ function mergeSweep(labName: string | undefined, flags: SweepFlags & { readonly 
 	const details = sweepDetails.safeParse(found.header.details).data;
 	if (details === undefined || runCount(details.layout.grid) !== found.header.total)
 		throw new QuorateError("usage", `The parts of ${flags.out} are damaged, or were not written by this version of Quorate`);
-	const hasOptions = flags.set.length + flags.at.length + flags.measure.length > 0 || (flags.variant ?? flags.seed ?? flags.until) !== undefined;
+	const hasOptions =
+		flags.set.length + flags.at.length + flags.measure.length > 0 ||
+		(flags.variant ?? flags.seed ?? flags.seeds ?? flags.until ?? flags.exploreRaces) !== undefined;
 	if (labName === undefined && hasOptions) throw new QuorateError("usage", "A merge cannot change the sweep", { advice: "Give only --merge and --out." });
 	const difference = labName === undefined ? null : identityDifference(found.header.identity, readSweep(labName, flags).identity);
 	if (difference !== null)

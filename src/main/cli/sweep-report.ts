@@ -85,6 +85,7 @@ function runCommandAt({ labName, spec, layout }: SweepDetails, index: number): s
 
 const firstRunTexts = [
 	["failed", "failed"],
+	["undecided", "had a check that was not decided"],
 	["overLimit", "went over a limit"],
 	["error", "ended with an internal error of Quorate"],
 ] as const;
