@@ -78,7 +78,9 @@ export async function markCommand(
 			return exitCodes.ok;
 		}
 	} else if (marking.records().results.length === 0)
-		throw new QuorateError("usage", `Nothing was marked with this key in ${folder}`, { advice: "Mark all parts with the same --key and --out first." });
+		throw new QuorateError("usage", `Nothing in ${folder} was marked with this key and this version of Quorate`, {
+			advice: "Mark all parts with the same --key and --out first.",
+		});
 	const imported = marking.importSheets();
 	warn([...warnings, ...imported.warnings]);
 	if (roster !== null) marking.setRoster(roster);
