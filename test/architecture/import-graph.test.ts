@@ -141,8 +141,8 @@ describe("the import rules", () => {
 	});
 
 	test("report a folder without a level once", () => {
-		const files = { "src/main/batch/a.ts": `import "./b.ts";`, "src/main/batch/b.ts": "", "src/main/cli.ts": `import "./batch/a.ts";` };
-		expect(findViolations(files)).toEqual([expect.stringMatching(/^src\/main\/batch has no level/)]);
+		const files = { "src/main/other/a.ts": `import "./b.ts";`, "src/main/other/b.ts": "", "src/main/cli.ts": `import "./other/a.ts";` };
+		expect(findViolations(files)).toEqual([expect.stringMatching(/^src\/main\/other has no level/)]);
 	});
 
 	test("detect forbidden transitive loads, ignoring type-only imports", () => {

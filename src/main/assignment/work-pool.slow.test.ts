@@ -11,17 +11,17 @@ const createPool = (limits: ConstructorParameters<typeof WorkPool>[0]): WorkPool
 afterEach(() => Promise.all(pools.splice(0).map((pool) => pool.close())));
 
 /** A lesson with one run; `parameters` make it heavy. */
-const createLesson = (until: string, parameters = "{}"): LessonText => ({
+const createLesson = (until: string, parameters = "{}", lab = "front-door"): LessonText => ({
 	fileName: "long.md",
 	id: "long",
 	language: "en",
-	text: `---\ntitle: Long\nsummary: s\nlab: front-door\nparameters: ${parameters}\n---\n\n## Long\n\n::run[Start]{until=${until}}\n`,
+	text: `---\ntitle: Long\nsummary: s\nlab: ${lab}\nparameters: ${parameters}\n---\n\n## Long\n\n::run[Start]{until=${until}}\n`,
 });
-const slowLesson = createLesson("12s", "{ ratePerSecond: 50000, servers: 50, visitors: 1000000 }");
+const endlessLesson = createLesson("4s", "{ habit: loop }", "misbehaving");
 const memoryHeavyLesson = createLesson("12s", "{ ratePerSecond: 1000000, servers: 3, visitors: 1000000, meanWork: 1s }");
 
 test.each([
-	["time", slowLesson, { timeMs: 8_000 }, "It takes longer than 8 s"],
+	["time", endlessLesson, { timeMs: 8_000 }, "It takes longer than 8 s"],
 	["memory", memoryHeavyLesson, { heapMb: 40 }, "It needs more than 40 MB of memory"],
 ])("a task that exceeds the %s limit is terminated, and the next task still runs", async (_, heavyLesson, limit, message) => {
 	const pool = createPool({ threads: 1, ...limit });
