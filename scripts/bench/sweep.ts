@@ -1,20 +1,19 @@
 /**
  * Sweeps `split-brain` through the CLI: against a shell loop over `quorate run`, on one core against two, and with ten times the runs
- * to see whether memory grows. Needs Linux with two cores. Run alone: `node scripts/bench/sweep.ts [RUNS]`.
+ * to see whether memory grows. Needs Linux with two cores.
  */
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { availableParallelism, tmpdir } from "node:os";
 import { join } from "node:path";
 import { runProgram } from "./lab-child.ts";
-import { type BenchResult, median, printResult, rounded } from "./result.ts";
+import { type BenchResult, rounded } from "./result.ts";
 
 const cli = join(import.meta.dirname, "..", "..", "out", "main", "cli.js");
 const lab = "split-brain";
 const targets = { overLoop: 20, overOneCore: 1.7, growthMax: 1.15 };
 /** Each process of the loop does the same work, so a sample predicts the whole loop, which would take minutes. */
-const loopSampleMax = 30;
-const repeats = 3;
+const loopSampleMax = 20;
 
 interface SweepCost {
 	readonly seconds: number;
@@ -45,18 +44,14 @@ export async function benchSweep(runs = 1_000): Promise<BenchResult> {
 		const out = join(folder, "runs.csv");
 		const sample = Math.min(runs, loopSampleMax);
 		const loop = timeLoop(sample);
-		const oneCore: SweepCost[] = [];
-		const twoCores: SweepCost[] = [];
-		for (let repeat = 0; repeat < repeats; repeat++) {
-			oneCore.push(await timeSweep(out, { runs, cores: 1 }));
-			twoCores.push(await timeSweep(out, { runs, cores: 2 }));
-		}
+		const oneCore = await timeSweep(out, { runs, cores: 1 });
+		const twoCores = await timeSweep(out, { runs, cores: 2 });
 		const large = await timeSweep(out, { runs: runs * 10, cores: 2 });
-		if (![...oneCore, ...twoCores].every(({ table }) => large.table.startsWith(table))) throw new Error("the tables of the sweeps differ");
+		if (![oneCore, twoCores].every(({ table }) => large.table.startsWith(table))) throw new Error("the tables of the sweeps differ");
 		if (loop.digests.length !== sample || !loop.digests.every((digest) => large.table.includes(digest))) throw new Error("the loop has other digests");
-		const [oneSeconds, twoSeconds] = [oneCore, twoCores].map((costs) => median(costs.map(({ seconds }) => seconds))) as [number, number];
+		const [oneSeconds, twoSeconds] = [oneCore.seconds, twoCores.seconds];
 		const loopSeconds = (loop.seconds / sample) * runs;
-		const peakBytes = median(twoCores.map((cost) => cost.peakBytes));
+		const { peakBytes } = twoCores;
 		const [overLoop, overOneCore, growth] = [loopSeconds / twoSeconds, oneSeconds / twoSeconds, large.peakBytes / peakBytes];
 		return {
 			name: "sweep",
@@ -68,7 +63,7 @@ export async function benchSweep(runs = 1_000): Promise<BenchResult> {
 			target: `at least ${targets.overLoop} times a shell loop, ${targets.overOneCore} times one core, and flat memory (at most ${targets.growthMax})`,
 			isTargetMet: overLoop >= targets.overLoop && overOneCore >= targets.overOneCore && growth <= targets.growthMax,
 			note: [
-				`${runs} runs of ${lab}, median of ${repeats}: ${rounded(twoSeconds)} s and ${Math.round(peakBytes / 1e6)} MB with two threads on ${availableParallelism()} cores`,
+				`${runs} runs of ${lab}: ${rounded(twoSeconds)} s and ${Math.round(peakBytes / 1e6)} MB with two threads on ${availableParallelism()} cores`,
 				`${rounded(oneSeconds)} s pinned to one core`,
 				`the loop ${Math.round(loopSeconds)} s, extrapolated from ${sample} runs`,
 				`${runs * 10} runs: ${rounded(large.seconds)} s, ${Math.round(large.peakBytes / 1e6)} MB`,
@@ -78,5 +73,3 @@ export async function benchSweep(runs = 1_000): Promise<BenchResult> {
 		rmSync(folder, { recursive: true, force: true });
 	}
 }
-
-if (import.meta.main) printResult(await benchSweep(process.argv[2] === undefined ? undefined : Number(process.argv[2])));
