@@ -15,7 +15,7 @@ import { prepareSweep, runSweep, validateSweep } from "../batch/sweep.ts";
 import type { SweepSetup } from "../batch/sweep-job.ts";
 import { writeSweepCsv } from "../batch/sweep-table.ts";
 import type { WorkLimits } from "../batch/task-pool.ts";
-import { readLab } from "../run/lab-catalog.ts";
+import { readLab, resolveLabName, takenLabNameWarnings } from "../run/lab-catalog.ts";
 import { seedDefault } from "../run/options.ts";
 import {
 	addPoolOptions,
@@ -30,12 +30,13 @@ import {
 } from "./batch-flags.ts";
 import { type ExitCode, exitCodes } from "./exit-codes.ts";
 import { formatCount, pluralise } from "./format.ts";
+import { type LibraryFlag, libraryOf } from "./library-flag.ts";
 import { requireNoOverwrite } from "./output-file.ts";
 import { parsePositiveDuration, parseSettings, parseWholeNumber, type RunFlags } from "./run-flags.ts";
 import { type SweepDetails, sweepDetails, sweepReportLines } from "./sweep-report.ts";
 import type { Terminal } from "./terminal.ts";
 
-interface SweepFlags extends PoolFlags, RunLimitFlags, Pick<RunFlags, "variant" | "seed" | "until" | "set" | "at" | "exploreRaces" | "force"> {
+interface SweepFlags extends PoolFlags, LibraryFlag, RunLimitFlags, Pick<RunFlags, "variant" | "seed" | "until" | "set" | "at" | "exploreRaces" | "force"> {
 	readonly seeds?: string;
 	readonly measure: readonly string[];
 	readonly out?: string;
@@ -56,6 +57,7 @@ export function addSweepCommand(program: Command, terminal: Terminal, finish: (c
 		.option("--at <line>", 'add a command with its time, such as "6s crash web-3"; can be repeated', collect, [])
 		.option("--until <duration>", "simulation time at which each run ends, such as 30s")
 		.option("--explore-races", "let the seed order events that happen at the same time, to find races")
+		.option("--library <folder>", "folder with your labs and lessons (default: Quorate in your home folder)")
 		.option("--out <file>", "CSV file with one row for each run")
 		.option("--force", "replace an existing file");
 	addRunLimitOptions(addPoolOptions(command, "run")).action(async (lab: string | undefined, flags: SweepFlags) =>
@@ -84,11 +86,16 @@ function readSweep(labName: string, flags: SweepFlags): Sweep {
 		measures: flags.measure,
 	};
 	const workLimits = parseWorkLimits(flags);
-	const setup = prepareSweep(readLab(labName), spec, parseRunLimits(flags));
+	const setup = prepareSweep(readLab(resolveLabName(labName, libraryOf(flags))), spec, parseRunLimits(flags));
 	const { lab, layout, limits } = setup;
 	// The grid replaces the settings, so that `3..5` and `3,4,5` are the same sweep.
 	const options = { ...spec, settings: layout.grid.axes, limits, workLimits: { ...workLimits, threads: undefined } };
-	return { setup, workLimits, identity: identifyBatch("sweep", { labText: lab.text, options }), details: { labName, spec, layout } };
+	return {
+		setup,
+		workLimits,
+		identity: identifyBatch("sweep", { labText: lab.text, options }),
+		details: { labName, library: flags.library ?? null, spec, layout },
+	};
 }
 
 function requireWritable(out: string, { force, part }: SweepFlags): void {
@@ -106,6 +113,7 @@ async function sweepCommand(labName: string | undefined, flags: SweepFlags, term
 	if (labName === undefined) throw new QuorateError("usage", "No lab given", { advice: "Example: quorate sweep split-brain --seeds 200 --out runs.csv" });
 	const sweep = readSweep(labName, flags);
 	const { layout } = sweep.setup;
+	for (const warning of takenLabNameWarnings(labName, libraryOf(flags))) terminal.note(`Note: ${warning}`);
 	if (out === undefined) {
 		const summary = new SweepSummary(layout);
 		const isComplete = await execute(sweep, { part, terminal, openSink: () => ({ append: (row, index) => summary.add(row, index) }) });

@@ -10,7 +10,7 @@ import { formatCount, pluralise } from "./format.ts";
 import { ownCommand } from "./own-command.ts";
 
 /** Saved with each part, so that a merge needs no other input. */
-export const sweepDetails = z.strictObject({ labName: z.string(), spec: sweepSpec, layout: sweepLayout });
+export const sweepDetails = z.strictObject({ labName: z.string(), library: z.string().nullable(), spec: sweepSpec, layout: sweepLayout });
 export type SweepDetails = Infer<typeof sweepDetails>;
 
 interface Column {
@@ -70,11 +70,12 @@ function tableLines(summary: SweepSummary): readonly string[] {
 	return rows.map((row) => `  ${row.map((cell, column) => cell.padEnd(widths[column] ?? 0)).join("  ")}`.trimEnd());
 }
 
-function runCommandAt({ labName, spec, layout }: SweepDetails, index: number): string {
+function runCommandAt({ labName, library, spec, layout }: SweepDetails, index: number): string {
 	const { combination, seed } = runAt(layout.grid, index);
 	return joinShellWords([
 		...ownCommand(),
 		...["run", labName, "--seed", String(seed)],
+		...(library === null ? [] : ["--library", library]),
 		...(spec.variant === "" ? [] : ["--variant", spec.variant]),
 		...(spec.untilUs === null ? [] : ["--until", formatDurationUs(spec.untilUs)]),
 		...Object.entries(combinationAt(layout.grid, combination)).flatMap(([name, value]) => ["--set", `${name}=${value}`]),
