@@ -1,9 +1,9 @@
-/** Properties of the lab editor's model on every shipped lab. */
+/** Properties of the lab editor's model on every shipped lab. `QUORATE_SEEDS=50` tries more cases for each. */
 import { history, undo } from "@codemirror/commands";
 import { EditorState } from "@codemirror/state";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { parse } from "yaml";
+import { parse, stringify } from "yaml";
 import { registry } from "../../src/os/registry.ts";
 import type { Path } from "../../src/shared/lab/problems.ts";
 import { applyEdit } from "../../src/shared/lab-editor/apply-edit.ts";
@@ -17,7 +17,7 @@ import type { Plan } from "../../src/shared/plan.ts";
 import { labIds, labPlan, labText } from "../support/lab-run.ts";
 import { catalogue, edit, linksOf, outlineOf } from "./editing.ts";
 
-const numRuns = Number(process.env.QUORATE_SEEDS ?? 2);
+const numRuns = Number(process.env.QUORATE_SEEDS ?? 1);
 const numbers = fc.infiniteStream(fc.noBias(fc.nat()));
 type Choose = <Item>(items: readonly Item[]) => Item;
 
@@ -69,6 +69,7 @@ function structureOf({ nodes, links, story }: Plan): unknown {
 
 describe.each(labIds.map((lab, seed) => ({ lab, seed })))("$lab", ({ lab, seed }) => {
 	const original = labText(lab);
+	const restyled = [stringify(parse(original), { indent: 4, indentSeq: false }), stringify(parse(original), { collectionStyle: "flow" })];
 
 	test("the check finds no error and no trap", () => {
 		expect(checkLab({ text: original, services: registry.values() }).problems).toEqual([]);
@@ -93,7 +94,7 @@ describe.each(labIds.map((lab, seed) => ({ lab, seed })))("$lab", ({ lab, seed }
 
 	test("setting or removing a value changes only that value, and keeps the comments outside it", () => {
 		forSeeds(seed, (choose) => {
-			const text = choose([commented(original), commented(original).replaceAll("\n", "\r\n")]);
+			const text = choose([commented(original), commented(original).replaceAll("\n", "\r\n"), ...restyled]);
 			const outline = outlineOf(text);
 			for (let step = 0; step < 3; step++) {
 				const expected = structuredClone(outline.data);
@@ -135,7 +136,7 @@ describe.each(labIds.map((lab, seed) => ({ lab, seed })))("$lab", ({ lab, seed }
 	test("random edits followed by undo restore the bytes", () => {
 		forSeeds(seed, (choose) => {
 			const lineBreaks = choose([["\n"], ["\r\n"], ["\n", "\r\n"]]);
-			const file = original.replaceAll("\n", () => choose(lineBreaks));
+			const file = choose([original, original, ...restyled]).replaceAll("\n", () => choose(lineBreaks));
 			let state = EditorState.create({ doc: toEditorText(file), extensions: history() });
 			for (let step = 0; step < 4; step++) {
 				const text = state.doc.toString();

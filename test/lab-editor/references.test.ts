@@ -63,10 +63,11 @@ test.each([
 });
 
 test("a pattern does not capture a node that is renamed to fit it", () => {
-	const withoutSinglePatterns = edit(lab, remove("variants", 0), remove("story", 5));
+	const withoutSinglePatterns = edit(lab, remove("story", 5));
 	const text = edit(withoutSinglePatterns, rename("nodes", 0, "web-client"));
 	expect(text).toContain("servers: [web-1, web-2, web-3, spare]");
 	expect(text).toContain("pause one of web-1 web-2 web-3");
+	expect(text.match(/nodes: web-[\d*], service: web-server/g)).toEqual([1, 2, 3].map((number) => `nodes: web-${number}, service: web-server`));
 	expect(() => edit(lab, rename("nodes", 0, "web-client"))).toThrow(/^in-use/);
 });
 

@@ -20,7 +20,7 @@ export const paletteParts: readonly PalettePart[] = [
 	{ kind: "database", label: "Database", role: "database", stem: "db", isNumbered: true, service: "store" },
 	{ kind: "monitor", label: "Monitor", role: "monitor", stem: "monitor", isNumbered: false, service: "ping" },
 	{ kind: "switch", label: "Switch", role: "switch", stem: "switch", isNumbered: false },
-	{ kind: "group", label: "Group of servers", role: "web", stem: "web", isNumbered: false, service: "web-server" },
+	{ kind: "group", label: "Server group", role: "web", stem: "web", isNumbered: false, service: "web-server" },
 	{ kind: "region", label: "Region", role: "region", stem: "region", isNumbered: true },
 ];
 
@@ -45,4 +45,18 @@ export const serverSettings: ReadonlyMap<string, { readonly key: string; readonl
 ]);
 
 /** Services whose instances form one cluster and must all reach each other. */
-export const clusterServices: readonly string[] = ["store", "elections"];
+export const clusterServices: readonly string[] = [
+	"broadcast",
+	"chatter",
+	"commit",
+	"deadlock",
+	"elections",
+	"gossip",
+	"logical-clocks",
+	"membership",
+	"mutual-exclusion",
+	"quorum-store",
+	"snapshot",
+	"store",
+	"time-sync",
+];

@@ -107,7 +107,7 @@ export function findReferences(data: PlainValue, catalogue: Catalogue): readonly
 		...linkEntries(data).flatMap(({ path }) => [0, 1].flatMap((end) => whole([...path, "between", end], "link", true))),
 		...[...mapsAt(data, ["nodes"]), ...mapsAt(data, ["switches"])].flatMap(({ path }) => whole([...path, "region"], "region", false)),
 		...settingsOfKind(data, catalogue, ["node", "nodes", "servers"]).flatMap(({ value: kind, path }) => whole(path, "setting", kind !== "node")),
-		...variants.flatMap((variant) => mapsAt(data, [...variant, "services"])).flatMap(({ path }) => whole([...path, "nodes"], "override", false)),
+		...variants.flatMap((variant) => mapsAt(data, [...variant, "services"])).flatMap(({ path }) => whole([...path, "nodes"], "override", true)),
 		...[[], ...variants].flatMap((owner) =>
 			["scenario", "story", "addScenario", "addStory"].flatMap((key) => within([...owner, key], "command", commandTargets)),
 		),

@@ -38,7 +38,7 @@ function mapTarget(renaming: Renaming, { target, place }: Pick<Reference, "targe
 	const selected = matching(scope(before), before.resolve(target));
 	// The links of a node that becomes a group apply to all members.
 	const becomesGroup = !isGroupName(from) && isGroupName(to) && selected.some((vertex) => isAt(vertex, path));
-	const isWidened = becomesGroup && (place === "link" || target.includes("*"));
+	const isWidened = becomesGroup && ((place === "link" && !target.includes("${")) || target.includes("*"));
 	if (!target.includes("*") && !isWidened) return [selected.some((vertex) => !isAt(vertex, path)) ? target : mapName(renaming, target)];
 	const names = new Set(selected.map((vertex) => (isAt(vertex, path) ? mapName(renaming, vertex.name) : vertex.name)));
 	const wanted = scope(after).filter((vertex) => names.has(vertex.name) || (isWidened && isAt(vertex, path)));
@@ -69,32 +69,47 @@ function parameterValues(data: PlainValue, references: readonly Reference[], isR
 	});
 }
 
+function refusePattern(pattern: string): never {
+	refuse("in-use", `The pattern ${pattern} would select other nodes. Change the pattern first.`);
+}
+
+/** Puts several targets in the place of a whole value. A variant's override has one target, so it is repeated for each. */
+function spread(draft: Draft, { path, place }: Reference, targets: readonly string[]): void {
+	const parent = path.slice(0, -1);
+	const index = path.at(-1);
+	if (place === "override") {
+		const override = asMap(draft.get(parent));
+		for (const nodes of targets.slice(1).toReversed()) draft.insert(parent.slice(0, -1), { ...override, nodes }, (parent.at(-1) as number) + 1);
+		draft.set(path, targets[0] as string);
+	} else if (typeof index !== "number" || parent.at(-1) === "between") draft.set(path, targets);
+	else draft.set(parent, asList(draft.get(parent)).toSpliced(index, 1, ...targets));
+}
+
+function mapParameterValue(renaming: Renaming, value: string): string {
+	if (!value.includes("*") && !value.startsWith("@")) return mapName(renaming, value);
+	const targets = mapTarget(renaming, { target: value, place: "command" });
+	return targets.length === 1 ? (targets[0] as string) : refusePattern(value);
+}
+
 function updateReferences(draft: Draft, renaming: Renaming, catalogue: Catalogue): void {
 	const references = findReferences(draft.data, catalogue);
 	const strings = new Map<string, Located<string>>();
-	const lists: Located<readonly string[]>[] = [];
+	const lists = new Map<Reference, readonly string[]>();
 	// Later references first, so that the offsets and list indices of earlier ones stay valid.
 	for (const reference of references.toReversed()) {
 		const { path, target, from, to, place, allowsMany } = reference;
 		const targets = mapTarget(renaming, reference);
 		if (targets.length === 1 && targets[0] === target) continue;
 		if (target.includes("*") || targets.length > 1) requireFixedMembers(draft, targets);
-		if (targets.length > 1 && !allowsMany) refuse("in-use", `The pattern ${target} would select other nodes. Change the pattern first.`);
+		// Rewriting `${kind}-*` would drop its parameter.
+		if ((targets.length > 1 && !allowsMany) || (target.includes("*") && target.includes("${"))) refusePattern(target);
 		const text = strings.get(path.join())?.value ?? asText(draft.get(path));
-		if (targets.length > 1 && (place === "link" || place === "setting")) lists.push({ path, value: targets });
+		if (targets.length > 1 && place !== "command" && place !== "check") lists.set(reference, targets);
 		else strings.set(path.join(), { path, value: text.slice(0, from) + targets.join(" ") + text.slice(to) });
 	}
-	const mapValue = (name: string): string => mapTarget(renaming, { target: name, place: "link" })[0] as string;
-	const parameters = parameterValues(draft.data, references, renaming.path[0] === "regions").map(({ path, value }) => ({
-		path,
-		value: value.includes("*") || value.startsWith("@") ? mapValue(value) : mapName(renaming, value),
-	}));
-	draft.replaceAll([...strings.values(), ...parameters]);
-	for (const { path, value } of lists) {
-		const index = path.at(-1);
-		if (typeof index !== "number" || path.at(-2) === "between") draft.set(path, value);
-		else draft.set(path.slice(0, -1), asList(draft.get(path.slice(0, -1))).toSpliced(index, 1, ...value));
-	}
+	const parameters = parameterValues(draft.data, references, renaming.path[0] === "regions");
+	draft.replaceAll([...strings.values(), ...parameters.map(({ path, value }) => ({ path, value: mapParameterValue(renaming, value) }))]);
+	for (const [reference, targets] of lists) spread(draft, reference, targets);
 	for (const { path, value } of weightKeys(draft.data, catalogue)) draft.renameKey(path, mapName(renaming, value));
 }
 
