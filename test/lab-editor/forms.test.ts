@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
+import { applyEdit } from "../../src/shared/lab-editor/apply-edit.ts";
 import { completeAt, completeField } from "../../src/shared/lab-editor/completion.ts";
 import { fieldGroups } from "../../src/shared/lab-editor/fields.ts";
-import { entryAt } from "../../src/shared/lab-editor/outline.ts";
+import { entryAt, entryOfPath } from "../../src/shared/lab-editor/outline.ts";
 import { catalogue, edit, outlineOf, templateText } from "./editing.ts";
 
 const lab = templateText("web-service");
@@ -23,6 +24,11 @@ test("a position in the text belongs to its entry and its field", () => {
 	expect(outline.pathAt(offset)).toEqual(fieldOf("balancer", "healthPeriod")?.path);
 	expect(outline.rangeOf(outline.pathAt(offset))).toEqual({ from: offset, to: offset + 5 });
 	expect(entryAt(outline, lab.indexOf("duration"))).toBeUndefined();
+});
+
+test("an edit says which entry it added", () => {
+	const result = applyEdit(lab, { kind: "addPart", part: "database" });
+	expect(result.isApplied && entryOfPath(outlineOf(result.text), result.added ?? [])?.label).toBe("db-1");
 });
 
 test("a lab with unlinked nodes and invalid values is still drawn", () => {

@@ -79,7 +79,7 @@ export function linkEntries(data: PlainValue): readonly Located<RawMap>[] {
 }
 
 /** The settings of nodes and variants whose declared type is one of `kinds`, with the kind as value. */
-export function settingsOfKind(data: PlainValue, catalogue: Catalogue, kinds: readonly string[]): readonly Located<string>[] {
+function settingsOfKind(data: PlainValue, catalogue: Catalogue, kinds: readonly string[]): readonly Located<string>[] {
 	const services = [...mapsAt(data, ["nodes"]), ...mapsAt(data, ["variants"])].flatMap(({ path }) => mapsAt(data, [...path, "services"]));
 	return services.flatMap(({ value, path }) => {
 		const settings = catalogue.find(({ name }) => name === value.service)?.settings ?? [];

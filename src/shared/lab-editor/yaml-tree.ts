@@ -90,7 +90,7 @@ function dashOffset(list: YAMLSeq, index: number): number | undefined {
 	return list.srcToken.items[index]?.start.find(({ type }) => type === "seq-item-ind")?.offset;
 }
 
-export function slotAt(text: string, parent: Collection, index: number): Slot {
+function slotAt(text: string, parent: Collection, index: number): Slot {
 	if (isSeq(parent)) {
 		const node = presentNode(parent.items[index]);
 		const dash = dashOffset(parent, index);
