@@ -12,6 +12,7 @@ import { printRunError } from "./crash-report.ts";
 import { type ExitCode, exitCodes } from "./exit-codes.ts";
 import { type ExportFlags, exportCommand } from "./export-command.ts";
 import { type InfoFlags, infoCommand } from "./info-command.ts";
+import { addLabCommands } from "./lab-program.ts";
 import { labsCommand } from "./labs-command.ts";
 import { exportLessonsCommand, type LessonExportFlags } from "./lesson-export-command.ts";
 import { type LessonsFlags, lessonsCommand } from "./lessons-command.ts";
@@ -66,6 +67,8 @@ function buildProgram(terminal: Terminal, finish: (code: ExitCode) => void): Com
 		.option("--json", "print JSON")
 		.option(...libraryOption)
 		.action((flags: { json?: boolean }) => finish(labsCommand(flags, terminal)));
+
+	addLabCommands(program, terminal, finish);
 
 	program
 		.command("lessons")
