@@ -1,6 +1,7 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: lab files use this syntax for parameters
 /** The compiler with the real services: typed substitution, invariant names, and the positions of errors and warnings. */
 import { describe, expect, test } from "vitest";
+import { prepareLessonLab } from "../../src/main/run/lesson-catalog.ts";
 import { prepareLab } from "../../src/main/run/options.ts";
 import { compileLabText } from "../../src/main/run/recover-overrides.ts";
 import { registry } from "../../src/os/registry.ts";
@@ -87,6 +88,11 @@ describe("holds", () => {
 		const text = labHolding("store", "store.read");
 		expect(compileLabText(text, {}).checks).toHaveLength(1);
 		expect(prepareLab({ lab: "small", stored: { text, guide: "" } }, registry).warnings).toEqual([expect.stringContaining(":11:32: unknown invariant")]);
+	});
+
+	test("does not stop a lab that an assignment carries from compiling", () => {
+		const setup = { lab: "small-yaml", labText: labHolding("store", "store.read"), variant: null, parameters: {}, commands: [] };
+		expect(prepareLessonLab(setup).plan.checks).toHaveLength(1);
 	});
 });
 

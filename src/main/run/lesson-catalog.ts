@@ -68,7 +68,8 @@ function locateLesson(id: string, requestedLanguage: string, { folder = lessonsF
 
 /** @throws QuorateError as the lab compiler does */
 export function prepareLessonLab({ lab, labText, variant, parameters, commands }: RunSetup): PreparedLab {
-	const source = labText === undefined ? readLab(lab) : { text: labText, guide: "", fileName: lab.replace(/-(ya?ml)$/, ".$1") };
+	// Assignments and keys carry such a text, and must stay usable even if it has a mistake that only a later release refuses.
+	const source = labText === undefined ? readLab(lab) : { text: labText, guide: "", isSaved: true, fileName: lab.replace(/-(ya?ml)$/, ".$1") };
 	return { lab: source, ...compile(source, registry, { variant: variant ?? undefined, parameters, story: commands }) };
 }
 
