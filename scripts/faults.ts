@@ -6,14 +6,16 @@ import { type ChildProcess, fork } from "node:child_process";
 import { availableParallelism } from "node:os";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
+import { replayOf } from "../src/core/fault-search/seed-runs.ts";
+import type { Fault } from "../src/shared/batch/fault-kinds.ts";
 import { tryParseDurationUs } from "../src/shared/units.ts";
 import type { ServiceUnderTest } from "../test/faults/cluster.ts";
-import { type Fault, runUnderFaults } from "../test/faults/run.ts";
+import { runUnderFaults } from "../test/faults/run.ts";
 import { type Failure, problemKind, reproCommand, search, shrink } from "../test/faults/search.ts";
 import { servicesNotTested, servicesUnderTest } from "../test/faults/services.ts";
 
 const usage = `npm run faults -- SERVICE... [--seeds 2000] [--from 1] [--parts 1]
-npm run faults -- SERVICE --seed 7 [--at '120ms crash n1']...
+npm run faults -- SERVICE --seed 7 [--at '120ms crash n1 for 1s']...
 SERVICE is all, or one of these. Excluded faults are outside its fault model: the search skips them or waives the affected invariants.`;
 
 interface Settings {
@@ -77,7 +79,7 @@ function parseFault(text: string): Fault {
 	const [time = "", ...words] = text.trim().split(" ");
 	const atUs = tryParseDurationUs(time);
 	if (atUs === undefined || words.length === 0) throw new Error(`--at takes a time and a command, such as '120ms crash n1', not "${text}"`);
-	return [[atUs, words.join(" ")]];
+	return { kind: null, atUs, line: words.join(" "), durationUs: 0 };
 }
 
 /** Runs one seed. @returns true if no problem was found */
@@ -88,7 +90,7 @@ function runSeed(service: ServiceUnderTest, seed: number, faultTexts: readonly s
 		else print("No problem found");
 		return failure === null;
 	}
-	const { problems } = runUnderFaults({ cluster: service.cluster(seed), seed, faults: faultTexts.map(parseFault) });
+	const { problems } = runUnderFaults({ cluster: service.cluster(seed), seed, planned: replayOf(faultTexts.map(parseFault)) });
 	for (const problem of problems.length === 0 ? ["No problem found"] : problems) print(problem);
 	return problems.length === 0;
 }

@@ -1,21 +1,23 @@
-/** Searches for faults that make a service violate an invariant, and shrinks them to a minimal set. */
+/** Applies the generator and the shrinker of `quorate search` to a service's test cluster. */
+import { replayOf, runsOfSeed } from "../../src/core/fault-search/seed-runs.ts";
+import { shrinkWith } from "../../src/core/fault-search/shrink.ts";
+import { type Fault, scheduledFaultLine } from "../../src/shared/batch/fault-kinds.ts";
+import { joinShellWords } from "../../src/shared/shell-words.ts";
 import type { ServiceUnderTest } from "./cluster.ts";
-import { type Fault, type RunOptions, runUnderFaults } from "./run.ts";
+import { type RunOptions, runUnderFaults } from "./run.ts";
 
 export interface Failure {
 	readonly seed: number;
 	readonly problems: readonly string[];
-	readonly faults: readonly Fault[];
+	/** Null if the recorded faults do not repeat the failure, so that only the seed does. */
+	readonly faults: readonly Fault[] | null;
 }
-
-const runsMaxDefault = 8;
 
 /** Runs the faults of one seed. @returns null if no problem was found */
 export function search(service: ServiceUnderTest, seed: number, hooks: Pick<RunOptions, "observers" | "onInvariantResults"> = {}): Failure | null {
-	for (let variation = 0; variation < (service.runsMax ?? runsMaxDefault); variation++) {
-		const { problems, faults, hasLostData } = runUnderFaults({ cluster: service.cluster(seed), seed, variation, ...hooks });
-		if (problems.length > 0) return { seed, problems, faults };
-		if (!hasLostData) return null;
+	for (const planned of runsOfSeed(service.cluster(seed), seed, service.runsMax)) {
+		const { problems } = runUnderFaults({ cluster: service.cluster(seed), seed, planned, ...hooks });
+		if (problems.length > 0) return { seed, problems, faults: planned.faults() };
 	}
 	return null;
 }
@@ -25,38 +27,20 @@ export function problemKind(problem: string): string {
 	return problem.split(":")[0] ?? problem;
 }
 
-/** Removes whole faults, then single commands, as long as the first problem still occurs. */
-export function shrink(service: ServiceUnderTest, failure: Failure, runsMax = 400): Failure {
+/** Removes faults as long as the first problem still occurs. */
+export function shrink(service: ServiceUnderTest, failure: Failure): Failure {
+	const { seed } = failure;
 	const kind = problemKind(failure.problems[0] ?? "");
-	let smallest = failure;
-	let runs = 0;
-	const stillFails = (faults: readonly Fault[]): boolean => {
-		if (runs++ >= runsMax) return false;
-		const { seed } = failure;
-		const { problems } = runUnderFaults({ cluster: service.cluster(seed), seed, faults });
-		if (!problems.some((problem) => problemKind(problem) === kind)) return false;
-		smallest = { seed, problems, faults };
-		return true;
-	};
-	removeChunks(smallest.faults, stillFails);
-	const commands = smallest.faults.flat().map((command) => [command]);
-	removeChunks(commands, stillFails);
-	return smallest;
-}
-
-/** Delta debugging: removes ever smaller chunks, starting from the end of the list. */
-function removeChunks(faults: readonly Fault[], stillFails: (rest: readonly Fault[]) => boolean): void {
-	let remaining = faults;
-	for (let size = Math.ceil(remaining.length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
-		for (let end = remaining.length; end > 0; end -= size) {
-			const rest = remaining.filter((_, index) => index < end - size || index >= end);
-			if (rest.length < remaining.length && stillFails(rest)) remaining = rest;
-		}
-	}
+	const problemsWith = (faults: readonly Fault[]): readonly string[] =>
+		runUnderFaults({ cluster: service.cluster(seed), seed, planned: replayOf(faults) }).problems;
+	const stillFails = (faults: readonly Fault[]): boolean => problemsWith(faults).map(problemKind).includes(kind);
+	if (failure.faults === null || !stillFails(failure.faults)) return { ...failure, faults: null };
+	const faults = shrinkWith(failure.faults, stillFails);
+	return { seed, problems: problemsWith(faults), faults };
 }
 
 /** The command line that reproduces a failure. */
 export function reproCommand(service: string, { seed, faults }: Failure): string {
-	const commands = faults.flat().map(([atUs, line]) => ` --at '${atUs}us ${line}'`);
-	return `npm run -s faults -- ${service} --seed ${seed}${commands.join("")}`;
+	const options = (faults ?? []).flatMap((fault) => ["--at", scheduledFaultLine(fault)]);
+	return joinShellWords(["npm", "run", "-s", "faults", "--", service, "--seed", String(seed), ...options]);
 }

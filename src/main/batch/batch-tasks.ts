@@ -1,4 +1,5 @@
 /** The tasks that `BatchPool` threads run. Each result depends only on the task's setup and the job's index. */
+import { replayFaults, searchSeed } from "./search-job.ts";
 import { combinationWarnings, sweepRun } from "./sweep-job.ts";
 
 /** Long enough to hide the round trip to the main thread, and short enough for smooth progress and an even load at the end. */
@@ -21,6 +22,8 @@ function chunked<Setup, Result>(
 
 export const batchTasks = {
 	combinationWarnings: chunked(combinationWarnings),
+	searchReplays: chunked(replayFaults),
+	searchSeeds: chunked(searchSeed),
 	sweepRuns: chunked(sweepRun),
 } as const;
 

@@ -24,6 +24,8 @@ export interface HeadlessRun {
 	readonly seed: number;
 	readonly observers: readonly EventObserver[];
 	readonly limits: RunLimits;
+	/** Returns a driver that advances the kernel, and gives it commands on the way. */
+	readonly drive?: (kernel: Kernel) => Pick<Kernel, "advance">;
 }
 
 /** Windows between two checks of the event limit. */
@@ -31,12 +33,13 @@ const windowsPerSlice = 64;
 
 type RunEnd = { readonly digest: string; readonly events: number } | null;
 
-function runOn(executor: Executor, { plan, seed, observers, limits }: HeadlessRun): RunEnd {
+function runOn(executor: Executor, { plan, seed, observers, limits, drive }: HeadlessRun): RunEnd {
 	try {
 		const kernel = new Kernel({ plan, seed, executor, sha256 });
 		const { log } = kernel;
 		for (const observer of observers) log.observe(observer);
-		while (log.eventCount <= limits.eventsMax && kernel.advance({ untilUs: plan.untilUs, windowsMax: windowsPerSlice }) !== "until");
+		const driver = drive?.(kernel) ?? kernel;
+		while (log.eventCount <= limits.eventsMax && driver.advance({ untilUs: plan.untilUs, windowsMax: windowsPerSlice }) !== "until");
 		return log.eventCount > limits.eventsMax ? null : { digest: log.digest(), events: log.eventCount };
 	} finally {
 		executor.close();

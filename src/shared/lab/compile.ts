@@ -14,7 +14,7 @@ import { GrammarError } from "../scanner.ts";
 import { contentLines } from "../typed-text.ts";
 import { formatDurationUs } from "../units.ts";
 import { describeSections, type LabDescription } from "./describe.ts";
-import { findInvariantProblem } from "./invariant-names.ts";
+import { findInvariantProblem, invariantCheck } from "./invariant-names.ts";
 import { readLabSource } from "./lab-source.ts";
 import { overrideValues, type ParameterValue, type ParameterValues, referencePattern, resolveVariantValues, substitute } from "./parameters.ts";
 import type { LabProblem } from "./problems.ts";
@@ -35,6 +35,10 @@ export interface LabOverrides {
 	/** Commands such as `6s crash web-3`, added to the scenario. A string may contain several lines. */
 	readonly story?: readonly string[] | undefined;
 	readonly exploreRaces?: boolean | undefined;
+	/** Leaves out the scenario of the lab or variant. `story` still applies. */
+	readonly withoutScenario?: boolean | undefined;
+	/** Invariants of the lab's services to check besides the lab's checks. Each name is also the id of its check. */
+	readonly invariants?: readonly string[] | undefined;
 }
 
 export interface LabInput {
@@ -78,7 +82,8 @@ export function compileLab({ text, fileName, services: catalogue, overrides = {}
 	const checks = topology.isComplete ? readChecks(source, sections, { plan: draft, services, isSaved }) : [];
 	source.problems.throwIfAny();
 	const addedCommands = (overrides.story ?? []).flatMap(contentLines).map((line) => parseAddedLine(line, draft));
-	const plan = { ...draft, ...splitScenario([...scenario, ...addedCommands]), checks };
+	const addedChecks = [...new Set(overrides.invariants)].map((name) => invariantCheck(name, draft, services));
+	const plan = { ...draft, ...splitScenario([...(overrides.withoutScenario === true ? [] : scenario), ...addedCommands]), checks: [...checks, ...addedChecks] };
 	const fileWarnings = source.warnings.list();
 	return {
 		plan,

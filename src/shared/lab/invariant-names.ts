@@ -1,6 +1,7 @@
 /** Checks the name in `holds NAME` against the invariants of the lab's services, which a plan does not list. Pure. */
+import { QuorateError } from "../errors.ts";
 import { closestMatch, suggestionHint } from "../nearest.ts";
-import type { Plan } from "../plan.ts";
+import type { CheckPlan, Plan } from "../plan.ts";
 import { normaliseDashes } from "../typed-text.ts";
 import type { ServiceInfo } from "./services.ts";
 
@@ -31,4 +32,14 @@ export function findInvariantProblem(expression: string, plan: Plan, services: r
 	const suggestion = closestMatch(name, known) ?? (ofSameService.length === 1 ? ofSameService[0] : undefined);
 	const hint = known.length === 0 ? "; the services of this lab have no invariants" : suggestionHint(suggestion ?? name, known);
 	return { name, position, message: `unknown invariant: "${written}"${hint}`, isOfUnusedService: false };
+}
+
+/** A check of an invariant that the lab file does not list. @throws QuorateError `usage` if no service of the plan has it */
+export function invariantCheck(name: string, plan: Plan, services: readonly ServiceInfo[]): CheckPlan {
+	const used = new Set(plan.nodes.flatMap((node) => node.services.map(({ service }) => service)));
+	const known = services.flatMap((service) => (used.has(service.name) ? (service.invariants ?? []) : []));
+	const invariant = known.find((candidate) => candidate.name === name);
+	if (invariant !== undefined) return { id: name, expression: `holds ${name}`, shows: invariant.shows ?? name };
+	const names = [...new Set(known.map((candidate) => candidate.name))];
+	throw new QuorateError("usage", `unknown invariant: "${name}"${names.length === 0 ? "; the services of this lab have no invariants" : suggestionHint(name, names)}`);
 }

@@ -23,7 +23,7 @@ export interface ServiceInfo {
 	/** The message, timer, span, measurement and fact names that the service may use; they go into `Plan.names`. */
 	readonly names: readonly string[];
 	readonly settings?: readonly Setting[];
-	readonly invariants?: readonly { readonly name: string }[];
+	readonly invariants?: readonly { readonly name: string; readonly shows?: string }[];
 	/** Validates a config. Throws an Error that says what was expected; a SettingError also gives the location. */
 	configure(config: PlainValue, lab?: LabContext): unknown;
 }

@@ -1,22 +1,25 @@
 /** Seeded random choices for the fault search. */
-import { Philox, wordToIntBelow } from "../../src/core/random.ts";
+import { Philox, wordToIntBelow } from "../random.ts";
 
 /** Separates this stream from the kernel's streams of the same seed. */
 const searchPurpose = 99;
+const streams = ["faults", "messages", "restarts"] as const;
 
 export class Choices {
 	readonly #philox: Philox;
+	readonly #stream: number;
 	#draws = 0;
 	/** Selects an independent random stream: changing it changes all later choices. */
 	variation = 0;
 
-	constructor(seed: number) {
+	constructor(seed: number, stream: (typeof streams)[number] = "faults") {
+		this.#stream = streams.indexOf(stream);
 		this.#philox = new Philox(seed);
 	}
 
 	/** An integer in [0, count). */
 	below(count: number): number {
-		this.#philox.draw(searchPurpose, ++this.#draws, this.variation, 0);
+		this.#philox.draw(searchPurpose, ++this.#draws, this.variation, this.#stream);
 		return wordToIntBelow(this.#philox.w0, count);
 	}
 

@@ -1,0 +1,103 @@
+/** Advances a kernel, gives it the generated faults as commands, and records them so that the run can be repeated. */
+import { type Fault, faultLine } from "../../shared/batch/fault-kinds.ts";
+import { searchDefaults } from "../../shared/batch/search-spec.ts";
+import type { AdvanceLimit, Kernel } from "../kernel.ts";
+import { Choices } from "./choices.ts";
+import { drawFaults, isLastingKind } from "./draw-faults.ts";
+import type { EndFault, FaultSequence, FaultSpace, RunningCluster } from "./fault-space.ts";
+import { type MessageFault, MessageFaults } from "./message-faults.ts";
+import { TriggerWatch } from "./triggers.ts";
+
+export class FaultInjector implements RunningCluster {
+	readonly space: FaultSpace;
+	readonly choices: Choices;
+	readonly faultsMax: number;
+	/** In the order in which they were drawn. */
+	readonly faults: Fault[] = [];
+	/** Whether a node lost disk data that others may rely on. If so, other faults after that point are worth trying. */
+	hasLostData = false;
+	readonly #kernel: Kernel;
+	readonly #triggers = new TriggerWatch();
+	readonly #wiped = new Set<string>();
+	readonly #pendingMessages: MessageFault[] = [];
+	/** Null once it has ended. */
+	#sequence: FaultSequence | null;
+	#waitUntilUs = 0;
+
+	/** @param variation varies the faults that follow a loss of data */
+	constructor(kernel: Kernel, space: FaultSpace, variation = 0) {
+		this.space = space;
+		this.choices = new Choices(kernel.seed);
+		this.faultsMax = space.faultsMax ?? searchDefaults.faultsMax;
+		this.#kernel = kernel;
+		this.#triggers.onMatch = () => kernel.requestStop();
+		this.#triggers.onDataLost = () => {
+			this.hasLostData = true;
+			this.choices.variation = variation;
+		};
+		kernel.log.observe(this.#triggers);
+		// A quarter of the runs have message faults, and half of those have no others.
+		const choices = new Choices(kernel.seed, "messages");
+		const hasMessageFaults = !space.kinds.every(isLastingKind) && (choices.oneIn(4) || !space.kinds.some(isLastingKind));
+		this.#sequence = hasMessageFaults && choices.oneIn(2) ? null : drawFaults(this);
+		if (hasMessageFaults) kernel.log.observe(new MessageFaults(space, choices, (fault) => this.#onMessageFault(fault)));
+	}
+
+	/** Like `Kernel.advance`. Call it until it returns `until`. */
+	advance(limit: AdvanceLimit): ReturnType<Kernel["advance"]> {
+		const untilUs = this.#sequence === null ? limit.untilUs : Math.min(limit.untilUs, this.#waitUntilUs);
+		const reason = this.#kernel.advance({ ...limit, untilUs });
+		for (const fault of this.#pendingMessages.splice(0)) this.inject({ ...fault, atUs: this.nowUs(), durationUs: 0 });
+		if (this.#sequence !== null && (this.#triggers.found !== null || this.#kernel.nowUs >= this.#waitUntilUs)) {
+			const next = this.#sequence.next(this.#triggers.found);
+			if (next.done === true) this.#sequence = null;
+			else this.#waitUntilUs = Math.min(next.value.untilUs, this.space.healUs);
+			this.#triggers.waitFor(next.value?.matches ?? null);
+			return "stopped";
+		}
+		return reason;
+	}
+
+	nowUs(): number {
+		return this.#kernel.commandUs;
+	}
+
+	inject(drawn: Fault): void {
+		const atUs = Math.max(drawn.atUs, this.nowUs());
+		if (!this.#isAllowedAt(atUs)) return;
+		const fault = { ...drawn, atUs, durationUs: Math.min(drawn.durationUs, this.space.healUs - atUs) };
+		this.#kernel.command(faultLine(fault), atUs);
+		this.faults.push(fault);
+	}
+
+	/** The run gets two commands, and the record has one with a duration. They can differ in effect where faults overlap. */
+	begin({ kind, line, recovery }: Parameters<RunningCluster["begin"]>[0]): EndFault {
+		const fault: Fault = { kind, atUs: this.nowUs(), line, durationUs: 0 };
+		const index = this.faults.length;
+		this.inject(fault);
+		return (endUs) => {
+			if (this.faults[index]?.line !== line || this.faults[index].durationUs > 0) return;
+			const { atUs } = this.#kernel.command(recovery, Math.max(fault.atUs + 1, Math.min(endUs, this.space.healUs)));
+			this.faults[index] = { ...fault, durationUs: atUs - fault.atUs };
+		};
+	}
+
+	tryReserveWipe(node: string): boolean {
+		const { wipeable, wipesMax = 0 } = this.space;
+		if (wipeable?.includes(node) === false) return false;
+		if (!this.#wiped.has(node) && this.#wiped.size >= wipesMax) return false;
+		this.#wiped.add(node);
+		return true;
+	}
+
+	#isAllowedAt(atUs: number): boolean {
+		return atUs < this.space.healUs && this.faults.length < this.faultsMax;
+	}
+
+	/** A window is no longer than the lowest latency, so the message is still in transit at its end. */
+	#onMessageFault(fault: MessageFault): void {
+		if (!this.#isAllowedAt(this.nowUs())) return;
+		this.#pendingMessages.push(fault);
+		this.#kernel.requestStop();
+	}
+}

@@ -1,0 +1,59 @@
+/**
+ * Long delays and losses of single messages. They find mistakes that need an old message to arrive in a later round. Each seed draws
+ * its own ratios. Each affected message gets a `delay` or `drop` command instead of a link setting, so that it can be shrunk away.
+ */
+import type { Fault } from "../../shared/batch/fault-kinds.ts";
+import { kindId, offsetOf, readUs, recordAtWord, recordNodeWord } from "../../shared/event-record.ts";
+import type { EventObserver } from "../log-sink.ts";
+import type { Choices } from "./choices.ts";
+import { durationUsMax, type FaultSpace, isSafeLink, vertexName } from "./fault-space.ts";
+
+const toOffset = offsetOf("messageSent", "to");
+const sequenceOffset = offsetOf("messageSent", "sequence");
+
+export type MessageFault = Pick<Fault, "kind" | "line">;
+
+export class MessageFaults implements EventObserver {
+	readonly kindIds: ReadonlySet<number> = new Set([kindId("messageSent")]);
+	readonly #space: FaultSpace;
+	readonly #choices: Choices;
+	readonly #onFault: (fault: MessageFault) => void;
+	readonly #fromUs: number;
+	readonly #latePercent: number;
+	readonly #lostPercent: number;
+	readonly #delayMsMax: number;
+	/** All targets, or one, so that the faults of a run last longer in a busy cluster. */
+	readonly #nodes: ReadonlySet<string>;
+
+	/** @param onFault called while the message is sent; its command must take effect at the end of the current window */
+	constructor(space: FaultSpace, choices: Choices, onFault: (fault: MessageFault) => void) {
+		const { kinds, nodes, fromUs, healUs } = space;
+		this.#space = space;
+		this.#choices = choices;
+		this.#onFault = onFault;
+		this.#fromUs = choices.oneIn(4) ? fromUs : fromUs + choices.below(healUs - fromUs);
+		this.#latePercent = kinds.includes("delay") ? 10 + choices.below(41) : 0;
+		this.#lostPercent = kinds.includes("drop") ? (this.#latePercent === 0 ? 5 : 0) + choices.below(26) : 0;
+		// The timeouts of the programs are unknown, so the longest delay varies widely.
+		this.#delayMsMax = durationUsMax(space) / 1_000 / choices.pick([1, 1, 3, 10]);
+		this.#nodes = new Set(choices.oneIn(2) ? nodes : [choices.pick(nodes)]);
+	}
+
+	onEvent(words: Int32Array, start: number): void {
+		const atUs = readUs(words, start + recordAtWord);
+		if (atUs < this.#fromUs || atUs >= this.#space.healUs) return;
+		const from = vertexName(this.#space, words[start + recordNodeWord] as number);
+		const to = vertexName(this.#space, words[start + toOffset] as number);
+		if (from === to || !this.#isExposed([from, to])) return;
+		const message = `${from}#${words[start + sequenceOffset]}`;
+		const percent = this.#choices.below(100);
+		if (percent < this.#latePercent) this.#onFault({ kind: "delay", line: `delay ${message} ${1 + this.#choices.below(this.#delayMsMax)}ms` });
+		else if (percent < this.#latePercent + this.#lostPercent) this.#onFault({ kind: "drop", line: `drop ${message}` });
+	}
+
+	#isExposed(ends: readonly [string, string]): boolean {
+		const { nodes, linkOnlyTargets = [] } = this.#space;
+		const isTarget = (name: string): boolean => nodes.includes(name) || linkOnlyTargets.includes(name);
+		return ends.some((name) => this.#nodes.has(name)) && ends.every(isTarget) && !isSafeLink(this.#space, ends);
+	}
+}

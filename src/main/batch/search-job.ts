@@ -1,0 +1,85 @@
+/** The work of a search that pool threads do: the runs of one seed, and the replay of a list of faults. */
+import { LRUCache } from "lru-cache";
+import type { CheckVerdict } from "../../core/checks/check-fold.ts";
+import { CheckSet, createCheckFold } from "../../core/checks/check-set.ts";
+import { type PlannedRun, replayOf, runsOfSeed } from "../../core/fault-search/seed-runs.ts";
+import { registry } from "../../os/registry.ts";
+import { type Fault, scheduledFaultLine } from "../../shared/batch/fault-kinds.ts";
+import type { SeedResult } from "../../shared/batch/search-spec.ts";
+import { sumByKind } from "../../shared/batch/search-tally.ts";
+import { parseScheduled } from "../../shared/command-grammar.ts";
+import type { Plan } from "../../shared/plan.ts";
+import { formatThousands } from "../../shared/units.ts";
+import { compile } from "../run/lab-catalog.ts";
+import { toQuorateError } from "../session-store/unknown-error.ts";
+import { runHeadless } from "./headless-run.ts";
+import { labOverridesOf, type SearchSetup } from "./search-setup.ts";
+
+const plans = new LRUCache<string, Plan>({ max: 4 });
+
+function cachedPlan({ id, lab, spec }: SearchSetup): Plan {
+	const plan = plans.get(id) ?? compile(lab, registry, labOverridesOf(spec)).plan;
+	plans.set(id, plan);
+	return plan;
+}
+
+export interface CheckedRun {
+	readonly digest: string;
+	readonly untilUs: number;
+	/** Those of the watched checks, in their order. The built-in check has none if it passes. */
+	readonly verdicts: readonly CheckVerdict[];
+}
+
+/** Known faults become part of the scenario, as with `quorate run --at`. @returns null if the run has too many events */
+async function execute(setup: SearchSetup, seed: number, { given, drive }: PlannedRun): Promise<CheckedRun | null> {
+	const base = cachedPlan(setup);
+	const story = [...base.story, ...given.map((fault) => parseScheduled(scheduledFaultLine(fault), base))].sort((a, b) => a.atUs - b.atUs);
+	const plan = { ...base, story };
+	const folds = setup.checks.map((check) => createCheckFold(check, plan, registry));
+	const checks = new CheckSet(plan, registry, folds);
+	const end = await runHeadless({ plan, seed, observers: [checks], limits: setup.limits, drive });
+	return end === null ? null : { digest: end.digest, untilUs: plan.untilUs, verdicts: checks.verdicts(plan.untilUs) };
+}
+
+export const failedVerdicts = (run: CheckedRun | null): readonly CheckVerdict[] => run?.verdicts.filter(({ result }) => result === "failed") ?? [];
+
+export interface Replays {
+	readonly search: SearchSetup;
+	readonly seed: number;
+	readonly candidates: readonly (readonly Fault[])[];
+}
+
+export function replayFaults({ search, seed, candidates }: Replays, index: number): Promise<CheckedRun | null> {
+	return execute(search, seed, replayOf(candidates[index] ?? []));
+}
+
+async function runSeed(setup: SearchSetup, seed: number): Promise<SeedResult> {
+	const faults: Fault[] = [];
+	const undecidedByRun: (readonly string[])[] = [];
+	let failure: { check: string; faults: Fault[] } | null = null;
+	for (const planned of runsOfSeed({ ...setup.space, plan: cachedPlan(setup) }, seed)) {
+		let run = await execute(setup, seed, planned);
+		// Only a failure that its recorded commands repeat is of use.
+		if (failedVerdicts(run).length > 0 && planned.faults().length > planned.given.length) run = await execute(setup, seed, replayOf(planned.faults()));
+		if (run === null) return { status: "overLimit", reason: `It has more than ${formatThousands(setup.limits.eventsMax)} events` };
+		const [failed] = failedVerdicts(run);
+		faults.push(...planned.faults());
+		undecidedByRun.push(run.verdicts.flatMap(({ id, result }) => (result === "undecided" ? [id] : [])));
+		if (failed === undefined) continue;
+		failure = { check: failed.id, faults: [...planned.faults()] };
+		break;
+	}
+	return {
+		status: "finished",
+		runs: undecidedByRun.length,
+		faults: sumByKind(faults.map(({ kind }) => ({ kind, count: 1 }))),
+		undecidedRuns: undecidedByRun.slice(0, failure === null ? undefined : -1).filter((ids) => ids.length > 0).length,
+		undecided: setup.checks.map(({ id }) => id).filter((id) => undecidedByRun.every((ids) => ids.includes(id))),
+		failure,
+	};
+}
+
+export function searchSeed(setup: SearchSetup, index: number): Promise<SeedResult> {
+	// One seed that hits a bug must not end the search.
+	return runSeed(setup, setup.spec.firstSeed + index).catch((error: unknown) => ({ status: "error", reason: toQuorateError(error).message }));
+}

@@ -1,0 +1,28 @@
+/** Repeats the failure that a search found, and saves it as a session. Thread: main. */
+import { registry } from "../../os/registry.ts";
+import type { SearchFailure, SearchSpec } from "../../shared/batch/search-spec.ts";
+import { deserialiseError } from "../../shared/errors.ts";
+import type { LabOverrides } from "../../shared/lab/compile.ts";
+import { compile } from "../run/lab-catalog.ts";
+import { LabRun } from "../run/lab-run.ts";
+import { defaultTask, newSession } from "../run/options.ts";
+import { labOverridesOf, type SearchSetup } from "./search-setup.ts";
+
+/** With the failure's seed, these give the failing run. */
+export function failureOverrides(spec: SearchSpec, { commands, check, isAddedInvariant }: SearchFailure): LabOverrides {
+	return { ...labOverridesOf(spec), story: [...spec.story, ...commands], invariants: isAddedInvariant ? [check] : [] };
+}
+
+/** @throws QuorateError `session-exists`, `disk-full` */
+export async function saveFailure(
+	{ lab, spec, limits }: SearchSetup,
+	failure: SearchFailure,
+	{ path, replaces }: { readonly path: string; readonly replaces: boolean },
+): Promise<void> {
+	const { plan } = compile(lab, registry, failureOverrides(spec, failure));
+	const { seed } = failure;
+	const task = defaultTask({ plan, seed, executor: limits.watchdogMs === undefined ? {} : { watchdogMs: limits.watchdogMs } });
+	const session = newSession({ plan, seed, labText: lab.text, guide: lab.guide, detail: "full", executor: task.executor.name, createdMs: Date.now() });
+	const { recordingFailure } = await new LabRun({ ...task, recording: { kind: "at-once", target: { kind: "create", path, session, replaces } } }, {}).outcome;
+	if (recordingFailure !== null) throw deserialiseError(recordingFailure);
+}

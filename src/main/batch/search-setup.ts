@@ -1,0 +1,115 @@
+/** Validates a search, and resolves its defaults: the checks to watch, the kinds of faults, and their targets and times. */
+import { builtInCheck } from "../../core/checks/program-errors.ts";
+import type { FaultSpace } from "../../core/fault-search/fault-space.ts";
+import { collectInvariants } from "../../core/invariants.ts";
+import { faultsExcludedFor } from "../../os/fault-models.ts";
+import { registry } from "../../os/registry.ts";
+import type { FaultKind } from "../../shared/batch/fault-kinds.ts";
+import type { SearchSpec } from "../../shared/batch/search-spec.ts";
+import { parseCheck } from "../../shared/check/check-grammar.ts";
+import { takeTargets, verticesOf } from "../../shared/command-targets.ts";
+import { QuorateError } from "../../shared/errors.ts";
+import type { LabOverrides } from "../../shared/lab/compile.ts";
+import { invariantCheck } from "../../shared/lab/invariant-names.ts";
+import { suggestionHint } from "../../shared/nearest.ts";
+import type { CheckPlan, Plan } from "../../shared/plan.ts";
+import { Cursor } from "../../shared/scanner.ts";
+import { compile, type LabText } from "../run/lab-catalog.ts";
+import { type RunLimits, runLimitsDefault } from "./headless-run.ts";
+import { hashJson } from "./identity.ts";
+
+export interface WatchedCheck extends CheckPlan {
+	/** The invariant that it tests, if any. */
+	readonly invariant: string | null;
+	/** True for an invariant that the lab does not check. */
+	readonly isAdded: boolean;
+}
+
+/** Plain data, because every chunk carries it to a thread. */
+export interface SearchSetup {
+	/** Identifies the plan in the threads' caches. */
+	readonly id: string;
+	readonly lab: LabText;
+	readonly spec: SearchSpec;
+	readonly checks: readonly WatchedCheck[];
+	readonly space: Omit<FaultSpace, "plan">;
+	readonly limits: RunLimits;
+	readonly warnings: readonly string[];
+}
+
+/** Every service is meant to survive these, except as `fault-models.ts` says. */
+const usualKinds: readonly FaultKind[] = ["crash", "pause", "partition", "isolate", "cut", "oneWay", "clog", "loss", "delay", "drop"];
+/** These nodes produce the load and report the results, so a crash there would only blind the checks. */
+const clientRoles = ["client", "laptop"];
+
+export function labOverridesOf({ variant, settings, untilUs, story, exploreRaces, withoutScenario }: SearchSpec): LabOverrides {
+	const parameters = Object.fromEntries(settings.map(({ name, value }) => [name, value]));
+	return { variant, parameters, untilUs: untilUs ?? undefined, story, exploreRaces: exploreRaces || undefined, withoutScenario };
+}
+
+/** The lab's checks, the built-in one, and then the other invariants of its services. */
+export function searchableChecks(plan: Plan): readonly WatchedCheck[] {
+	const own = [...plan.checks, builtInCheck(plan) ?? []].flat().map((check): WatchedCheck => {
+		const { subject } = parseCheck(check.expression, plan);
+		return { ...check, invariant: subject.kind === "invariant" ? (plan.names[subject.name] ?? null) : null, isAdded: false };
+	});
+	const others = collectInvariants(plan, registry).filter(({ name }) => !own.some(({ invariant }) => invariant === name));
+	return [...own, ...others.map(({ name }) => ({ ...invariantCheck(name, plan, [...registry.values()]), invariant: name, isAdded: true }))];
+}
+
+function selectChecks(plan: Plan, names: readonly string[]): readonly WatchedCheck[] {
+	const all = searchableChecks(plan);
+	const selected = names.map((name) => {
+		const check = all.find(({ id }) => id === name) ?? all.find(({ invariant }) => invariant === name);
+		if (check !== undefined) return check;
+		const ids = all.map(({ id }) => id);
+		throw new QuorateError("usage", `unknown check: "${name}"${suggestionHint(name, ids)}`);
+	});
+	return names.length === 0 ? all : all.filter((check) => selected.includes(check));
+}
+
+function selectKinds(checks: readonly WatchedCheck[]): readonly FaultKind[] {
+	const excluded = checks.flatMap(({ invariant }) => (invariant === null ? [] : faultsExcludedFor(invariant)));
+	const kinds = usualKinds.filter((kind) => !excluded.includes(kind));
+	if (kinds.length > 0) return kinds;
+	throw new QuorateError("usage", "No kind of fault is inside the fault models of all these checks", { advice: "Select one check, or the kinds of faults." });
+}
+
+function parseNodes(text: string, plan: Plan): readonly number[] {
+	const cursor = new Cursor(text, "command-invalid");
+	const targets = takeTargets(cursor, plan);
+	if (cursor.peek().kind !== "end") cursor.fail(cursor.peek(), "a node");
+	if (targets.some(({ standing }) => standing !== null))
+		throw new QuorateError("usage", `A search needs fixed nodes, and "${text}" changes during a run`, { advice: "Use names, patterns, regions or roles." });
+	return verticesOf(targets);
+}
+
+function selectNodes(plan: Plan, targets: readonly string[]): readonly string[] {
+	const named = new Set(targets.flatMap((text) => parseNodes(text, plan)));
+	const selected = plan.nodes.filter(({ role }, node) => (targets.length > 0 ? named.has(node) : !clientRoles.includes(role)));
+	return (selected.length > 0 ? selected : plan.nodes).map(({ name }) => name);
+}
+
+/**
+ * Starts no run.
+ * @throws QuorateError `usage`, `lab-invalid`, `command-invalid`, `check-invalid`
+ */
+export function prepareSearch(lab: LabText, spec: SearchSpec, limits: RunLimits = runLimitsDefault): SearchSetup {
+	if (spec.firstSeed > Number.MAX_SAFE_INTEGER - (spec.seeds - 1)) throw new QuorateError("usage", `The last seed is above ${Number.MAX_SAFE_INTEGER}`);
+	const overrides = labOverridesOf(spec);
+	const { plan, warnings } = compile(lab, registry, overrides);
+	const checks = selectChecks(plan, spec.checks);
+	const nodes = selectNodes(plan, spec.nodes);
+	const space: SearchSetup["space"] = {
+		nodes,
+		linkOnlyTargets: [...plan.nodes, ...plan.switches].map(({ name }) => name).filter((name) => !nodes.includes(name)),
+		kinds: spec.kinds.length > 0 ? spec.kinds : selectKinds(checks),
+		faultsMax: spec.faultsMax,
+		wipesMax: 1,
+		fromUs: 0,
+		// The last third is left for recovery, which checks about the end need.
+		healUs: Math.ceil((plan.untilUs * 2) / 3),
+		faultDurationUsMax: Math.max(1, spec.faultDurationUsMax ?? Math.ceil(plan.untilUs / 8)),
+	};
+	return { id: hashJson([lab.text, overrides]), lab, spec, checks, space, limits, warnings };
+}
