@@ -6,9 +6,46 @@ import { EditorDriver } from "./editor-driver.ts";
 import { eventually } from "./window-driver.ts";
 import { setUpWindow } from "./window-fixture.ts";
 
-const fixture = setUpWindow({ perTest: "folder" });
+const fixture = setUpWindow();
 const { driver } = fixture;
 const editor = new EditorDriver(driver);
+
+test("unsaved changes survive a reload, and a change by another program is offered as a choice", async () => {
+	const { page, keyboard } = driver;
+	await editor.openTemplate("Web service");
+	await driver.button("Save").click();
+	await page.getByText("Lab saved in your library.").waitFor();
+	await editor.field("Title").fill("Mine");
+	const drafts = async (): Promise<string> => readdirSync(join(fixture.library, ".drafts")).join();
+	await expect.poll(drafts, eventually).toMatch(/\.json$/);
+	await fixture.lab.reload();
+	expect(await editor.field("Title").inputValue()).toBe("Mine");
+
+	await editor.text.getByText("duration").click();
+	await keyboard.press("End");
+	await keyboard.type(": [t");
+	await page.getByText("The plan shows its last readable version.").waitFor();
+	expect(await editor.part("web-3").count()).toBe(1);
+	await driver.button("Undo").click();
+	await editor.waitForNoErrors();
+
+	const file = join(fixture.library, "labs/web-service/lab.yaml");
+	const theirs = readFileSync(file, "utf8").replace("title: Web service", "title: Theirs");
+	writeFileSync(file, theirs);
+	await page.getByRole("alert").getByText("has changed this lab’s file").waitFor();
+	await driver.button("Labs").click();
+	await page.getByTitle("Continue Mine").click();
+	await driver.button("Load their version").click();
+	expect(await editor.field("Title").inputValue()).toBe("Theirs");
+	expect(readFileSync(file, "utf8")).toBe(theirs);
+
+	await driver.button("Labs").click();
+	await driver.button("Delete Theirs").click();
+	await page.getByText("No labs yet.").waitFor();
+	await driver.button("Undo").click();
+	await driver.button("Edit Theirs").waitFor();
+	await driver.button("Start page").click();
+});
 
 test("a lab is built, corrected, run, saved and opened from its file by keyboard alone", async () => {
 	const { page, keyboard } = driver;
@@ -70,40 +107,4 @@ test("a lab is built, corrected, run, saved and opened from its file by keyboard
 	expect(await driver.axe()).toEqual([]);
 	await fixture.lab.chooseFile(file, () => press("Open a lab file…"));
 	await editor.part("Link from crowd to balancer").waitFor();
-});
-
-test("unsaved changes survive a reload, and a change by another program is offered as a choice", async () => {
-	const { page, keyboard } = driver;
-	await editor.openTemplate("Web service");
-	await driver.button("Save").click();
-	await page.getByText("Lab saved in your library.").waitFor();
-	await editor.field("Title").fill("Mine");
-	const drafts = async (): Promise<string> => readdirSync(join(fixture.library, ".drafts")).join();
-	await expect.poll(drafts, eventually).toMatch(/\.json$/);
-	await fixture.lab.reload();
-	expect(await editor.field("Title").inputValue()).toBe("Mine");
-
-	await editor.text.getByText("duration").click();
-	await keyboard.press("End");
-	await keyboard.type(": [t");
-	await page.getByText("The plan shows its last readable version.").waitFor();
-	expect(await editor.part("web-3").count()).toBe(1);
-	await driver.button("Undo").click();
-	await editor.waitForNoErrors();
-
-	const file = join(fixture.library, "labs/web-service/lab.yaml");
-	const theirs = readFileSync(file, "utf8").replace("title: Web service", "title: Theirs");
-	writeFileSync(file, theirs);
-	await page.getByRole("alert").getByText("has changed this lab’s file").waitFor();
-	await driver.button("Labs").click();
-	await driver.button("Continue Mine").click();
-	await driver.button("Load their version").click();
-	expect(await editor.field("Title").inputValue()).toBe("Theirs");
-	expect(readFileSync(file, "utf8")).toBe(theirs);
-
-	await driver.button("Labs").click();
-	await driver.button("Delete Theirs").click();
-	await page.getByText("No labs yet.").waitFor();
-	await driver.button("Undo").click();
-	await driver.button("Edit Theirs").waitFor();
 });

@@ -5,10 +5,11 @@ import { afterEach, beforeEach, expect, test } from "vitest";
 import { selectedEntry } from "../../src/renderer/state/editor/editing-state.ts";
 import type { EditorController, EditorHost } from "../../src/renderer/state/editor/editor-controller.ts";
 import type { LabSource } from "../../src/renderer/state/editor/editor-route.ts";
+import { Editors, type EditorsHost } from "../../src/renderer/state/editor/editors.ts";
 import { openEditor } from "../../src/renderer/state/editor/open-editor.ts";
 import { fieldGroups } from "../../src/shared/lab-editor/fields.ts";
 import type { Field, Outline } from "../../src/shared/lab-editor/model.ts";
-import { type TestLab, testLab } from "../support/lab-window.ts";
+import { startRequest, type TestLab, testLab } from "../support/lab-window.ts";
 
 let lab: TestLab;
 let host: EditorHost;
@@ -161,4 +162,17 @@ test("a restored draft reports that its file was deleted, and can save it again"
 	await expect.poll(() => second.store.get().conflict).toEqual({ current: null });
 	await second.keepMine();
 	expect(readFileSync(labFile(), "utf8")).toBe(first.editing.state.text);
+});
+
+test("the commands from a run of a shipped lab become the scenario of a copy", async () => {
+	const { run } = await host.client.call("runs.start", startRequest("front-door", { startPaused: true }));
+	await host.client.call("runs.command", { run: run.run, line: "cut balancer web-1", atUs: null });
+	const pages: unknown[] = [];
+	const window = new Editors({ ...host, state: { labs: [], runs: [] }, goHome: (page) => void pages.push(page) } as Partial<EditorsHost> as EditorsHost);
+	await window.keepScenario(run);
+	const editor = window.current as EditorController;
+	editors.push(editor);
+	expect(pages).toEqual(["editor"]);
+	expect(editor.editing.state.text).toMatch(/- 0\w+ cut balancer web-1\n +- 6s crash web-3\n/);
+	expect(editor.store.get()).toMatchObject({ hasFile: false, hasUnsavedChanges: true });
 });

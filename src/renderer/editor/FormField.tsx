@@ -1,6 +1,6 @@
 /** One field of a form. What is typed goes into the lab's text at once, valid or not, and the check's problem appears below it. */
 import { CircleAlert, TriangleAlert } from "lucide-react";
-import { type KeyboardEvent, type ReactElement, useId, useState } from "react";
+import { type KeyboardEvent, type ReactElement, useEffect, useId, useRef, useState } from "react";
 import { completeField } from "../../shared/lab-editor/completion.ts";
 import type { Field, LabProblem } from "../../shared/lab-editor/model.ts";
 import { isWithin } from "../state/editor/editing-state.ts";
@@ -44,6 +44,12 @@ export function FormField({ field, isLabelHidden = false }: { readonly field: Fi
 	const problem = refused !== undefined && typedInput === undefined ? ({ severity: "error", message: refused.message } as const) : checked;
 	const isDeferred = (text: string): boolean => text.trim() === "" || keysAppliedOnLeaving.includes(field.path.at(-1));
 
+	const container = useRef<HTMLDivElement>(null);
+	const message = problem?.message;
+	useEffect(() => {
+		if (hasFocus && message !== undefined) container.current?.scrollIntoView({ block: "nearest" });
+	}, [hasFocus, message]);
+
 	const onType = (text: string): void => {
 		setTyped({ input: text, outsideEdits });
 		if (!isDeferred(text)) editing.setField(field, text);
@@ -67,7 +73,7 @@ export function FormField({ field, isLabelHidden = false }: { readonly field: Fi
 	const describedBy = problem === undefined ? `${id}-help` : `${id}-problem ${id}-help`;
 	const common = { id, value: input, "aria-invalid": problem?.severity === "error", "aria-describedby": describedBy };
 	return (
-		<div className="field editor-field">
+		<div className="field editor-field" ref={container}>
 			<label htmlFor={id} className={isLabelHidden ? "hidden-visually" : undefined} title={field.help}>
 				{field.label}
 			</label>
@@ -104,7 +110,7 @@ export function FormField({ field, isLabelHidden = false }: { readonly field: Fi
 			<datalist id={`${id}-options`}>
 				{hasFocus && outline !== null && completeField(outline, field, input, editing.catalogue).map((option) => <option key={option} value={option} />)}
 			</datalist>
-			{problem !== undefined && <ProblemLine id={`${id}-problem`} problem={problem} />}
+			{problem !== undefined && <ProblemLine id={`${id}-problem`} problem={{ ...problem, message: labels.fieldProblem(problem.message, field.key) }} />}
 			<small id={`${id}-help`} className="editor-help">
 				{field.help}
 			</small>

@@ -50,6 +50,12 @@ export function PlanDrawing({ scene, viewport, gesture }: PlanDrawingProps): Rea
 				{gesture?.kind === "link" && isConnecting && (
 					<line className="plan-new-link" x1={gesture.node.x} y1={gesture.node.y} x2={gesture.to.x} y2={gesture.to.y} />
 				)}
+				{gesture?.kind !== "move" &&
+					scene.latencies.map(({ x, y, text }) => (
+						<text key={`${x} ${y}`} className="plan-note" x={x} y={y} textAnchor="middle" dominantBaseline="central">
+							{text}
+						</text>
+					))}
 				{scene.nodes.map((node) => (
 					<g key={node.id} transform={`translate(${offsetOf(node).x} ${offsetOf(node).y})`}>
 						<Node node={node} style={scene.style} />
@@ -73,19 +79,11 @@ function Link({ link, points }: { readonly link: SceneLink; readonly points: rea
 	const isSelected = useEditingState(selectedEntry) === link.entry;
 	const hasErrors = useEditingState((state) => link.entry.kind === "link" && errorCountOf(state, link.entry) > 0);
 	const path = points.map(({ x, y }) => `${x},${y}`).join(" ");
-	const [from, to] = link.ends;
-	const isSteep = Math.abs(from.y - to.y) > Math.abs(from.x - to.x);
-	const { x, y } = link.middle;
 	return (
 		<>
 			{isSelected && <polyline className="plan-ring" points={path} strokeWidth={9} />}
 			<polyline className={isSelected ? "plan-link is-selected" : "plan-link"} points={path} />
-			{points === link.points && (
-				<text className="plan-note" x={isSteep ? x + 12 : x} y={isSteep ? y + 5 : y - 13} textAnchor={isSteep ? "start" : "middle"}>
-					{link.latency.replace(/^([\d.]+)(?=[a-zµ])/, "$1 ")}
-				</text>
-			)}
-			{hasErrors && <ErrorBadge x={x} y={y} />}
+			{hasErrors && <ErrorBadge {...link.middle} />}
 		</>
 	);
 }

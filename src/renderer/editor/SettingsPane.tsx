@@ -163,6 +163,7 @@ function EntryFields({ outline, entry }: { readonly outline: Outline; readonly e
 			{entry !== undefined && <OtherProblems path={entry.path} groups={groups} />}
 			{groups
 				.flatMap(({ fields }) => fields)
+				.toSorted((a, b) => Number(b.isRequired ?? false) - Number(a.isRequired ?? false))
 				.map((field) => (
 					<FormField key={pathKey(field.path)} field={field} isLabelHidden={entry?.kind === "scenario"} />
 				))}

@@ -27,12 +27,9 @@ test.each([
 });
 
 test("each link of a pattern can be deleted alone, and the latency is shown once", () => {
-	const { links } = sceneOf(labText(3));
-	expect(links.map(({ between, latency }) => [between?.[1], latency])).toEqual([
-		["web-1", "1ms"],
-		["web-2", ""],
-		["web-3", ""],
-	]);
+	const { links, latencies } = sceneOf(labText(3));
+	expect(links.map(({ between }) => between?.[1])).toEqual(["web-1", "web-2", "web-3"]);
+	expect(latencies.map(({ text }) => text)).toEqual(["1 ms"]);
 });
 
 test("a large group is one symbol, whose link stands for the whole entry", () => {

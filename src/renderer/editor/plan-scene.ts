@@ -1,7 +1,8 @@
 /** Places the parts of a lab's outline with the shared topology layout, and turns places on the plan back into positions. Pure. */
-import type { Box, Size } from "../../shared/drawing/boxes.ts";
-import { distance, type Point } from "../../shared/drawing/message-path.ts";
-import { layOutTopology, type PlacedVertex, type TopologyLayout, toCanvas, toUnit } from "../../shared/drawing/topology/topology-layout.ts";
+import { type Box, centreOf, overlapArea, type Size } from "../../shared/drawing/boxes.ts";
+import { distance, type Point, pointAlong } from "../../shared/drawing/message-path.ts";
+import { placeLinkLabels } from "../../shared/drawing/topology/link-painter.ts";
+import { type LayoutRequest, layOutTopology, type PlacedVertex, type TopologyLayout, toCanvas, toUnit } from "../../shared/drawing/topology/topology-layout.ts";
 import { centroid, namedNodesMax } from "../../shared/drawing/topology/topology-model.ts";
 import type { LabEdit, Outline, OutlineEdge, OutlineEntry, OutlineVertex, Point as Position } from "../../shared/lab-editor/model.ts";
 import type { PlanTarget } from "../state/editor/editing-state.ts";
@@ -25,8 +26,6 @@ export interface SceneLink extends PlanTarget {
 	readonly ends: readonly [SceneNode, SceneNode];
 	readonly points: readonly Point[];
 	readonly middle: Point;
-	/** Empty for all but one link of an entry. */
-	readonly latency: string;
 }
 
 export interface SceneRegion extends PlanTarget {
@@ -39,6 +38,8 @@ export interface PlanScene extends Pick<TopologyLayout, "size" | "style"> {
 	readonly nodes: readonly SceneNode[];
 	readonly links: readonly SceneLink[];
 	readonly regions: readonly SceneRegion[];
+	/** At most one for each entry. */
+	readonly latencies: readonly (Point & { readonly text: string })[];
 }
 
 /** One node, or all nodes of a group. */
@@ -72,9 +73,28 @@ function crowdedGroups(symbols: readonly Members[], { edges, vertices }: Outline
 	return new Set(groups.filter(isCrowded).map(([entry]) => entry));
 }
 
-function middleOf(points: readonly Point[]): Point {
-	const index = Math.floor((points.length - 1) / 2);
-	return centroid(points.slice(index, points.length - index));
+/** Most keystrokes change no part of the plan, and a layout is slow. */
+let lastLayout: { readonly key: string; readonly layout: TopologyLayout } | undefined;
+
+/** Positions that would make regions overlap are used only as hints. */
+function layOut({ plan, size }: Pick<LayoutRequest, "plan" | "size">, pins: readonly (readonly [number, Point])[]): TopologyLayout {
+	const key = JSON.stringify([plan, size, pins]);
+	if (key === lastLayout?.key) return lastLayout.layout;
+	const request = { plan, size, collapses: false, radiusMax: nodeRadiusMax };
+	const pinned = layOutTopology({ ...request, pinned: new Map(pins) });
+	const hasOverlap = pinned.regions.some((box, index) => pinned.regions.slice(index + 1).some((other) => overlapArea(box, other) > 0));
+	lastLayout = { key, layout: hasOverlap ? layOutTopology(request) : pinned };
+	return lastLayout.layout;
+}
+
+/** @param edges in the order of the layout's links */
+function placeLatencies(layout: TopologyLayout, edges: readonly OutlineEdge[]): PlanScene["latencies"] {
+	const firstOfEntry = new Map(edges.toReversed().map((edge) => [edge.entry, edge]));
+	const lines = edges.map((edge, link) => {
+		const text = firstOfEntry.get(edge.entry) === edge ? edge.latency.replace(/^([\d.]+)(?=[a-zµ])/, "$1 ") : "";
+		return { points: layout.routeOf(link), isBundle: false, look: { state: "up", isForwardCut: false, text } as const };
+	});
+	return placeLinkLabels(layout, lines).map(({ box, look }) => ({ ...centreOf(box), text: look.text }));
 }
 
 export function buildScene(outline: Outline, size: Size): PlanScene {
@@ -105,25 +125,31 @@ export function buildScene(outline: Outline, size: Size): PlanScene {
 		const point = positionOf(members);
 		return point === undefined || crowded.has(members[0].entry) ? [] : [[index, toPin(point)] as const];
 	});
-	const plan = { regions, links, nodes: vertices.filter(({ kind }) => kind === "node"), switches: vertices.filter(({ kind }) => kind !== "node") };
-	const layout = layOutTopology({ plan, size, pinned: new Map(pins), collapses: false, radiusMax: nodeRadiusMax });
+	const plan = {
+		regions,
+		links: links.map(({ a, b }) => ({ a, b })),
+		nodes: vertices.filter(({ kind }) => kind === "node"),
+		switches: vertices.filter(({ kind }) => kind !== "node"),
+	};
+	const layout = layOut({ plan, size }, pins);
 	const nodes = symbols.map(([vertex, ...others], index): SceneNode => {
 		const { x, y, radius, side, label } = layout.vertices[index] as PlacedVertex;
 		return { id: `n${index}`, name: vertex.name, entry: vertex.entry, vertex, count: others.length + 1, x, y, radius, side, label };
 	});
-	const labelledEntries = new Set<OutlineEntry>();
 	return {
 		size: layout.size,
 		style: layout.style,
 		nodes,
-		links: links.map(({ a, b, edge: { entry, between, latency } }, index): SceneLink => {
+		links: links.map(({ a, b, edge: { entry, between } }, index): SceneLink => {
 			const ends = [nodes[a], nodes[b]] as [SceneNode, SceneNode];
 			const points = layout.routeOf(index);
-			const isLabelled = labelledEntries.has(entry);
-			labelledEntries.add(entry);
 			const pair = ends.every(({ count }) => count === 1) || entry.kind !== "link" ? { between } : {};
-			return { id: `l${index}`, entry, ...pair, ends, points, middle: middleOf(points), latency: isLabelled ? "" : latency };
+			return { id: `l${index}`, entry, ...pair, ends, points, middle: pointAlong(points, 0.5) };
 		}),
+		latencies: placeLatencies(
+			layout,
+			links.map(({ edge }) => edge),
+		),
 		regions: layout.regions.map((box) => ({ id: `r${box.region}`, name: box.name, entry: (regionVertices[box.region] as OutlineVertex).entry, box })),
 	};
 }
@@ -135,9 +161,8 @@ export function positionAt({ size }: PlanScene, point: Point): Position {
 
 /** The edit that moves a node, and the rest of its group, by `offset` on the plan. */
 export function moveEdit(scene: PlanScene, node: SceneNode, offset: Point): LabEdit {
-	const isGroup = node.entry.label !== node.name;
-	// A group moves relative to its line of positions, which may differ from where its members are drawn.
-	const from = isGroup && node.vertex.position !== undefined ? toCanvas(toPin(toPoint(node.vertex.position)), scene.size) : node;
+	// The node may be drawn elsewhere than at its position, which is then only a hint.
+	const from = node.vertex.position !== undefined ? toCanvas(toPin(toPoint(node.vertex.position)), scene.size) : node;
 	return { kind: "move", name: node.name, position: positionAt(scene, { x: from.x + offset.x, y: from.y + offset.y }) };
 }
 

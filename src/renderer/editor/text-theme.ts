@@ -11,6 +11,8 @@ const theme = EditorView.theme({
 	"&.cm-focused": { outline: "none" },
 	".cm-scroller": { fontFamily: "var(--mono)", lineHeight: "1.5", scrollbarWidth: "thin" },
 	".cm-content": { caretColor: "var(--ink)" },
+	// The hanging indent tells a wrapped line from a top-level key.
+	".cm-line": { paddingLeft: "calc(0.4rem + 8ch)", textIndent: "-8ch" },
 	".cm-gutters": { background: "var(--raised)", color: "var(--soft)", border: "none" },
 	".cm-lineNumbers .cm-gutterElement": { minWidth: "2.6rem", padding: "0 0.4rem" },
 	".cm-selected-part": { background: "var(--select-wash)" },

@@ -1,6 +1,9 @@
 /** Texts of the lab editor and of the page that leads to it. */
 import { plural } from "./words.ts";
 
+/** The plan and the forms already show which service a problem belongs to. */
+const withoutService = (message: string): string => message.replace(/^invalid options for the service \S+: /, "");
+
 export const editorStrings = {
 	building: {
 		title: "Build a lab",
@@ -104,7 +107,12 @@ export const editorStrings = {
 		labFile: "Lab file",
 		noProblems: "No errors.",
 		problem: ({ line, message, variant }: { readonly line: number; readonly message: string; readonly variant: string }) =>
-			`Line ${line}${variant === "" ? "" : `, variant ${variant}`}: ${message}`,
+			`Line ${line}${variant === "" ? "" : `, variant ${variant}`}: ${withoutService(message)}`,
+		/** Beside the field of `key`, the message need not name it. */
+		fieldProblem: (message: string, key: string) => {
+			const text = withoutService(message);
+			return text.startsWith(`${key} must `) ? `Must ${text.slice(`${key} must `.length)}` : text;
+		},
 		goToProblem: "Go to it",
 		nextProblem: "Next problem",
 		problemNumber: (number: number, count: number) => `${number} of ${count}`,

@@ -25,7 +25,7 @@ export function OwnLabs({ isHiddenIfEmpty = false }: { readonly isHiddenIfEmpty?
 				<ul className="rows">
 					{labs.map((lab) => (
 						<li key={lab.id}>
-							<button type="button" className="shelf-row" aria-label={labels.runLab(lab.title)} onClick={() => app.openDialog({ kind: "newRun", lab: lab.id })}>
+							<button type="button" className="shelf-row" title={labels.runLab(lab.title)} onClick={() => app.openDialog({ kind: "newRun", lab: lab.id })}>
 								<ClusterThumbnail cluster={lab.cluster} />
 								<span>
 									<strong>{lab.title}</strong>
@@ -87,7 +87,7 @@ export function Drafts(): ReactElement | null {
 						<button
 							type="button"
 							className="shelf-row"
-							aria-label={labels.continueDraft(listed.title)}
+							title={labels.continueDraft(listed.title)}
 							onClick={() => void editors.restore({ draft: listed.draft, source: listed.lab === null ? null : { kind: "library", lab: listed.lab } })}
 						>
 							<FilePen aria-hidden="true" />
