@@ -39,7 +39,9 @@ class Coordinator {
 			return;
 		}
 		const state = yield* placeInitialUnits(this.#ctx, this.#config);
-		yield* drive.put(statePath, { members: state.fleet.members, stripes: state.ledger.map.stripes });
+		const written = yield* drive.put(statePath, { members: state.fleet.members, stripes: state.ledger.map.stripes });
+		// After a restart it would place the units again, elsewhere.
+		if (!written.ok && written.error === "full") throw new Error(`${statePath}: full`);
 		yield* drive.sync();
 		this.#cluster = new Cluster(this.#ctx, this.#config, state);
 		this.#cluster.begin();

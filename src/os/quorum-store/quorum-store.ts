@@ -220,7 +220,7 @@ const messageNames = [getMessage, putMessage, fetchMessage, storeMessage, compar
 
 export const quorumStoreDefinition: ServiceDefinition = {
 	name: quorumStoreService,
-	version: 2,
+	version: 3,
 	summary: "A database without a leader. It has N copies, a read needs R answers and a write W. Versions are reconciled by vectors or clocks.",
 	names: [
 		...messageNames,

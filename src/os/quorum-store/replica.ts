@@ -62,8 +62,16 @@ export class Replica {
 		if (sameVersions(this.#durable.get(key) ?? [], after)) return true;
 		const isKept = yield* this.#journal.write([key, after, ""], { sync: this.#config.sync });
 		if (isKept) this.#publish(key, after);
+		// Otherwise anti-entropy would find no difference, and the drive would never get these versions.
+		else if (this.#own.get(key) === after) this.#forgetUnstored(key);
 		yield* this.#tidy();
 		return isKept;
+	}
+
+	#forgetUnstored(key: string): void {
+		const stored = this.#durable.get(key);
+		if (stored === undefined) this.#own.delete(key);
+		else this.#own.set(key, stored);
 	}
 
 	/** Writes end in the order in which they began. */

@@ -48,10 +48,12 @@ export class Forgotten {
 		for (let found = yield* ask(); ; found = yield* ask()) {
 			if (found !== null) {
 				// On disk first, because a second search could find a lower number.
-				yield* this.#drive.put(this.#path, [generation, found]);
-				yield* this.#drive.sync();
-				this.#upTo = found;
-				return;
+				const written = yield* this.#drive.put(this.#path, [generation, found]);
+				if (written.ok || written.error !== "full") {
+					yield* this.#drive.sync();
+					this.#upTo = found;
+					return;
+				}
 			}
 			yield* pause();
 		}
