@@ -26,6 +26,7 @@ function colourOf({ palette }: TimelineScene, { kind }: Band): string {
 /** Draws node bands on their lanes, and partitions behind all lanes. */
 export function drawLaneBands(surface: Surface, scene: TimelineScene, layout: TimelineLayout): void {
 	const { lanes, headUs, topPx, bottomPx } = scene;
+	const labelled: { readonly band: Band; readonly span: Span; readonly y: number }[] = [];
 	for (const band of scene.bands) {
 		const colour = colourOf(scene, band);
 		if (band.kind === "partition" && !layout.isLogicalTime) {
@@ -40,7 +41,14 @@ export function drawLaneBands(surface: Surface, scene: TimelineScene, layout: Ti
 		if (span === undefined || area === undefined) continue;
 		drawBandRect(surface, area, colour, isOutage(band));
 		// In a narrow lane, the label would cover the events of neighbouring lanes.
-		if (lanes.laneHeightPx >= labelSizePx * 1.3) drawBandLabel(surface, scene, bandState(band), span, y + 4, colour);
+		if (lanes.laneHeightPx >= labelSizePx * 1.3) labelled.push({ band, span, y });
+	}
+	// Labels of overlapping bands on one lane follow each other.
+	const labelEndByNode = new Map<number, number>();
+	for (const { band, span, y } of labelled) {
+		const from = Math.max(span.from, labelEndByNode.get(band.node) ?? span.from);
+		const endPx = drawBandLabel(surface, scene, bandState(band), { from, to: span.to }, y + 4, colourOf(scene, band));
+		if (endPx !== null) labelEndByNode.set(band.node, endPx);
 	}
 }
 
@@ -62,7 +70,7 @@ export function drawStrip(surface: Surface, scene: TimelineScene, layout: Timeli
 		if (span === undefined || area === undefined) return;
 		surface.withTitle(text, () => {
 			drawBandRect(surface, area, colour, isHatched);
-			if (!drawBandLabel(surface, scene, text, span, area.y + 11, colour)) drawBandLabel(surface, scene, shortText, span, area.y + 11, colour);
+			if (drawBandLabel(surface, scene, text, span, area.y + 11, colour) === null) drawBandLabel(surface, scene, shortText, span, area.y + 11, colour);
 		});
 	};
 	for (const [band, row] of strip.rows)
@@ -106,11 +114,12 @@ function drawBandRect(surface: Surface, area: Area, colour: string, isHatched: b
 	if (isHatched) surface.lines(hatchStrokes(area), { stroke: colour, strokeOpacity: 0.5, widthPx: 1.3 });
 }
 
-/** @returns false if the label does not fit */
-function drawBandLabel(surface: Surface, { palette, widthPx }: TimelineScene, text: string, { from, to }: Span, y: number, fill: string): boolean {
+/** @returns the right edge of the label in pixels, or null if it does not fit */
+function drawBandLabel(surface: Surface, { palette, widthPx }: TimelineScene, text: string, { from, to }: Span, y: number, fill: string): number | null {
 	// Leave room for the fault's marker at the start of the band.
 	const style = { x: from < nameColumnPx ? nameColumnPx + 6 : from + 11, y, sizePx: labelSizePx, weight: 650, fill };
-	if (Math.min(to, widthPx) - style.x < surface.widthOf(text, style) + 4) return false;
+	const endPx = style.x + surface.widthOf(text, style);
+	if (Math.min(to, widthPx) < endPx + 4) return null;
 	textWithBackground(surface, text, style, palette.surface);
-	return true;
+	return endPx;
 }
