@@ -8,6 +8,7 @@
 
 import type { ByteRange } from "../shared/byte-range.ts";
 import type { RecordBuffer } from "../shared/event-record.ts";
+import type { NodeFaults } from "../shared/node-faults.ts";
 import type { NodePlan, Plan } from "../shared/plan.ts";
 import type { ClockState } from "./clock.ts";
 import type { Inspection } from "./node-api.ts";
@@ -19,18 +20,6 @@ export interface DriveImage {
 	readonly generation?: number;
 	readonly files: readonly { readonly path: string; readonly records: readonly Uint8Array[]; readonly appendable: boolean }[];
 }
-
-/** Degradations of a node that outlast a restart. */
-export interface NodeFaults {
-	/** Disk operations take this many times as long; a whole number. */
-	readonly diskFactor: number;
-	/** Writes that need more space fail. */
-	readonly isDiskFull: boolean;
-	/** The share of requests, in millionths, that get an immediate error. */
-	readonly errorPpm: number;
-}
-
-export const noNodeFaults: NodeFaults = { diskFactor: 1, isDiskFull: false, errorPpm: 0 };
 
 export interface BootInput {
 	readonly node: number;

@@ -18,6 +18,7 @@ import { DeliveryQueue } from "./delivery-queue.ts";
 import type { BootInput, Delivery, NodeControl, NodeFailure, NodeInspection, WindowResult } from "./executor.ts";
 import { type ContextDependencies, ProgramContext } from "./node/context.ts";
 import { handlerDurationUs } from "./node/cpu.ts";
+import { FailingRequests } from "./node/failing-requests.ts";
 import { CallbackTarget, eventRanks, type LocalEvent } from "./node/local-events.ts";
 import { Machine } from "./node/machine.ts";
 import { OutputGate } from "./node/output-gate.ts";
@@ -70,6 +71,7 @@ export class NodeRuntime {
 	/** Indexed by the message's position in `plan.names`. */
 	readonly #handlers: (MessageHandler | undefined)[];
 	readonly #deliveries = new DeliveryQueue();
+	readonly #failingRequests: FailingRequests;
 	#pausedAtUs = -1;
 	/** Time of the last resume. Events that fell due during the pause run at this time. */
 	#resumedAtUs = 0;
@@ -85,6 +87,7 @@ export class NodeRuntime {
 		this.#boot = boot;
 		this.#handlerDurationUs = handlerDurationUs(boot.factorMilli);
 		this.#machine = new Machine(plan, seed, boot);
+		this.#failingRequests = new FailingRequests(this.#machine);
 		this.#handlers = plan.names.map(() => undefined);
 		this.#contextDependencies = { machine: this.#machine, calls: new PendingCalls(this.#machine), deliverToSelf: (delivery) => this.#deliverToSelf(delivery) };
 		this.#context = new ProgramContext({ ...this.#contextDependencies, gate: null });
@@ -121,6 +124,7 @@ export class NodeRuntime {
 				this.#setHandlerDuration(handlerDurationUs(control.factorMilli), control.atUs);
 				return;
 			case "faults":
+				if (control.errorPpm > machine.faults.errorPpm) this.#enqueue(control.atUs, noTrace, () => this.#failingRequests.warnIfIneffective());
 				machine.setFaults(control, this.#pausedAtUs < 0 ? control.atUs : this.#pausedAtUs);
 				return;
 			case "wipe":
@@ -238,7 +242,7 @@ export class NodeRuntime {
 		recorder.nowUs = nowUs;
 		tasks.trace = trace;
 		try {
-			if (delivery !== null && this.#handlerDurationUs > 0) this.#queue(delivery, trace);
+			if (delivery !== null && this.#handlerDurationUs > 0) this.#receiveLater(delivery, trace);
 			else if (delivery !== null) this.#receive(delivery);
 			else if (localEvent !== null) {
 				if (localEvent.deadlineMonoUs >= 0) recorder.timerFired(localEvent.nameIndex, localEvent.sequence);
@@ -268,6 +272,7 @@ export class NodeRuntime {
 			const gate = hasOutputCommit ? new OutputGate(this.#machine.drives, this.#machine.tasks) : null;
 			if (gate !== null) this.#gates.push(gate);
 			const service = definition.start(gate === null ? this.#context : new ProgramContext({ ...this.#contextDependencies, gate }), settings);
+			this.#failingRequests.register(definition);
 			this.#services.push({ name, service, gate });
 			for (const [messageName, handler] of Object.entries(service.on ?? {})) {
 				const index = this.#machine.plan.names.indexOf(messageName);
@@ -276,6 +281,7 @@ export class NodeRuntime {
 				this.#handlers[index] = handler;
 			}
 		}
+		this.#failingRequests.warnIfIneffective();
 		for (const { service } of this.#services) if (service.boot !== undefined) this.#machine.tasks.start(service.boot());
 	}
 
@@ -284,10 +290,13 @@ export class NodeRuntime {
 		this.#handle(delivery);
 	}
 
-	#queue(delivery: Delivery, trace: TraceContext): void {
+	#receiveLater(delivery: Delivery, trace: TraceContext): void {
 		this.#machine.recorder.delivered(delivery);
-		const target = new CallbackTarget(() => this.#handle(delivery));
-		this.#machine.schedule({ atUs: delivery.atUs, rank: eventRanks.delivery, sequence: ++this.#queueSequence, trace, target });
+		this.#enqueue(delivery.atUs, trace, () => this.#handle(delivery));
+	}
+
+	#enqueue(atUs: number, trace: TraceContext, action: () => void): void {
+		this.#machine.schedule({ atUs, rank: eventRanks.delivery, sequence: ++this.#queueSequence, trace, target: new CallbackTarget(action) });
 	}
 
 	#handle(delivery: Delivery): void {
@@ -295,6 +304,11 @@ export class NodeRuntime {
 		const message = new ReceivedMessage(delivery, plan);
 		if (delivery.inReplyTo !== 0) {
 			this.#contextDependencies.calls.onReply(message, delivery.inReplyTo);
+			return;
+		}
+		const errorReply = this.#failingRequests.replyTo(delivery);
+		if (errorReply !== undefined) {
+			if (delivery.copy === 0) this.#context.reply(message, errorReply);
 			return;
 		}
 		const handler = this.#handlers[delivery.name];

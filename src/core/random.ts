@@ -6,7 +6,7 @@
  */
 
 /** Stream ids, part of every counter. Never renumber them: that would change all runs. */
-export const purposes = { link: 1, jitter: 2, program: 3, disk: 4, clock: 5, tie: 6, hiddenFault: 7 } as const;
+export const purposes = { link: 1, jitter: 2, program: 3, disk: 4, clock: 5, tie: 6, hiddenFault: 7, requestError: 8 } as const;
 
 const multiplier0 = 0xd2511f53;
 const multiplier1 = 0xcd9e8d57;

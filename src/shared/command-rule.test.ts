@@ -4,7 +4,7 @@ import { frontPlan, nodePlan } from "../../test/support/plans.ts";
 import { completeCommand } from "./command-completion.ts";
 import { canonicalLine, formatCommand, parseScheduled } from "./command-grammar.ts";
 import { resolveTemplate } from "./command-resolution.ts";
-import { parseRule } from "./command-rule.ts";
+import { describeLateness, parseRule } from "./command-rule.ts";
 import type { Plan } from "./plan.ts";
 
 const plan = frontPlan({ names: ["http.request", "raft.server", "visit"] });
@@ -83,6 +83,17 @@ test("a line with every or when needs no time", () => {
 		line: "when crashes >= 1 after crash web-1 then crash web-2",
 	});
 	expect(parseScheduled("3s every 1s 2 times heal all", plan).atUs).toBe(3_000_000);
+});
+
+test.each([
+	["20s crash web-1", "has no effect"],
+	["every 1s from 30s 2 times heal all", "has no effect"],
+	["every 2s from 10s to 40s heal all", "is repeated only 5 of 16 times"],
+	["every 2s from 10s to 18s pause web-1 for 2s", "is not undone"],
+	["17s crash web-1 for 2s", null],
+	["17s ask web-1 wait for 9s", null],
+])("in a run of 20 s, the warning for %s is %j", (text, expected) => {
+	expect(describeLateness(parseScheduled(text, plan), plan.untilUs)).toBe(expected);
 });
 
 const target = fc.constantFrom("web-3", "web-*", "@east", "role:web", "leader of web-*", "followers of role:web");

@@ -11,9 +11,9 @@ import { resolveTemplate, targetsOf } from "./command-resolution.ts";
 import { checkRange, takeDurationUs, takeQuantity, verticesOf } from "./command-targets.ts";
 import { formatTrigger, type Trigger, takeTrigger } from "./command-trigger.ts";
 import { commandVerbs, takeTemplate } from "./command-verbs.ts";
-import type { Plan } from "./plan.ts";
+import type { Plan, ScheduledCommand } from "./plan.ts";
 import { Cursor } from "./scanner.ts";
-import { formatDurationUs } from "./units.ts";
+import { formatDurationUs, tryParseDurationUs } from "./units.ts";
 
 export interface Repetition {
 	readonly kind: "every";
@@ -68,14 +68,10 @@ function takeRepetition(cursor: Cursor): Repetition {
 	return { kind: "every", periodUs, fromUs, toUs: null, count };
 }
 
-export function isRevertible({ kind }: CommandTemplate): boolean {
-	return revertibleKinds.has(kind);
-}
-
 function takeFaultDuration(cursor: Cursor, template: CommandTemplate, plan: Plan): number | null {
 	const { at } = cursor.peek();
 	if (!cursor.takeWord("for")) return null;
-	if (!isRevertible(template)) cursor.failAt(at, "this command cannot be undone, so it cannot have a duration");
+	if (!revertibleKinds.has(template.kind)) cursor.failAt(at, "this command cannot be undone, so it cannot have a duration");
 	if (template.kind === "clockDrift") {
 		const nodes = verticesOf(template.nodes).map((node) => plan.nodes[node]);
 		const varying = nodes.find((node) => node?.clock.kind === "periodic" || node?.clock.kind === "randomWalk");
@@ -117,6 +113,18 @@ function formatRepetition({ periodUs, fromUs, toUs, count }: Repetition): string
 export function formatRule({ timing, template, durationUs }: Rule, plan: Plan): string {
 	const prefix = timing === null ? "" : `${timing.kind === "every" ? formatRepetition(timing) : formatTrigger(timing)} `;
 	return `${prefix}${formatTemplate(template, plan)}${durationUs === null ? "" : ` for ${formatDurationUs(durationUs)}`}`;
+}
+
+/** What the end of the run does to a canonical line, for a warning; null if the line is carried out completely. */
+export function describeLateness({ atUs, line }: ScheduledCommand, untilUs: number): string | null {
+	const cursor = new Cursor(line, "command-invalid");
+	const { periodUs, fromUs, count } = cursor.takeWord("every") ? takeRepetition(cursor) : { periodUs: 0, fromUs: null, count: 1 };
+	const firstUs = fromUs ?? atUs;
+	const lastUs = firstUs + (count - 1) * periodUs;
+	if (Math.max(atUs, firstUs) >= untilUs) return "has no effect";
+	if (lastUs >= untilUs) return `is repeated only ${Math.ceil((untilUs - firstUs) / periodUs)} of ${count} times`;
+	const durationUs = tryParseDurationUs(/ for (\d\S*)$/.exec(line)?.[1] ?? "");
+	return durationUs !== undefined && lastUs + durationUs >= untilUs ? "is not undone" : null;
 }
 
 /** The command, if the rule is just one command that does not depend on the state of the run; otherwise null. */

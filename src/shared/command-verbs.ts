@@ -241,7 +241,7 @@ const verbs: { readonly [verb: string]: Verb } = {
 };
 
 /** User-facing verbs, in documentation order. */
-export const commandVerbs: readonly string[] = Object.keys(verbs).filter((verb) => !["halt", "fill", "free"].includes(verb));
+export const commandVerbs: readonly string[] = Object.keys(verbs).filter((verb) => verb !== "halt");
 
 export function verbUsage(verb: string): string | undefined {
 	return Object.hasOwn(verbs, verb) ? verbs[verb]?.usage : undefined;

@@ -20,16 +20,19 @@ test("a hidden fault has a time range and a command for one of several nodes", (
 	expect(fault).toEqual({ fromUs: 6_000_000, toUs: 9_500_000, line: "crash web-1 web-2 web-3 web-4 web-5" });
 	expect(candidateNodes(fault, plan)).toEqual([2, 3, 4, 5, 6]);
 	expect(resolveHiddenFault(fault, plan, (count) => count - 1)).toBe("crash web-5");
+	expect(resolveHiddenFault(parseHiddenFault("1s to 2s fill disk one of @east for 3s", plan), plan, () => 1)).toBe("fill disk web-2 for 3s");
 	expect(resolveHiddenFault(parseHiddenFault("1s to 1s slow one of @east 4x", plan), plan, () => 0)).toBe("slow web-1 4x");
 });
 
-test.each(["- 6s to 10s crash one of web-*", "1s to 2s slow one of web-1 web-2 4x", "0s to 1min fail drive one of web-* 0"])(
-	"%s round-trips through formatting",
-	(line) => {
-		const fault = parseHiddenFault(line, plan);
-		expect(parseHiddenFault(formatHiddenFault(fault), plan)).toEqual(fault);
-	},
-);
+test.each([
+	"- 6s to 10s crash one of web-*",
+	"1s to 2s slow one of web-1 web-2 4x",
+	"0s to 1min fail drive one of web-* 0",
+	"1s to 2s slow disk one of role:web 9x for 1s",
+])("%s round-trips through formatting", (line) => {
+	const fault = parseHiddenFault(line, plan);
+	expect(parseHiddenFault(formatHiddenFault(fault), plan)).toEqual(fault);
+});
 
 test("ordinary scenario lines are not hidden faults", () => {
 	expect(["6s crash web-3", '6s ask client-1 "one of us"', "6s heal all"].filter(isHiddenFault)).toEqual([]);

@@ -6,7 +6,8 @@
  * The plan stores only the candidates, so it does not reveal the fault. Pure.
  */
 import type { Command } from "./command.ts";
-import { formatCommand, parseCommand, stripListBullet } from "./command-grammar.ts";
+import { formatCommand, stripListBullet } from "./command-grammar.ts";
+import { formatRule, parseRule, plainCommand, type Rule } from "./command-rule.ts";
 import { takeDurationUs } from "./command-targets.ts";
 import type { HiddenFault, Plan, ScheduledCommand } from "./plan.ts";
 import { Cursor, GrammarError } from "./scanner.ts";
@@ -26,7 +27,7 @@ export function isHiddenFault(line: string): boolean {
 /** @throws GrammarError `command-invalid` */
 export function parseHiddenFault(input: string, plan: Plan): HiddenFault {
 	const line = stripListBullet(input);
-	const cursor = new Cursor(line, "command-invalid");
+	const cursor: Cursor = new Cursor(line, "command-invalid");
 	cursor.usage = usage;
 	const fromUs = takeDurationUs(cursor, "the earliest time, such as 6s", 0);
 	if (!cursor.takeWord("to")) cursor.fail(cursor.peek(), "to and the latest time, such as 6s to 10s");
@@ -36,18 +37,20 @@ export function parseHiddenFault(input: string, plan: Plan): HiddenFault {
 	const oneOfMatch = oneOfPattern.exec(rest);
 	if (oneOfMatch === null) cursor.failAt(at, "expected one of before the nodes, such as crash one of web-*");
 	// Replace "one of" with spaces to preserve error positions.
-	const command = parseCommandAt(
+	const rule = parseRuleAt(
 		rest.replace(oneOfPattern, (match) => " ".repeat(match.length)),
 		plan,
 		at,
 	);
+	const command = plainCommand({ ...rule, durationUs: null }, plan);
+	if (command === null) cursor.failAt(at, "a hidden fault is one command for named nodes, without leader of, every or when");
 	if (!("nodes" in command)) cursor.failAt(at, "expected a command for nodes, such as crash");
-	return { fromUs, toUs, line: formatCommand(command, plan) };
+	return { fromUs, toUs, line: formatRule(rule, plan) };
 }
 
-function parseCommandAt(text: string, plan: Plan, offset: number): Command {
+function parseRuleAt(text: string, plan: Plan, offset: number): Rule {
 	try {
-		return parseCommand(text, plan);
+		return parseRule(text, plan);
 	} catch (error) {
 		if (!(error instanceof GrammarError)) throw error;
 		throw new GrammarError(error.code, error.complaint, offset + error.position, usage);
@@ -56,7 +59,7 @@ function parseCommandAt(text: string, plan: Plan, offset: number): Command {
 
 /** Inverse of `parseHiddenFault` for the same plan. */
 export function formatHiddenFault({ fromUs, toUs, line }: HiddenFault): string {
-	return `${formatDurationUs(fromUs)} to ${formatDurationUs(toUs)} ${line.replace(" ", " one of ")}`;
+	return `${formatDurationUs(fromUs)} to ${formatDurationUs(toUs)} ${line.replace(/^((?:fail|fill|free) \S+|slow disk(?= \D)|\S+) /, "$1 one of ")}`;
 }
 
 /** The candidate nodes. */
@@ -67,11 +70,13 @@ export function candidateNodes({ line }: HiddenFault, plan: Plan): readonly numb
 /** Selects one candidate node and returns the command line for it. @param choose maps the number of candidates to an index */
 export function resolveHiddenFault({ line }: HiddenFault, plan: Plan, choose: (count: number) => number): string {
 	const command = parseNodesCommand(line, plan);
-	return formatCommand({ ...command, nodes: [command.nodes[choose(command.nodes.length)] as number] }, plan);
+	const { durationUs } = parseRule(line, plan);
+	const chosen = formatCommand({ ...command, nodes: [command.nodes[choose(command.nodes.length)] as number] }, plan);
+	return durationUs === null ? chosen : `${chosen} for ${formatDurationUs(durationUs)}`;
 }
 
 function parseNodesCommand(line: string, plan: Plan): NodesCommand {
-	return parseCommand(line, plan) as NodesCommand;
+	return plainCommand({ ...parseRule(line, plan), durationUs: null }, plan) as NodesCommand;
 }
 
 /** Whether a lab-issued command came from a hidden fault, that is, is not listed in the scenario. */

@@ -5,6 +5,7 @@
 import { type NodeFilter, programErrorsCheck } from "../../shared/check/check.ts";
 import { parseCheck } from "../../shared/check/check-grammar.ts";
 import { decode } from "../../shared/codec.ts";
+import { diskStopCause } from "../../shared/disk-stop.ts";
 import { bodyOf, kindId, offsetOf, recordNodeWord } from "../../shared/event-record.ts";
 import { crashReasons } from "../../shared/event-schema.ts";
 import type { CheckPlan, Plan } from "../../shared/plan.ts";
@@ -14,13 +15,11 @@ import { NodeMask } from "./node-mask.ts";
 
 const reasonOffset = offsetOf("nodeCrashed", "reason");
 const [commandReason, exceptionReason] = [crashReasons.indexOf("command"), crashReasons.indexOf("exception")];
-/** Services deliberately stop their node on a disk failure; that is not a program error. */
-const diskFailurePattern = /: (full|readError|notFound|corrupt|dead)$|: the drive has failed,/;
 
 export function programErrorMatcher(nodes: NodeFilter, plan: Plan, services: ServiceRegistry): Matcher {
 	const mask = new NodeMask(nodes, plan.nodes.length);
 	const isIntentional = (node: number, errorText: string): boolean =>
-		diskFailurePattern.test(errorText) || (plan.nodes[node]?.services ?? []).some(({ service }) => services.get(service)?.stopsNode?.test(errorText));
+		diskStopCause(errorText) !== null || (plan.nodes[node]?.services ?? []).some(({ service }) => services.get(service)?.stopsNode?.test(errorText));
 	return {
 		kindId: kindId("nodeCrashed"),
 		matches(words, start) {

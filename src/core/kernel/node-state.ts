@@ -1,6 +1,7 @@
 /** The kernel's state for one node: its lifecycle status and the values that survive a crash. */
+import { type NodeFaults, noNodeFaults } from "../../shared/node-faults.ts";
 import { DeliveryQueue } from "../delivery-queue.ts";
-import { type Delivery, type NodeFaults, type NodeSequences, noNodeFaults } from "../executor.ts";
+import type { Delivery, NodeSequences } from "../executor.ts";
 
 export type NodeStatus = "down" | "booting" | "up" | "paused";
 

@@ -2,9 +2,10 @@
  * The simulated hardware of one node: current time, clock, CPU, drives, local event queue and sequence counters. Passive;
  * node-runtime.ts drives it.
  */
+import { type NodeFaults, noNodeFaults } from "../../shared/node-faults.ts";
 import type { NodePlan, ProgramPlan } from "../../shared/plan.ts";
 import { NodeClock } from "../clock.ts";
-import { type BootInput, type NodeFaults, type NodeSequences, noNodeFaults } from "../executor.ts";
+import type { BootInput, NodeSequences } from "../executor.ts";
 import type { DiskResult, Task } from "../node-api.ts";
 import { Philox, purposes } from "../random.ts";
 import { Cpu, CpuWork } from "./cpu.ts";

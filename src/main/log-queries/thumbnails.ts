@@ -77,6 +77,9 @@ function collectCommandMarks(session: Session, branch: number): Pick<Thumbnail, 
 	for (const { atUs, line, origin } of session.commands(branch)) {
 		// Do not reveal a hidden fault to the student who has to find it.
 		if (origin === "lab" && isFromHiddenFault({ atUs, line }, session.plan)) continue;
+		if (origin === "rule" && session.plan.hiddenFaults !== undefined) continue;
+		// The commands that follow from these lines have their own marks.
+		if (/^(every|when) /.test(line)) continue;
 		if (marks.length < thumbnailMarksMax) marks.push({ atUs, verb: (line.split(" ", 1)[0] ?? "").slice(0, verbCharsMax) });
 		else if (++omittedCount >= marksCountedMax) break;
 	}

@@ -13,7 +13,7 @@
 import type { Inspection, Message, NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import { formatDurationUs } from "../../shared/units.ts";
 import { mixHash, textHash } from "../common/hash.ts";
-import { type HttpRequest, type HttpResponse, healthMessage, isHttpRequest, isIdempotent, requestMessage } from "../common/http/contract.ts";
+import { type HttpRequest, type HttpResponse, healthMessage, httpErrorReplies, isHttpRequest, isIdempotent, requestMessage } from "../common/http/contract.ts";
 import { Attempt, type Outcome } from "./attempt.ts";
 import { Backend, selectServers } from "./backend.ts";
 import { type BalancerConfig, balancerSettings, readBalancerConfig } from "./config.ts";
@@ -196,6 +196,7 @@ export const balancerDefinition: ServiceDefinition = {
 	version: 1,
 	summary: "Distributes requests among servers, avoids servers that do not answer, and limits the utilisation of each server.",
 	names: [requestMessage, healthMessage, releaseTimer, healthTimer, reportTimer, warmUpTimer, waitSpan, retrySpan, waitingMeasure, refusedMeasure],
+	errorReplies: httpErrorReplies,
 	settings: balancerSettings,
 	configure: readBalancerConfig,
 	start(ctx, config: BalancerConfig): Service {

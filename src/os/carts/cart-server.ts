@@ -7,7 +7,15 @@
 import type { Inspection, Message, NodeContext, PlainValue, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 import { readSettings } from "../common/config/read-settings.ts";
-import { type HealthReport, type HttpRequest, type HttpResponse, healthMessage, isHttpRequest, requestMessage } from "../common/http/contract.ts";
+import {
+	type HealthReport,
+	type HttpRequest,
+	type HttpResponse,
+	healthMessage,
+	httpErrorReplies,
+	isHttpRequest,
+	requestMessage,
+} from "../common/http/contract.ts";
 import { storeClientNames } from "../store/client.ts";
 import { type CartResult, type CartStorage, type Change, DatabaseCarts, MemoryCarts } from "./cart-storage.ts";
 import { type CartContent, cartPath, isCartRequest, withItem, withoutItem } from "./contract.ts";
@@ -173,6 +181,7 @@ export const cartServerDefinition: ServiceDefinition = {
 	version: 1,
 	summary: "A shop's web server that stores carts in its own memory or in the shared database.",
 	names: [requestMessage, healthMessage, ...storeClientNames, cartKept, cartShelf],
+	errorReplies: httpErrorReplies,
 	settings,
 	configure,
 	start(ctx, config: CartServerConfig): Service {

@@ -11,6 +11,7 @@ import {
 	type HttpRequest,
 	type HttpResponse,
 	healthMessage,
+	httpErrorReplies,
 	isHttpRequest,
 	isHttpResponse,
 	requestMessage,
@@ -250,6 +251,7 @@ export const edgeDefinition: ServiceDefinition = {
 	version: 1,
 	summary: "Caches what viewers request. If something is missing, it sends one request to the origin for all waiting viewers.",
 	names: [requestMessage, healthMessage, fetchTimer, reportTimer, serveSpan, fetchSpan, cacheStated],
+	errorReplies: httpErrorReplies,
 	settings,
 	configure,
 	start(ctx, config: EdgeConfig): Service {

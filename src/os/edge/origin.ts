@@ -9,7 +9,7 @@ import { encode } from "../../shared/codec.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 import { readSettings } from "../common/config/read-settings.ts";
 import { contentFor, contentSum } from "../common/content.ts";
-import { type HttpRequest, type HttpResponse, isHttpRequest, requestMessage } from "../common/http/contract.ts";
+import { type HttpRequest, type HttpResponse, httpErrorReplies, isHttpRequest, requestMessage } from "../common/http/contract.ts";
 import { type FilmContent, type FilmPath, filmsUsual, healthPath, originServiceName, parseFilmPath, segmentPath } from "./contract.ts";
 import { type FilmShape, type Manifest, type Rendition, renditionBytes, renditionsMax, segmentBytesMax, segmentsMax, shapeOf } from "./film.ts";
 
@@ -191,6 +191,7 @@ export const originDefinition: ServiceDefinition = {
 	version: 1,
 	summary: "Stores all films on its drive and sends them segment by segment.",
 	names: [requestMessage, readSpan],
+	errorReplies: httpErrorReplies,
 	settings,
 	configure,
 	// If a crash removes a film from the disk, it is computed again at the next start.

@@ -8,7 +8,15 @@
  */
 import type { Message, NodeContext, Service, ServiceDefinition, Signal, Task } from "../../core/node-api.ts";
 import { Fifo } from "../common/fifo.ts";
-import { type HealthReport, type HttpRequest, type HttpResponse, healthMessage, isHttpRequest, requestMessage } from "../common/http/contract.ts";
+import {
+	type HealthReport,
+	type HttpRequest,
+	type HttpResponse,
+	healthMessage,
+	httpErrorReplies,
+	isHttpRequest,
+	requestMessage,
+} from "../common/http/contract.ts";
 import { drawWorkUs } from "../common/http/work.ts";
 import { readWebServerConfig, type WebServerConfig, webServerSettings } from "./config.ts";
 
@@ -92,6 +100,7 @@ export const webServerDefinition: ServiceDefinition = {
 	version: 1,
 	summary: "Answers requests, a few at a time. Each one needs CPU time. Requests that do not fit in the queue are refused.",
 	names: [requestMessage, healthMessage],
+	errorReplies: httpErrorReplies,
 	settings: webServerSettings,
 	configure: readWebServerConfig,
 	start(ctx, config: WebServerConfig): Service {

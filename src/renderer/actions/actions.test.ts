@@ -12,13 +12,15 @@ import { nodeActions } from "./node-actions.ts";
 const emptyNode = { services: [] };
 const plan = tinyPlan({ nodes: { a: emptyNode, b: emptyNode, c: emptyNode }, links: [{ a: "a", b: "b" }] }, new Map());
 const up = { status: "up", factorMilli: 1_000 } as NodeView;
+const degraded = { ...up, faults: { diskFactor: 100, isDiskFull: true, errorPpm: 1 } };
 const down = { ...up, status: "down" } as NodeView;
 const healthy: LinkView = { name: "", forward: "up", backward: "up", dropped: 0, changes: [] };
 const changed: LinkView = { ...healthy, changes: ["lossRatio 0.1", "floorUs 5"] };
 
 /** The menus of every kind of target in each of its states. */
 const menus: readonly (readonly Action[])[] = [
-	...[up, down, { ...up, status: "paused" } as NodeView, { ...up, factorMilli: 4_000 } as NodeView].map((view) => nodeActions(plan, 0, view, false)),
+	nodeActions({ ...plan, names: ["http.request"] }, 0, up, false),
+	...[up, down, degraded, { ...up, status: "paused" } as NodeView, { ...up, factorMilli: 4_000 } as NodeView].map((view) => nodeActions(plan, 0, view, false)),
 	...[undefined, healthy, changed, { ...healthy, forward: "cut" } as LinkView, { ...healthy, forward: "clogged", backward: "clogged" } as LinkView].map(
 		(view) => linkActions(plan, 0, view),
 	),
@@ -51,6 +53,13 @@ test("the menus cover every command verb and link property", () => {
 	expect(new Set(commands.map((line) => line.split(" ")[0]))).toEqual(new Set(commandVerbs.filter((verb) => verb !== "hold")));
 	for (const property of linkProperties) expect(commands.some((line) => line.includes(` ${property} `))).toBe(true);
 	for (const line of ["fail drive a 0", "cut a -> b", "cut b -> a", "heal a -> b", "clog b -> a", "heal all", "drift a 0ppm"]) expect(commands).toContain(line);
+});
+
+test("the node menu offers each degradation, and the recovery while it is active", () => {
+	const linesOf = (menu: readonly Action[] | undefined): readonly string[] => flattenActions(menu ?? []).flatMap(({ line }) => line ?? []);
+	expect(linesOf(menus[0])).toEqual(expect.arrayContaining(["fill disk a", "slow disk a 100x", "fail requests a 100%", "slow a 10000x"]));
+	expect(linesOf(nodeActions(plan, 0, degraded, false))).toEqual(expect.arrayContaining(["free disk a", "slow disk a 1x", "fail requests a 0%"]));
+	expect(linesOf(nodeActions(plan, 0, up, false))).not.toContain("fail requests a 100%");
 });
 
 test("IDs, labels and shortcuts are unique within a menu", () => {

@@ -28,6 +28,7 @@ export function slowActions(plan: Plan, nodes: readonly number[], targets: strin
 		{ id: "slow", label: labels.slowBy("4×"), icon: "turtle", key: "s", line: slowCommand(4_000) },
 		{ id: "slow2", label: labels.slowBy("2×"), icon: "turtle", line: slowCommand(2_000) },
 		{ id: "slow10", label: labels.slowBy("10×"), icon: "turtle", line: slowCommand(10_000) },
+		{ id: "overload", label: labels.overload, icon: "turtle", line: slowCommand(10_000_000) },
 		{ id: "slowBy", label: labels.slowMore, icon: "command", commandPrefix: `slow ${targets} ` },
 	];
 }

@@ -1,6 +1,8 @@
 /** Actions for a node, covering every node command. Pure. */
 import type { Command } from "../../shared/command.ts";
 import { formatCommand } from "../../shared/command-grammar.ts";
+import { diskKeyword } from "../../shared/command-targets.ts";
+import { type NodeFaults, noNodeFaults } from "../../shared/node-faults.ts";
 import type { Plan } from "../../shared/plan.ts";
 import type { NodeView } from "../../shared/projection/snapshot.ts";
 import { strings } from "../strings.ts";
@@ -20,6 +22,7 @@ export function nodeActions(plan: Plan, node: number, view: NodeView | undefined
 	const isDown = view?.status === "down";
 	const isPaused = view?.status === "paused";
 	const isSlow = (view?.factorMilli ?? 1_000) !== 1_000;
+	const faults = view?.faults ?? noNodeFaults;
 	const reasonFor = (verb: LifecycleVerb): string | undefined =>
 		view === undefined ? undefined : lifecycleDisabledReason(verb, nodes, { plan, nodes: { [node]: view } });
 	const others = plan.nodes.map((_, other) => other).filter((other) => other !== node);
@@ -35,13 +38,41 @@ export function nodeActions(plan: Plan, node: number, view: NodeView | undefined
 			? { id: "fast", label: labels.fast, icon: "turtle", key: "s", line: format({ kind: "slow", nodes, factorMilli: 1_000 }) }
 			: { id: "slowMenu", label: labels.slow, icon: "turtle", items: slowActions(plan, nodes, name) },
 		...(others.length === 0 ? [] : [isolate]),
-		{ id: "diskMenu", label: labels.disk, icon: "drive", items: driveActions(plan, node), hasSeparator: true },
+		...requestActions(plan, node, faults),
+		{ id: "diskMenu", label: labels.disk, icon: "drive", items: [...driveActions(plan, node), ...diskFaultActions(plan, node, faults)], hasSeparator: true },
 		{ id: "clockMenu", label: labels.clocks, icon: "clock", items: clockActions(plan, nodes, name) },
 		{ id: "ask", label: labels.ask, icon: "ask", commandPrefix: `ask ${name} `, disabledReason: reasonFor("ask") },
 		{ id: "inspect", label: labels.inspect, icon: "inspect", key: "Enter", hasSeparator: true },
 		{ id: "trace", label: labels.trace, icon: "events" },
 		{ id: "pick", label: isPicked ? labels.unpick : labels.pick, icon: "pick", key: "p" },
 		{ id: "more", label: labels.more, icon: "command", key: "/" },
+	];
+}
+
+/** Offered for the servers of a lab that uses HTTP, because only those services have error replies. */
+function requestActions(plan: Plan, node: number, { errorPpm }: NodeFaults): readonly Action[] {
+	const line = (ppm: number): string => formatCommand({ kind: "failRequests", nodes: [node], errorPpm: ppm }, plan);
+	if (errorPpm > 0) return [{ id: "serveRequests", label: labels.serveRequests, icon: "heal", line: line(0) }];
+	if (!plan.names.includes("http.request") || plan.nodes[node]?.role === "client") return [];
+	const items: readonly Action[] = [
+		{ id: "failAllRequests", label: labels.failAllRequests, icon: "loss", line: line(1_000_000) },
+		{ id: "failHalfOfRequests", label: labels.failHalfOfRequests, icon: "loss", line: line(500_000) },
+		{ id: "failRequestsBy", label: labels.failRequestsBy, icon: "command", commandPrefix: `fail requests ${plan.nodes[node]?.name} ` },
+	];
+	return [{ id: "requestMenu", label: labels.failRequests, icon: "loss", items }];
+}
+
+function diskFaultActions(plan: Plan, node: number, { diskFactor, isDiskFull }: NodeFaults): readonly Action[] {
+	if (plan.nodes[node]?.disk.drives === 0) return [];
+	const nodes = [node];
+	const speedLine = (factor: number): string => formatCommand({ kind: "slowDisk", nodes, factor }, plan);
+	const space = isDiskFull ? "freeDisk" : "fillDisk";
+	return [
+		{ id: space, label: labels[space], icon: "drive", line: formatCommand({ kind: space, nodes }, plan), hasSeparator: true },
+		diskFactor === 1
+			? { id: "slowDisk", label: labels.slowDisk, icon: "turtle", line: speedLine(100) }
+			: { id: "fastDisk", label: labels.fastDisk, icon: "turtle", line: speedLine(1) },
+		{ id: "slowDiskBy", label: labels.slowDiskBy, icon: "command", commandPrefix: `slow ${diskKeyword(plan)} ${plan.nodes[node]?.name} ` },
 	];
 }
 

@@ -3,6 +3,7 @@
  * as unanswered messages, stay visible.
  */
 import { asksForHiddenFault } from "../../shared/lesson/selection.ts";
+import { noNodeFaults } from "../../shared/node-faults.ts";
 import { isPredictionOpen, type LessonState } from "../state/lesson/lesson-state.ts";
 import type { RunController } from "../state/run-controller.ts";
 import type { RunState } from "../state/run-state.ts";
@@ -26,7 +27,9 @@ type RunSnapshot = NonNullable<RunState["shown"]>;
 function withoutFaults(snapshot: RunSnapshot | null): RunSnapshot | null {
 	if (snapshot === null) return null;
 	const { view } = snapshot;
-	const nodes = view.nodes.map((node) => ({ ...node, status: "up", factorMilli: 1_000, crashes: 0, lastError: "", lastErrorUs: -1 }) as const);
+	const nodes = view.nodes.map(
+		(node) => ({ ...node, status: "up", factorMilli: 1_000, faults: noNodeFaults, crashes: 0, lastError: "", lastErrorUs: -1 }) as const,
+	);
 	const links = view.links.map((link) => ({ ...link, forward: "up", backward: "up", changes: [] }) as const);
 	return { ...snapshot, view: { ...view, nodes, links, partition: null, faults: [] }, checks: [] };
 }

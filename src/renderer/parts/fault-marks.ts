@@ -21,7 +21,7 @@ export interface LabelledMarks extends TimeRange {
 const labels = strings.lesson.marks;
 /** Mark kinds that lessons do not show. Drive failures are too frequent; where they matter, a chart counts them. */
 const unlabelledKinds = ["commandApplied", "commandRefused", "asked", "nodeRestarting", "diskLost", "driveFailed"];
-const healingKinds = ["nodeBooted", "nodeRestarting", "nodeResumed", "linkHealed", "networkHealed"];
+const healingKinds = ["nodeBooted", "nodeRestarting", "nodeResumed", "linkHealed", "networkHealed", "partitionHealed", "diskFreed"];
 
 function markLabel({ kind, node }: FaultMark, plan: Pick<Plan, "nodes">): string {
 	const name = plan.nodes[node]?.name ?? "";
@@ -32,6 +32,10 @@ function markLabel({ kind, node }: FaultMark, plan: Pick<Plan, "nodes">): string
 		case "nodeResumed":
 		case "nodeRestarting":
 		case "nodeSlowed":
+		case "diskSlowed":
+		case "diskFilled":
+		case "diskFreed":
+		case "errorRateChanged":
 		case "diskWiped":
 		case "diskLost":
 		case "driveFailed":
@@ -44,6 +48,7 @@ function markLabel({ kind, node }: FaultMark, plan: Pick<Plan, "nodes">): string
 		case "linkHealed":
 		case "networkPartitioned":
 		case "networkHealed":
+		case "partitionHealed":
 			return labels[kind];
 		default:
 			return labels.other;

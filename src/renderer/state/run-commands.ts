@@ -98,7 +98,8 @@ export class RunCommands {
 		await this.#lastRequest;
 		const { host } = this.#dependencies;
 		const kinds: EventKind[] = ["commandApplied"];
-		const filter = { fromIndex: null, toIndex: null, fromUs: null, toUs: Math.round(shownUs(this.#state)), kinds, nodes: null, text: null };
+		// The text excludes the commands derived from rules, which could fill the page.
+		const filter = { fromIndex: null, toIndex: null, fromUs: null, toUs: Math.round(shownUs(this.#state)), kinds, nodes: null, text: "user: " };
 		const page = await host.attempt(host.client.call("log.events", { run: this.#id, ...filter, limit: undoHistoryMax, backwards: true }));
 		if (page === undefined) return;
 		const logged = readEventPage(page)

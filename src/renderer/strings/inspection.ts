@@ -47,6 +47,8 @@ export const inspectionStrings = {
 		load: "Load",
 		wait: "CPU wait",
 		messages: "Messages in / out",
+		faults: "Faults",
+		cpuFactor: (factor: string) => `CPU time ${factor}`,
 		lastError: "Last crash",
 		byCommand: "by a command",
 		inbox: "Inbox",

@@ -1,11 +1,12 @@
 /**
- * Bands are the time intervals during which a fault is active: a node that is down, paused, slow or drifting; a partition; a link
+ * Bands are the time intervals during which a fault is active: a node that is down, paused, slow, drifting or otherwise changed; a partition; a link
  * that is cut, clogged (holding its messages) or changed in one or both directions. They are built from the whole log, so a band is
  * known however early it began. Pure.
  */
 import type { LinkDirection } from "../command.ts";
 import type { DecodedEvent } from "../event-record.ts";
 import type { EventKind } from "../event-schema.ts";
+import { describeFaults, faultChangeOf } from "../node-faults.ts";
 import type { Plan } from "../plan.ts";
 import { decodeOrNull } from "../projection/preview.ts";
 import { changeText, driftText, factorText, isPlannedValue, parseLinkProperty } from "./band-amounts.ts";
@@ -43,7 +44,7 @@ export function isOutage({ kind }: Pick<Band, "kind">): boolean {
 
 /** Whether an event kind is a one-off fault without an end event, and so has no band. */
 export function isMomentaryFault(kind: string): boolean {
-	return /^clock|^disk/.test(kind) && kind !== "clockDriftChanged";
+	return /^clockStepped|^disk(?!Slowed|Filled|Freed)/.test(kind);
 }
 
 type OpenBand = Omit<Band, "toUs">;
@@ -91,6 +92,8 @@ export class BandFold {
 
 	#applyNodeEvent(kind: EventKind, node: number, fields: DecodedEvent["fields"], position: LogPosition): void {
 		if (this.#plan.nodes[node] === undefined) return;
+		const change = faultChangeOf({ kind, fields });
+		if (change !== null) this.#setBand(`${Object.keys(change)[0]} ${node}`, describeFaults(change)[0] ?? null, { kind: "changed", node }, position);
 		const setBand = (band: BandKind, detail: string | null): void => this.#setBand(`${band} ${node}`, detail, { kind: band, node }, position);
 		switch (kind) {
 			case "nodeCrashed":

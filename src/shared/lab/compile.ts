@@ -6,6 +6,7 @@
 import { parseCheck } from "../check/check-grammar.ts";
 import type { PlainValue } from "../codec.ts";
 import { parseScheduled } from "../command-grammar.ts";
+import { describeLateness } from "../command-rule.ts";
 import { QuorateError } from "../errors.ts";
 import { formatHiddenFault, isHiddenFault, parseHiddenFault } from "../hidden-fault.ts";
 import { suggestionHint } from "../nearest.ts";
@@ -101,10 +102,13 @@ function usesDefaultParameters(raw: unknown, { parameters = {} }: LabOverrides):
 
 const lateWarningsMax = 5;
 
-/** Warnings about commands that are scheduled after the end of the run. */
+/** Warnings about commands that the end of the run prevents or cuts short. */
 export function lateCommandWarnings({ story, hiddenFaults = [], untilUs }: Pick<Plan, "story" | "hiddenFaults" | "untilUs">): readonly string[] {
 	const lateCommands = [
-		...story.filter(({ atUs }) => atUs >= untilUs).map(({ atUs, line }) => `"${formatDurationUs(atUs)} ${line}" has no effect`),
+		...story.flatMap((command) => {
+			const lateness = describeLateness(command, untilUs);
+			return lateness === null ? [] : `"${formatDurationUs(command.atUs)} ${command.line}" ${lateness}`;
+		}),
 		...hiddenFaults.filter(({ toUs }) => toUs >= untilUs).map((fault) => `"${formatHiddenFault(fault)}" may have no effect`),
 	];
 	const lines = lateCommands.slice(0, lateWarningsMax).map((text) => `${text}: the run ends at ${formatDurationUs(untilUs)}`);

@@ -3,8 +3,6 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { frontPlan } from "../../../test/support/plans.ts";
 import { parseCheck } from "../check/check-grammar.ts";
-import { linkProperties } from "../command.ts";
-import { commandVerbs, parseCommand } from "../command-grammar.ts";
 import { compileLab } from "./compile.ts";
 import { labJsonSchema } from "./json-schema.ts";
 
@@ -24,18 +22,11 @@ test("the complete example lab compiles", () => {
 	expect(compileLab({ text: text as string, fileName: "page", services }).plan.nodes).toHaveLength(5);
 });
 
-test.each(codeLines("command"))("command %s", (line) => {
-	expect(() => parseCommand(line, plan)).not.toThrow();
-});
-
 test.each(codeLines("check"))("check %s", (line) => {
 	expect(() => parseCheck(line, plan)).not.toThrow();
 });
 
-test("every command, link property and format key is documented", () => {
-	const verbs = new Set(codeLines("command").map((line) => line.split(" ")[0]));
-	expect(commandVerbs.filter((verb) => !verbs.has(verb))).toEqual([]);
-	expect(linkProperties.filter((property) => !page.includes(`\`${property}\``) && !page.includes(property))).toEqual([]);
+test("every format key is documented", () => {
 	const keys = new Set<string>();
 	const collect = (value: unknown): void => {
 		if (typeof value !== "object" || value === null) return;

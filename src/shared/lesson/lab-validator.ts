@@ -4,7 +4,7 @@
  */
 import { parseNodes } from "../check/check-nodes.ts";
 import { parseValueExpression } from "../check/value-expression.ts";
-import { parseCommand } from "../command-grammar.ts";
+import { parseRule } from "../command-rule.ts";
 import { QuorateError } from "../errors.ts";
 import type { Plan } from "../plan.ts";
 import { GrammarError } from "../scanner.ts";
@@ -127,7 +127,7 @@ export class LabValidator {
 	}
 
 	validateCommand(commandLine: string, report: ErrorReporter): void {
-		this.#tryParse((plan) => parseCommand(commandLine, plan), report);
+		this.#tryParse((plan) => parseRule(commandLine, plan), report);
 	}
 
 	validateValue(expression: string, report: ErrorReporter): void {

@@ -2,8 +2,10 @@
  * A one-line description of every event, shared by the window, the CLI and reports. Names come from the plan; an unknown index, as
  * in a damaged file, is shown as a number. The texts are not meant to be parsed. Pure.
  */
+
 import { labelBody, type MessageShapes } from "../body-shape.ts";
 import type { PlainValue } from "../codec.ts";
+import { diskStopCause } from "../disk-stop.ts";
 import type { DecodedEvent } from "../event-record.ts";
 import type { DropReason, EventKind } from "../event-schema.ts";
 import type { Plan } from "../plan.ts";
@@ -127,6 +129,12 @@ const crashTexts: { readonly [reason: string]: string } = {
 	outOfMemory: "was stopped because it used too much memory",
 };
 
+function crashText(reason: string, errorText: string): string {
+	const diskCause = reason === "exception" ? diskStopCause(errorText) : null;
+	if (diskCause !== null) return diskCause === "full" ? "stopped because its disk is full" : "stopped because of a disk error";
+	return crashTexts[reason] ?? "crashed";
+}
+
 const dropTexts: { readonly [reason in DropReason]: string } = {
 	loss: "random loss",
 	corruption: "corrupted",
@@ -157,7 +165,7 @@ const formatters: { readonly [kind in EventKind]: (fields: EventFieldTexts) => s
 	commandApplied: (fields) => `${fields.origin}: ${fields.line()}`,
 	commandRefused: (fields) => `command without effect: ${fields.line()} (${fields.origin})`,
 	nodeBooted: (fields) => `${fields.self} started, incarnation ${fields.number("incarnation")}`,
-	nodeCrashed: (fields) => `${fields.self} ${crashTexts[fields.text("reason")] ?? "crashed"}${textIf(fields.line() !== "", `: ${fields.line()}`)}`,
+	nodeCrashed: (fields) => `${fields.self} ${crashText(fields.text("reason"), fields.line())}${textIf(fields.line() !== "", `: ${fields.line()}`)}`,
 	nodeRestarting: (fields) => `${fields.self} is starting and will be up at ${formatTime(fields.number("readyUs"))}`,
 	nodePaused: (fields) => `${fields.self} paused`,
 	nodeResumed: (fields) => `${fields.self} resumed`,

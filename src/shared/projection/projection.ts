@@ -5,6 +5,7 @@
 import { linkProperties } from "../command.ts";
 import { decodeRecord, offsetOf, readUs, recordAtWord, recordKindWord, recordNodeWord } from "../event-record.ts";
 import { directions, dropReasons, type EventKind, eventSchema, logLevels } from "../event-schema.ts";
+import { faultChangeOf, type NodeFaults, noNodeFaults } from "../node-faults.ts";
 import type { Plan } from "../plan.ts";
 import { usPerSecond } from "../units.ts";
 import { eventText } from "./event-text.ts";
@@ -71,6 +72,7 @@ export class Projection {
 	readonly #status: Uint8Array;
 	readonly #incarnation: Int32Array;
 	readonly #factorMilli: Int32Array;
+	#nodeFaults = new Map<number, NodeFaults>();
 	readonly #crashes: Float64Array;
 	readonly #messagesIn: Float64Array;
 	readonly #messagesOut: Float64Array;
@@ -124,6 +126,7 @@ export class Projection {
 		copy.#status.set(this.#status);
 		copy.#incarnation.set(this.#incarnation);
 		copy.#factorMilli.set(this.#factorMilli);
+		copy.#nodeFaults = new Map(this.#nodeFaults);
 		copy.#crashes.set(this.#crashes);
 		copy.#messagesIn.set(this.#messagesIn);
 		copy.#messagesOut.set(this.#messagesOut);
@@ -222,12 +225,14 @@ export class Projection {
 	#nodeView(node: number): NodeView {
 		const { name, role, cores } = this.#plan.nodes[node] as Plan["nodes"][number];
 		const error = this.#errors[node];
+		const faults = this.#nodeFaults.get(node);
 		return {
 			name,
 			role,
 			status: nodeStatuses[this.#status[node] as number] as NodeView["status"],
 			incarnation: this.#incarnation[node] as number,
 			factorMilli: this.#factorMilli[node] as number,
+			...(faults === undefined ? {} : { faults }),
 			cpuWaitUs: Math.round(this.#waitUs.last(node) / Math.max(1, this.#jobCounts.last(node))),
 			utilisationRatio: Math.min(1, this.#busyUs.last(node) / (usPerSecond * cores)),
 			messagesIn: this.#messagesIn[node] as number,
@@ -307,8 +312,12 @@ export class Projection {
 			case kindIds.nodeSlowed:
 				this.#factorMilli[node] = words[start + offsets.factorMilli] as number;
 				break;
-			default:
-				this.#applyNetwork(kind, words, start);
+			default: {
+				const event = decodeRecord(words, start);
+				const change = typeof event === "string" ? null : faultChangeOf(event);
+				if (change === null) this.#applyNetwork(kind, words, start);
+				else this.#nodeFaults.set(node, { ...noNodeFaults, ...this.#nodeFaults.get(node), ...change });
+			}
 		}
 		this.#recordFault(words, start, index);
 	}

@@ -2,7 +2,9 @@
  * The state of a run at one time, as plain data that can be posted to a window. Every value is derived from the log, never from
  * kernel state. Pure.
  */
+
 import type { DropReason, EventKind } from "../event-schema.ts";
+import type { NodeFaults } from "../node-faults.ts";
 
 export const nodeStatuses = ["down", "booting", "up", "paused"] as const;
 export type NodeStatusView = (typeof nodeStatuses)[number];
@@ -18,6 +20,8 @@ export interface NodeView {
 	readonly incarnation: number;
 	/** CPU work takes factorMilli / 1000 times as long. */
 	readonly factorMilli: number;
+	/** Absent until a command changes one of them. */
+	readonly faults?: NodeFaults;
 	/** Busy core-time over available core-time in the last whole second, 0..1. */
 	readonly utilisationRatio: number;
 	/** Mean wait for a core, over the work that finished in the last whole second. */

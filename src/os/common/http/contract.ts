@@ -35,6 +35,9 @@ export type HttpResponse = {
 	readonly content?: PlainValue;
 };
 
+/** The answer of a server under the fault `fail requests` (RFC 9110 15.6.1). Its health checks still pass. */
+export const httpErrorReplies = { [requestMessage]: { status: 500 } satisfies HttpResponse };
+
 export type HealthReport = {
 	/** 200, or 503 if the server is overloaded. */
 	readonly status: number;

@@ -23,6 +23,7 @@ export function ActionButtons({ target }: { readonly target: Target }): ReactEle
 		target.kind === "node" ? state.listed?.view.nodes[target.node]?.status : target.kind === "link" ? state.listed?.view.links[target.link] : null,
 	);
 	useRunState((state) => (target.kind === "node" ? state.listed?.view.nodes[target.node]?.factorMilli : null));
+	useRunState((state) => (target.kind === "node" ? (state.listed?.view.nodes[target.node]?.faults?.errorPpm ?? 0) : null));
 	const menuLabel = strings.actions.menu(targetName(run, target));
 	return (
 		<div className="inspect-actions">

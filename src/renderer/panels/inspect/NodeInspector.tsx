@@ -1,7 +1,9 @@
 /** Inspector for a node: memory and drives with changes marked, timers and inbox. */
 import { type ReactElement, useEffect, useRef, useState } from "react";
+import { factorText } from "../../../shared/drawing/band-amounts.ts";
 import { nodeStateOf } from "../../../shared/drawing/node-state.ts";
 import { clockText, shortDuration } from "../../../shared/drawing/time-scale.ts";
+import { describeFaults } from "../../../shared/node-faults.ts";
 import { formatDurationText } from "../../../shared/units.ts";
 import { useRun, useRunState } from "../../parts/context.ts";
 import { NodeStateText } from "../../parts/Icons.tsx";
@@ -83,7 +85,9 @@ export function NodeInspector({ node }: { readonly node: number }): ReactElement
 	if (view === undefined) return null;
 	const localTime = clock === undefined ? "" : clockText(clock.wallUs).main;
 	const lastCrashText = `${formatDurationText(view.lastErrorUs)}, ${view.lastError === "command" ? labels.byCommand : view.lastError}`;
+	const faultTexts = [...(view.factorMilli === 1_000 ? [] : [labels.cpuFactor(factorText(view.factorMilli))]), ...describeFaults(view.faults ?? {})];
 	const summaryItems: readonly KeyValueItem[] = [
+		...(faultTexts.length === 0 ? [] : [{ key: labels.faults, value: faultTexts.join(", ") }]),
 		{ key: labels.nodeClock, value: clock === undefined || clock.skewUs === 0 ? localTime : `${localTime} (${labels.skew(shortDuration(clock.skewUs))})` },
 		{ key: labels.load, value: `${Math.round(view.utilisationRatio * 100)}%` },
 		{ key: labels.wait, value: shortDuration(view.cpuWaitUs) },
