@@ -29,9 +29,6 @@ test.each([...documents.keys()])("links in %s point to existing files and headin
 	expect(brokenLinks.map(([link]) => link)).toEqual([]);
 });
 
-/** Files that a tutorial tells its reader to create. */
-const examplePaths = new Set(["resources/lessons/first-crash/lesson.md"]);
-
 test("repository paths in inline code exist", () => {
 	// An upper-case word such as NAME is a placeholder for any name.
 	const exists = (path: string): boolean => globSync(path.replaceAll(/\b[A-Z]{2,}\b/g, "*"), { cwd: rootDirectory }).length > 0;
@@ -39,7 +36,7 @@ test("repository paths in inline code exist", () => {
 		[...text.matchAll(/`((?:src|test|scripts|docs|resources|\.ci|\.github)\/[\w.*/-]*)`/g)].map(([, path = ""]) => ({ page, path })),
 	);
 	expect(mentions.length).toBeGreaterThan(100);
-	expect(mentions.filter(({ path }) => !examplePaths.has(path) && !exists(path))).toEqual([]);
+	expect(mentions.filter(({ path }) => !exists(path))).toEqual([]);
 });
 
 test("docs/command-line.md has every command, every exit code, and only options that exist", () => {
