@@ -17,22 +17,22 @@ export class Backend implements Candidate {
 	/** Tries that wait for an answer of this server. */
 	readonly tries = new OpenTries();
 	readonly tally = { sent: 0, answered: 0, timedOut: 0, abandoned: 0, wentDown: 0 };
-	readonly #fullWeight: number;
+	readonly weight: number;
+	/** Set while too few servers are up to trust the health checks. */
+	ignoresHealth = false;
 	readonly #slowStart: SlowStart;
-	#weight: number;
+	#warmRatio = 1;
 
 	constructor(name: string, config: BalancerConfig) {
 		this.name = name;
-		this.#fullWeight = config.weights.find(([server]) => server === name)?.[1] ?? 1;
-		this.#weight = this.#fullWeight;
+		this.weight = config.weights.find(([server]) => server === name)?.[1] ?? 1;
 		this.#slowStart = new SlowStart({ durationUs: config.slowStartUs, fromRatio: config.slowStartFromRatio });
 		this.budget = new CpuBudget(config.budget, this.#slowStart);
 		this.health = new Health(config.healthRule);
 	}
 
-	/** Its share of the requests; less during slow start. */
-	get weight(): number {
-		return this.#weight;
+	get warmRatio(): number {
+		return this.#warmRatio;
 	}
 
 	get outstanding(): number {
@@ -43,6 +43,11 @@ export class Backend implements Candidate {
 		return this.health.state === "up";
 	}
 
+	/** Whether it can get requests. */
+	get isUsable(): boolean {
+		return this.isUp || this.ignoresHealth;
+	}
+
 	/** Begins the slow start of a recovered server. */
 	beginSlowStart(nowUs: number): void {
 		this.budget.charge(nowUs, 0); // until now the bucket filled at the old rate
@@ -50,11 +55,10 @@ export class Backend implements Candidate {
 		this.warmUp(nowUs);
 	}
 
-	/** Updates the weight. @returns whether the slow start continues */
+	/** Updates `warmRatio`. @returns whether the slow start continues */
 	warmUp(nowUs: number): boolean {
-		const ratio = this.#slowStart.ratioAt(nowUs);
-		this.#weight = this.#fullWeight * ratio;
-		return ratio < 1;
+		this.#warmRatio = this.#slowStart.ratioAt(nowUs);
+		return this.#warmRatio < 1;
 	}
 
 	inspect(nowUs: number): { readonly [field: string]: PlainValue } {
@@ -63,7 +67,7 @@ export class Backend implements Candidate {
 			state: health.state,
 			streak: health.streak,
 			outstanding: this.outstanding,
-			sharePercent: Math.round((100 * this.#weight) / this.#fullWeight),
+			sharePercent: Math.round(100 * this.#warmRatio),
 			cores: budget.cores,
 			tokensUs: Math.round(budget.tokensUs(nowUs)),
 			expectedUs: Math.round(budget.expectedUs),

@@ -124,7 +124,7 @@ class Balancer {
 
 	/** When all available servers have been tried, all can be tried again. */
 	#exhausted({ tried }: Routing, last: Backend): boolean {
-		return this.#backends.every((backend) => !backend.isUp || backend === last || tried.includes(backend));
+		return this.#backends.every((backend) => !backend.isUsable || backend === last || tried.includes(backend));
 	}
 
 	#answer(message: Message<HttpRequest>, outcome: Outcome, { name }: Backend): void {
@@ -146,8 +146,15 @@ class Balancer {
 	}
 
 	#healthChanged(backend: Backend, before: HealthState): void {
+		const wasPanicking = backend.ignoresHealth;
+		const notDown = this.#backends.filter(({ health }) => health.state !== "down").length;
+		const isPanicking = notDown / this.#backends.length < this.#config.panicRatio;
+		for (const each of this.#backends) each.ignoresHealth = isPanicking;
 		if (backend.isUp) this.#takeBack(backend, before);
 		else this.#drain(backend);
+		if (isPanicking === wasPanicking) return;
+		const consequence = isPanicking ? "panic: requests go to all servers" : "panic is over";
+		this.#ctx.log(`${notDown} of ${this.#backends.length} servers are up; ${consequence}`, isPanicking ? "warn" : "info");
 	}
 
 	#takeBack(backend: Backend, before: HealthState): void {
@@ -169,7 +176,7 @@ class Balancer {
 	#drain(backend: Backend): void {
 		backend.tally.wentDown++;
 		this.#ctx.log(`${backend.name} is down: ${this.#config.healthRule.failures} health checks in a row failed`, "warn");
-		backend.tries.abandonAll();
+		if (!backend.isUsable) backend.tries.abandonAll();
 		if (this.#dispatcher.waiting > 0) this.#dispatcher.release();
 	}
 
@@ -193,7 +200,7 @@ class Balancer {
 
 export const balancerDefinition: ServiceDefinition = {
 	name: "balancer",
-	version: 1,
+	version: 2,
 	summary: "Distributes requests among servers, avoids servers that do not answer, and limits the utilisation of each server.",
 	names: [requestMessage, healthMessage, releaseTimer, healthTimer, reportTimer, warmUpTimer, waitSpan, retrySpan, waitingMeasure, refusedMeasure],
 	errorReplies: httpErrorReplies,
@@ -204,6 +211,7 @@ export const balancerDefinition: ServiceDefinition = {
 		return {
 			boot: () => balancer.boot(),
 			on: { [requestMessage]: (message: Message<HttpRequest>) => balancer.proxy(message) },
+			commands: ["servers"],
 			ask: (line) => balancer.ask(line),
 			inspect: () => balancer.inspect(),
 		};

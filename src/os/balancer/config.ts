@@ -22,6 +22,8 @@ export interface BalancerConfig {
 	readonly healthPeriodUs: number;
 	readonly healthTimeoutUs: number;
 	readonly healthRule: HealthRule;
+	/** With a smaller share of servers up, health is ignored; 0: never. */
+	readonly panicRatio: number;
 	/** How long to wait for a server. */
 	readonly tryTimeoutUs: number;
 	/** Further tries on other servers. */
@@ -112,6 +114,13 @@ export const balancerSettings = [
 		help: 'Successful checks in a row until a server is "up" again.',
 		type: { kind: "integer", from: 1, to: 1_000, unit: "checks" },
 		default: 2,
+	},
+	{
+		key: "panicThreshold",
+		label: "Panic threshold",
+		help: "If a smaller share of the servers is up, requests go to all servers; 0: never.",
+		type: { kind: "number", from: 0, to: 1 },
+		default: 0,
 	},
 	{
 		key: "tryTimeout",
@@ -209,6 +218,7 @@ export function readBalancerConfig(config: PlainValue, lab?: LabContext): Balanc
 			failures: values.healthFailures,
 			successes: values.healthSuccesses,
 		},
+		panicRatio: values.panicThreshold,
 		tryTimeoutUs: values.tryTimeout,
 		retries: values.retries,
 		retryRatio: values.retryRatio,

@@ -40,7 +40,7 @@ class BudgetGate implements Gate {
 	tried: readonly Backend[] = [];
 
 	admits(backend: Backend): boolean {
-		return backend.isUp && !this.tried.includes(backend) && backend.budget.admits(this.nowUs);
+		return backend.isUsable && !this.tried.includes(backend) && backend.budget.admits(this.nowUs);
 	}
 }
 
@@ -119,7 +119,8 @@ export class Dispatcher {
 	/** Expected wait of a new request: the time to process the queue, in microseconds. */
 	expectedWaitUs(): number {
 		let servedPerSecond = 0;
-		for (const { isUp, budget } of this.#backends) if (isUp) servedPerSecond += (budget.sustainedUtilisation * budget.cores * 1_000_000) / budget.expectedUs;
+		for (const { isUsable, budget } of this.#backends)
+			if (isUsable) servedPerSecond += (budget.sustainedUtilisation * budget.cores * 1_000_000) / budget.expectedUs;
 		return servedPerSecond === 0 ? Number.POSITIVE_INFINITY : Math.ceil(((this.waiting + 1) * 1_000_000) / servedPerSecond);
 	}
 
@@ -151,7 +152,7 @@ export class Dispatcher {
 
 	/** Only the capacity of this server has changed. */
 	#releaseIfCapacity(backend: Backend): void {
-		if (this.waiting > 0 && backend.isUp && backend.budget.admits(this.#ctx.monoUs())) this.release();
+		if (this.waiting > 0 && backend.isUsable && backend.budget.admits(this.#ctx.monoUs())) this.release();
 	}
 
 	/** @returns the first request that must continue to wait, if any */
@@ -181,7 +182,7 @@ export class Dispatcher {
 		if (home !== undefined) return nowUs + home.budget.waitUs(nowUs);
 		let leastUs = Number.POSITIVE_INFINITY;
 		for (const backend of this.#backends) {
-			if (backend.isUp && !tried.includes(backend)) leastUs = Math.min(leastUs, backend.budget.waitUs(nowUs));
+			if (backend.isUsable && !tried.includes(backend)) leastUs = Math.min(leastUs, backend.budget.waitUs(nowUs));
 		}
 		return nowUs + leastUs;
 	}
@@ -189,5 +190,5 @@ export class Dispatcher {
 
 /** The only server that this request can use now. */
 function homeOf({ home, tried }: Routing): Backend | undefined {
-	return home?.isUp === true && !tried.includes(home) ? home : undefined;
+	return home?.isUsable === true && !tried.includes(home) ? home : undefined;
 }

@@ -1,9 +1,10 @@
 /** Creates the algorithm that a lab names. */
 import type { Random } from "../../../core/node-api.ts";
 import { consistentHash } from "./consistent-hash.ts";
-import { leastConnections } from "./least-connections.ts";
+import { leastConnections, weightedLeastConnections } from "./least-connections.ts";
 import { powerOfTwo } from "./power-of-two.ts";
 import { roundRobin } from "./round-robin.ts";
+import { withSlowStartByKey, withSlowStartByShare } from "./slow-start-gate.ts";
 import type { Candidate, Strategy } from "./strategy.ts";
 import { weighted } from "./weighted.ts";
 
@@ -17,16 +18,17 @@ export interface StrategyOptions {
 }
 
 export function strategyOf(algorithm: Algorithm, servers: readonly Candidate[], { random, loadFactor }: StrategyOptions): Strategy {
+	const hasEqualWeights = servers.every(({ weight }) => weight === servers[0]?.weight);
 	switch (algorithm) {
 		case "round-robin":
-			return roundRobin(servers);
+			return hasEqualWeights ? withSlowStartByShare(roundRobin(servers), servers) : weighted(servers);
 		case "weighted":
 			return weighted(servers);
 		case "least-connections":
-			return leastConnections(servers);
+			return withSlowStartByShare(hasEqualWeights ? leastConnections(servers) : weightedLeastConnections(servers), servers);
 		case "power-of-two":
-			return powerOfTwo(servers, random);
+			return withSlowStartByShare(powerOfTwo(servers, random), servers);
 		case "consistent-hash":
-			return consistentHash(servers, loadFactor);
+			return withSlowStartByKey(consistentHash(servers, loadFactor), servers);
 	}
 }

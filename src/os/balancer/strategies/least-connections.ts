@@ -4,6 +4,7 @@
  * cluster.
  */
 import type { Candidate, Gate, Strategy } from "./strategy.ts";
+import { weighted } from "./weighted.ts";
 
 /** Number of unanswered requests including this one, divided by the server's weight. */
 export function loadOf(server: Candidate): number {
@@ -29,5 +30,19 @@ export function leastConnections(servers: readonly Candidate[]): Strategy {
 			return chosen;
 		},
 		inspect: () => ({ next }),
+	};
+}
+
+/** Idle servers are equal whatever their weights, and equal servers take turns by weight, as in nginx's `least_conn`. */
+export function weightedLeastConnections(servers: readonly Candidate[]): Strategy {
+	const turns = weighted(servers.map(({ name, weight }) => ({ name, weight, warmRatio: 1, outstanding: 0 })));
+	return {
+		choose(gate: Gate, key: number): number {
+			const admitted = servers.filter((server) => gate.admits(server));
+			const least = Math.min(...admitted.map(({ outstanding, weight }) => outstanding / weight));
+			const tied = new Set(admitted.filter(({ outstanding, weight }) => outstanding / weight === least).map(({ name }) => name));
+			return turns.choose({ admits: ({ name }) => tied.has(name) }, key);
+		},
+		inspect: () => turns.inspect(),
 	};
 }

@@ -15,7 +15,7 @@ interface TestServer extends Candidate {
 }
 
 function serversOf(count: number, weights: readonly number[] = []): TestServer[] {
-	return Array.from({ length: count }, (_, index) => ({ name: `web-${index + 1}`, weight: weights[index] ?? 1, outstanding: 0 }));
+	return Array.from({ length: count }, (_, index) => ({ name: `web-${index + 1}`, weight: weights[index] ?? 1, warmRatio: 1, outstanding: 0 }));
 }
 
 /** Seeded, over the project's own generator. */

@@ -5,8 +5,10 @@
 
 export interface Candidate {
 	readonly name: string;
-	/** Relative capacity, above 0; lower during slow start. */
+	/** Relative capacity, above 0. */
 	readonly weight: number;
+	/** The part of its share that the server should get now: below 1 during slow start. */
+	readonly warmRatio: number;
 	/** Requests sent and not answered yet. */
 	readonly outstanding: number;
 }

@@ -16,9 +16,10 @@ export function weighted(servers: readonly Candidate[]): Strategy {
 			for (let index = 0; index < servers.length; index++) {
 				const server = servers[index] as Candidate;
 				if (!gate.admits(server)) continue;
-				const credit = (credits[index] as number) + server.weight;
+				const weight = server.weight * server.warmRatio;
+				const credit = (credits[index] as number) + weight;
 				credits[index] = credit;
-				weightSum += server.weight;
+				weightSum += weight;
 				if (chosen < 0 || credit > (credits[chosen] as number)) chosen = index;
 			}
 			if (chosen >= 0) credits[chosen] = (credits[chosen] as number) - weightSum;
