@@ -227,7 +227,9 @@ export interface Service {
 	boot?(): Handled;
 	/** Message handlers by full message name. Only one service of a node may handle a given name. */
 	readonly on?: { readonly [messageName: string]: (message: Message<never>) => Handled };
-	/** Handles the user's `ask` command and returns the response text. Only the node's first service with this method is called. */
+	/** The first words of the lines that `ask` understands, by which a node with several services routes a line. Omit it for free text. */
+	readonly commands?: readonly string[];
+	/** Handles the user's `ask` command and returns the response text. See core/node/ask-routing.ts. */
 	ask?(line: string): string | Task<string>;
 	/** Must have no side effects, because it is called at arbitrary times. */
 	inspect?(): Inspection;
@@ -242,10 +244,30 @@ export interface Fact {
 	readonly atUs: number;
 }
 
-/** Evaluates one invariant over one run. `onFact` and `end` return a description of the violation, or null. */
+/** Something that happened to a node and that its services cannot publish. */
+export interface NodeEvent {
+	readonly node: string;
+	readonly kind: "booted" | "crashed" | "wiped" | "clockChanged";
+	/** Simulation time. */
+	readonly atUs: number;
+}
+
+/** The true state of the cluster after the latest event, for invariants. It stays current only for a fold with `onNodeEvent`. */
+export interface ClusterView {
+	/** The nodes that run a service, in plan order, with the service's config as written in the lab. */
+	nodesWith(service: string): readonly { readonly name: string; readonly config: PlainValue }[];
+	/** Null while the node is down. A paused node is up. */
+	bootOf(node: string): { readonly incarnation: number; readonly atUs: number } | null;
+	/** The node's wall clock at the time of the latest event or later, without the drift of a random walk. */
+	wallUs(node: string, atUs: number): number;
+}
+
+/** Evaluates one invariant over one run. `onFact`, `onNodeEvent` and `end` return a description of the violation, or null. */
 export interface InvariantFold {
 	/** Called in log order for each fact listed in `Invariant.facts`. */
 	onFact(fact: Fact): string | null;
+	/** Called in log order with the facts. */
+	onNodeEvent?(event: NodeEvent): string | null;
 	/** Called when the run has reached its end time, for conditions that need the whole history. */
 	end?(untilUs: number): string | null;
 	/**
@@ -272,7 +294,7 @@ export interface Invariant {
 	 */
 	readonly isAboutEnd?: boolean;
 	/** Creates the fold for one run. */
-	start(): InvariantFold;
+	start(cluster: ClusterView): InvariantFold;
 }
 
 export interface ServiceDefinition {

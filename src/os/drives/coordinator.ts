@@ -200,6 +200,7 @@ export const coordinatorDefinition: ServiceDefinition = {
 				[messages.report]: (message: Message<ReportBody>) => coordinator.cluster?.report(message),
 				[messages.rebuilt]: (message: Message<RebuiltBody>) => coordinator.cluster?.rebuilt(message),
 			},
+			commands: ["status"],
 			ask: () => coordinator.ask(),
 			inspect: () => coordinator.inspect(),
 		};

@@ -262,6 +262,7 @@ export const playerDefinition: ServiceDefinition = {
 					if (message.copy === 0) ctx.reply(message, player.stop());
 				},
 			},
+			commands: ["play", "stop", "status"],
 			ask: (line) => player.ask(line),
 			inspect: () => player.inspect(),
 		};

@@ -178,6 +178,7 @@ export const logicalClocksDefinition: ServiceDefinition = {
 		return {
 			boot: () => writer.live(),
 			on: { [noteMessage]: (message: Message) => writer.receive(message) },
+			commands: ["write", "show"],
 			ask: (line) => writer.ask(line),
 			inspect: () => writer.inspect(),
 		};

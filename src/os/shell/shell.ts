@@ -99,6 +99,7 @@ class Shell {
 	service(): Service {
 		return {
 			boot: () => this.#begin(),
+			commands: this.#words.map(({ word }) => word),
 			ask: (line) => this.#ask(line),
 			inspect: () => ({ history: this.#history.slice(-20) }),
 		};

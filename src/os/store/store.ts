@@ -44,6 +44,7 @@ class Store {
 				[runMessage]: (message: Message) => this.#serve(message, (body) => this.#run(body)),
 				[readMessage]: (message: Message) => this.#serve(message, (body) => this.#read(body)),
 			},
+			commands: ["members", "learner", "voter", "remove", "transfer"],
 			ask: (line) => this.#ask(line),
 			inspect: () => this.#inspect(),
 		};

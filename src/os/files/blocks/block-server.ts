@@ -107,6 +107,7 @@ class BlockServer {
 				[keepMessage]: (message: Message<KeepRequest>) => this.#keep(message),
 				[dropMessage]: (message: Message<DropRequest>) => this.#drop(message),
 			},
+			commands: askWords,
 			ask: (line) => this.#ask(line),
 			inspect: () => this.#inspect(),
 		};

@@ -3,26 +3,52 @@ import type { Task } from "../../../core/node-api.ts";
 import { suggestionHint } from "../../../shared/nearest.ts";
 import { notASize, parseSize, sizeText } from "../../common/sizes.ts";
 import type { StoreClient, StoreResult } from "../../store/client.ts";
-import { afterPrefix, keys } from "../records.ts";
+import { afterPrefix, keys, type LeaderRecord, type MachineRecord } from "../records.ts";
+import { pageMax, readRemainingBlocks } from "./block-scan.ts";
+import { describeDrain } from "./drain-progress.ts";
 
-const words = ["drain", "undrain", "drains", "rebalance", "quota", "quotas", "chair"] as const;
+export const stewardCommands = ["drain", "undrain", "drains", "rebalance", "quota", "quotas", "chair"] as const;
 const unavailable = "the database did not answer in time; try again";
 
 export interface AskHost {
 	readonly store: StoreClient;
 	readonly machines: ReadonlySet<string>;
-	/** 0: another steward is active. */
+	/** 0: this steward is not active. */
 	readonly term: number;
+	/** Whether stewards make copies. */
+	readonly repairs: boolean;
 }
 
 function told(result: StoreResult<unknown>, sentence: string): string {
 	return result.ok ? sentence : unavailable;
 }
 
-function* listed({ store }: AskHost, prefix: string, none: string): Task<string> {
-	const found = yield* store.range(prefix, afterPrefix(prefix));
+function* drains({ store, repairs }: AskHost): Task<string> {
+	const range = (prefix: string, limit = 1_000) => ({ do: "range", from: prefix, to: afterPrefix(prefix), limit }) as const;
+	const read = yield* store.read([range(keys.drains), range(keys.machines), range(keys.blocks, pageMax)]);
+	if (!read.ok) return unavailable;
+	const [asked = [], published = [], firstPage = []] = read.value;
+	if (asked.length === 0) return "no node is being emptied";
+	const blocks = yield* readRemainingBlocks(store, firstPage);
+	if (blocks === null) return unavailable;
+	const draining = asked.map(({ key }) => key.slice(keys.drains.length));
+	const machines = new Map(published.map(({ key, value }) => [key.slice(keys.machines.length), value as MachineRecord]));
+	const shards = blocks.flatMap(({ record }) => record.shards.map((shard) => ({ ...shard, wanted: record.wanted })));
+	return draining.map((node) => describeDrain(node, { shards, machines, draining, repairs })).join("\n");
+}
+
+function* quotas({ store }: AskHost): Task<string> {
+	const found = yield* store.range(keys.quotas, afterPrefix(keys.quotas));
 	if (!found.ok) return unavailable;
-	return found.value.map(({ key, value }) => `${key.slice(prefix.length) || "/"} ${JSON.stringify(value)}`).join("\n") || none;
+	const lines = found.value.map(({ key, value }) => `${key.slice(keys.quotas.length) || "/"} can use ${sizeText((value as { readonly bytes: number }).bytes)}`);
+	return lines.join("\n") || "no folder has a quota";
+}
+
+function* otherChair({ store }: AskHost): Task<string> {
+	const read = yield* store.read([{ do: "get", key: keys.chair }]);
+	if (!read.ok) return unavailable;
+	const chair = read.value[0]?.[0]?.value as LeaderRecord | undefined;
+	return chair === undefined ? "no steward is active yet" : `${chair.holder} was the last to become active, in term ${chair.term}`;
 }
 
 function* quota({ store }: AskHost, folder: string, size: string): Task<string> {
@@ -46,16 +72,17 @@ export function* askSteward(line: string, host: AskHost): Task<string> {
 			return told(yield* store.put(keys.drains + first, { asked: true }), `${first} is being emptied; use drains to see the progress`);
 		}
 		case "drains":
-			return yield* listed(host, keys.drains, "no node is being emptied");
+			return yield* drains(host);
 		case "rebalance":
+			if (!host.repairs) return "no copies are moved, because repairs are switched off";
 			return told(yield* store.put(keys.rebalance, { asked: true }), "copies are being moved from the fullest nodes to the emptiest");
 		case "quota":
 			return yield* quota(host, first, second);
 		case "quotas":
-			return yield* listed(host, keys.quotas, "no folder has a quota");
+			return yield* quotas(host);
 		case "chair":
-			return term > 0 ? `this steward is active, term ${term}` : "another steward is active";
+			return term > 0 ? `this steward is active, term ${term}` : yield* otherChair(host);
 		default:
-			return `unknown command ${JSON.stringify(word.slice(0, 40))}${suggestionHint(word.slice(0, 40), words)}`;
+			return `unknown command ${JSON.stringify(word.slice(0, 40))}${suggestionHint(word.slice(0, 40), stewardCommands)}`;
 	}
 }

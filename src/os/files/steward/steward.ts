@@ -13,8 +13,9 @@ import { readStewardConfig, type StewardConfig, stewardSettings } from "../confi
 import { allFilesFacts, type BlockHealth, blockStated } from "../fact-names.ts";
 import { filesInvariants } from "../invariants.ts";
 import { type Beat, beatMessage, dropMessage, keepMessage, makeMessage, tellMessage } from "../protocol.ts";
-import { afterPrefix, type BlockRecord, blockName, keys, type MachineRecord, type OpenRecord, plain, type TrashRecord } from "../records.ts";
-import { askSteward } from "./ask.ts";
+import { afterPrefix, blockName, keys, type MachineRecord, type OpenRecord, plain, type TrashRecord } from "../records.ts";
+import { askSteward, stewardCommands } from "./ask.ts";
+import { pageMax, readRemainingBlocks } from "./block-scan.ts";
 import { LeaderLease } from "./leader-lease.ts";
 import { BlockServerDirectory, candidateOf, fullness, type KnownMachine } from "./machines.ts";
 import { type Health, planRepairs, type ScannedBlock, type Survey } from "./repair-planner.ts";
@@ -22,8 +23,6 @@ import { Repairs } from "./repairs.ts";
 
 const roundTimer = "files.round";
 const measures = { missing: "files.missingCopies", lost: "files.lostBlocks", made: "files.copiesMade" } as const;
-/** Maximum number of records in one answer of the store. */
-const pageMax = 300;
 const relistsAtOnce = 40;
 /** The list of nodes is written again if the free space of a node has changed by more than this share. */
 const roomStepRatio = 1 / 32;
@@ -67,7 +66,8 @@ class Steward {
 		return {
 			boot: () => void this.#ctx.every(this.#config.roundUs, roundTimer, () => this.#round()),
 			on: { [beatMessage]: (message: Message<Beat>) => this.#receive(message) },
-			ask: (line) => askSteward(line, { store: this.#store, machines: this.#directory.names, term: this.#lease.term }),
+			commands: stewardCommands,
+			ask: (line) => askSteward(line, { store: this.#store, machines: this.#directory.names, term: this.#lease.term, repairs: this.#config.repairs }),
 			inspect: () => this.#inspect(),
 		};
 	}
@@ -129,15 +129,10 @@ class Steward {
 		]);
 		if (!read.ok) return null;
 		const [opens = [], trash = [], drains = [], published = [], levelling = [], first = []] = read.value;
-		const blocks = [...first];
-		for (let page: readonly Versioned[] = first; page.length === pageMax; ) {
-			const next = yield* this.#store.range(`${(page.at(-1) as Versioned).key}\u0000`, afterPrefix(keys.blocks), pageMax);
-			if (!next.ok) return null;
-			page = next.value;
-			blocks.push(...page);
-		}
+		const blocks = yield* readRemainingBlocks(this.#store, first);
+		if (blocks === null) return null;
 		return {
-			blocks: blocks.map(({ key, version, value }) => ({ block: key.slice(keys.blocks.length), version, record: value as unknown as BlockRecord })),
+			blocks,
 			opens,
 			trash,
 			drains: new Set(drains.map(({ key }) => key.slice(keys.drains.length))),
