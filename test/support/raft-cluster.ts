@@ -12,6 +12,7 @@ const defaultOptions: RaftOptions = {
 	driftBoundRatio: 0.1,
 	batchEntries: 256,
 	preVote: true,
+	stickiness: true,
 	commitOldTerms: false,
 	quorum: 0,
 	unsafe: false,

@@ -6,7 +6,7 @@
  *   Matani 2010);
  * - `ttl`: the data that expires first, however often it is used.
  *
- * With every policy, expired data is never returned. Pure; times are those of the owner's clock.
+ * With every policy, only `getStale` returns expired data. Pure; times are those of the owner's clock.
  */
 
 export const cachePolicies = ["lru", "lfu", "ttl"] as const;
@@ -17,6 +17,8 @@ export interface CacheOptions {
 	readonly capacityBytes: number;
 	/** Undefined: it never expires. */
 	readonly freshUs: number | undefined;
+	/** How long expired data is kept for `getStale`. Default: 0. */
+	readonly keepStaleUs?: number;
 }
 
 interface Entry {
@@ -133,14 +135,24 @@ export class Cache {
 
 	/** Counts as a use. */
 	get(key: string, nowUs: number): Uint8Array | undefined {
-		const entry = this.#entries.get(key);
-		if (entry === undefined) return undefined;
-		if (nowUs >= entry.staleUs) {
-			this.#drop(entry);
-			return undefined;
-		}
+		const entry = this.#find(key, nowUs);
+		if (entry === undefined || nowUs >= entry.staleUs) return undefined;
 		this.#order.use(entry);
 		return entry.data;
+	}
+
+	/** Like `get`, but also returns data that expired less than `keepStaleUs` ago. */
+	getStale(key: string, nowUs: number): Uint8Array | undefined {
+		const entry = this.#find(key, nowUs);
+		if (entry !== undefined) this.#order.use(entry);
+		return entry?.data;
+	}
+
+	#find(key: string, nowUs: number): Entry | undefined {
+		const entry = this.#entries.get(key);
+		if (entry === undefined || nowUs < entry.staleUs + (this.#options.keepStaleUs ?? 0)) return entry;
+		this.#drop(entry);
+		return undefined;
 	}
 
 	/** Adds an entry or replaces the one with the same name, unless it is larger than the whole cache. */

@@ -39,7 +39,7 @@ export function parseFilmPath(path: string): FilmPath | undefined {
 }
 
 /** The servers that an answer has passed and their times, the farthest last (the idea of the Server-Timing field, W3C). */
-export type Hop = { readonly at: string; readonly did: "hit" | "miss" | "joined" | "read"; readonly us: number };
+export type Hop = { readonly at: string; readonly did: "hit" | "stale" | "miss" | "joined" | "read"; readonly us: number };
 
 /** Content of an answer. The manifest is `data` too, encoded. */
 export type FilmContent = { readonly data: Uint8Array; readonly hops: readonly Hop[] };

@@ -30,6 +30,9 @@ interface EdgeConfig {
 	readonly policy: CachePolicy | undefined;
 	readonly capacityBytes: number;
 	readonly freshUs: number | undefined;
+	/** When expired data is returned (RFC 5861), and for how long after it has expired. */
+	readonly serveStale: "off" | "on-error" | "while-refreshing";
+	readonly staleUs: number;
 	/** Whether several requests for the same data cause only one request to the origin. */
 	readonly coalesce: boolean;
 	readonly workUs: number;
@@ -70,6 +73,24 @@ const settings = [
 		defaultText: "no limit; 30 s with ttl",
 	},
 	{
+		key: "serveStale",
+		label: "Serve stale data",
+		help: "When expired data is still returned.",
+		type: {
+			kind: "choice",
+			choices: ["off", "on-error", "while-refreshing"],
+			labels: { "on-error": "after the origin has failed", "while-refreshing": "at once, while it is loaded again" },
+		},
+		default: "off",
+	},
+	{
+		key: "staleFor",
+		label: "Stale for",
+		help: "With serveStale: how long expired data can be returned.",
+		type: { kind: "duration", from: "1ms", to: "1000h" },
+		default: "1h",
+	},
+	{
 		key: "coalesce",
 		label: "Coalesce requests",
 		help: "Whether viewers share a request to the origin.",
@@ -102,12 +123,16 @@ const settings = [
 ] as const satisfies readonly Setting[];
 
 function configure(config: PlainValue): EdgeConfig {
-	const { values } = readSettings("edge", settings, config);
+	const { values, refuse } = readSettings("edge", settings, config);
 	const policy = values.cache;
+	const freshUs = values.freshFor ?? (policy === "ttl" ? ttlFreshUs : undefined);
+	if (values.serveStale !== "off" && (policy === "off" || freshUs === undefined)) refuse("serveStale", "off unless there is a cache with freshFor");
 	return {
 		policy: policy === "off" ? undefined : policy,
 		capacityBytes: values.capacityBytes,
-		freshUs: values.freshFor ?? (policy === "ttl" ? ttlFreshUs : undefined),
+		freshUs,
+		serveStale: values.serveStale,
+		staleUs: values.staleFor,
 		coalesce: values.coalesce === "on",
 		workUs: values.work,
 		originTimeoutUs: values.originTimeout,
@@ -117,6 +142,8 @@ function configure(config: PlainValue): EdgeConfig {
 }
 
 type Fetched = { readonly status: number; readonly content: FilmContent | null };
+
+type Loaded = { readonly did: Hop["did"]; readonly fetched: Fetched };
 
 const reportPeriodUs = 500_000;
 const retryAfterUs = 200_000;
@@ -131,7 +158,7 @@ class Edge {
 	/** Requests to the origin in progress, by path. */
 	readonly #underWay = new Map<string, Signal<Fetched>>();
 	#working = 0;
-	#tally = { hits: 0, misses: 0, joined: 0, failed: 0, refused: 0 };
+	#tally = { hits: 0, stale: 0, misses: 0, joined: 0, failed: 0, refused: 0 };
 	#published = "";
 
 	constructor(ctx: NodeContext, config: EdgeConfig) {
@@ -139,8 +166,8 @@ class Edge {
 		this.#config = config;
 		this.#origins = ctx.peers.filter(({ services }) => services.includes(originServiceName)).map(({ name }) => name);
 		if (this.#origins.length === 0) throw new Error("edge: no other node of this lab runs the origin");
-		const { policy, capacityBytes, freshUs } = config;
-		this.#cache = policy === undefined ? undefined : new Cache({ policy, capacityBytes, freshUs });
+		const { policy, capacityBytes, freshUs, serveStale, staleUs } = config;
+		this.#cache = policy === undefined ? undefined : new Cache({ policy, capacityBytes, freshUs, keepStaleUs: serveStale === "off" ? 0 : staleUs });
 	}
 
 	boot(): void {
@@ -176,12 +203,29 @@ class Edge {
 	}
 
 	/** From the cache, from a request in progress, or from the origin. */
-	*#load(path: string): Task<{ readonly did: Hop["did"]; readonly fetched: Fetched }> {
+	*#load(path: string): Task<Loaded> {
 		const data = this.#cache?.get(path, this.#ctx.monoUs());
 		if (data !== undefined) {
 			this.#tally.hits++;
 			return { did: "hit", fetched: { status: 200, content: { data, hops: [] } } };
 		}
+		const atOnce = this.#config.serveStale === "while-refreshing" ? this.#loadStale(path) : undefined;
+		if (atOnce !== undefined) {
+			if (!this.#underWay.has(path)) this.#ctx.spawn(this.#loadFromOrigin(path));
+			return atOnce;
+		}
+		const loaded = yield* this.#loadFromOrigin(path);
+		return loaded.fetched.status >= 500 ? (this.#loadStale(path) ?? loaded) : loaded;
+	}
+
+	#loadStale(path: string): Loaded | undefined {
+		const data = this.#config.serveStale === "off" ? undefined : this.#cache?.getStale(path, this.#ctx.monoUs());
+		if (data === undefined) return undefined;
+		this.#tally.stale++;
+		return { did: "stale", fetched: { status: 200, content: { data, hops: [] } } };
+	}
+
+	*#loadFromOrigin(path: string): Task<Loaded> {
 		const underWay = this.#config.coalesce ? this.#underWay.get(path) : undefined;
 		if (underWay !== undefined) {
 			this.#tally.joined++;

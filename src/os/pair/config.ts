@@ -31,6 +31,8 @@ export interface PairConfig {
 	readonly marginUs: number;
 	/** After the power of the other server was switched off: time for its last writes to arrive. */
 	readonly drainUs: number;
+	/** Further silence before this server has the other one switched off. */
+	readonly fenceDelayUs: number;
 }
 
 export const pairSettings = [
@@ -84,6 +86,13 @@ export const pairSettings = [
 		type: { kind: "duration", from: "0us", to: "1h" },
 		default: "200ms",
 	},
+	{
+		key: "fenceDelay",
+		label: "Fencing delay",
+		help: "For stonith: how much longer this server waits before it has the other one switched off.",
+		type: { kind: "duration", from: "0us", to: "1h" },
+		default: "0us",
+	},
 ] as const satisfies readonly Setting[];
 
 /** @throws QuorateError `lab-invalid` with the key and what was expected */
@@ -97,6 +106,7 @@ export function readPairConfig(config: PlainValue, lab?: LabContext): PairConfig
 		votes: values.votes,
 		marginUs: values.margin,
 		drainUs: values.drain,
+		fenceDelayUs: values.fenceDelay,
 	};
 	if (lab !== undefined) checkAgreement(pair, lab);
 	return pair;
@@ -152,6 +162,8 @@ function checkAgreement(pair: PairConfig, lab: LabContext): void {
 		refuseTogether(own("period", periodUs), own("timeout", timeoutUs), "a server would be considered dead between two heartbeats; period must be shorter");
 	if (guard === "quorum" && votes > votersOfPair)
 		refuseTogether(own("votes", String(votes)), own("guard", guard), "there are 3 voters; votes must be 3 or less");
+	if (pair.fenceDelayUs > 0 && guard !== "stonith")
+		refuseTogether(own("fenceDelay", pair.fenceDelayUs), own("guard", guard), "only stonith switches a server off; remove fenceDelay");
 	const helper = { none: null, quorum: witnessService, lease: witnessService, stonith: powerService }[guard];
 	if (helper !== null && !lab.nodes.some(({ services }) => services.some(({ service }) => service === helper)))
 		throw new SettingError(`${pairService}: guard: ${guard} needs a node that runs ${helper}; without it no server could take over`, ["guard"]);

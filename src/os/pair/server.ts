@@ -89,7 +89,8 @@ class Server {
 
 	/** The timeout is random, so that the two servers do not repeatedly try at the same time. */
 	#listen(): void {
-		this.#silence.set(this.#config.timeoutUs + this.#ctx.random.below(1 + Math.floor(this.#config.timeoutUs / 2)));
+		const { timeoutUs, fenceDelayUs } = this.#config;
+		this.#silence.set(timeoutUs + this.#ctx.random.below(1 + Math.floor(timeoutUs / 2)) + fenceDelayUs);
 	}
 
 	heard(message: Message): Task | undefined {

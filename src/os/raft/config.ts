@@ -80,6 +80,13 @@ export const raftSettings = [
 		default: "on",
 	},
 	{
+		key: "stickiness",
+		label: "Leader stickiness",
+		help: "Whether a server that hears from a leader ignores requests for votes.",
+		type: { kind: "choice", choices: ["on", "off"], labels: { off: "a server that cannot reach the leader can depose it" } },
+		default: "on",
+	},
+	{
 		key: "sync",
 		label: "Sync",
 		help: "Whether a server waits for its disk.",
@@ -113,6 +120,7 @@ export function readRaftConfig(values: SettingValues<typeof raftSettings>): Raft
 			driftBoundRatio: values.driftBound,
 			batchEntries: values.batchEntries,
 			preVote: values.preVote === "on",
+			stickiness: values.stickiness === "on",
 			commitOldTerms,
 			quorum,
 			unsafe: !sync || commitOldTerms || quorum !== 0,
@@ -142,6 +150,13 @@ export function checkRaftAgreement(service: string, own: RaftConfig, others: rea
 	if (quorum > voters)
 		refuseTogether(setting("quorum", String(quorum)), setting("voters", String(voters)), "no server could be elected; quorum must not be larger");
 	if (own.reads !== "lease") return;
+	for (const { node, config } of [{ node: undefined, config: own }, ...others])
+		if (!config.options.stickiness)
+			refuseTogether(
+				setting("reads", own.reads),
+				{ ...setting("stickiness", "off"), ...(node !== undefined && { node }) },
+				"another leader could be elected during the lease; use reads: index",
+			);
 	const leaseUs = Math.floor(electionUs * (1 - driftBoundRatio));
 	for (const { node, config } of others)
 		if (config.options.electionUs < leaseUs)

@@ -61,7 +61,7 @@ function requestVotes(state: RaftState, message: RaftMessage): void {
 
 /** A server that receives messages from a leader does not help to replace it (thesis 4.2.3). */
 export function hasLeader({ role, nowUs, heardUs, options }: RaftState): boolean {
-	return role === "leader" || nowUs - heardUs < options.electionUs;
+	return options.stickiness && (role === "leader" || nowUs - heardUs < options.electionUs);
 }
 
 /** Answers whether it would vote. This is no vote, so nothing is stored (thesis 9.6). */

@@ -134,6 +134,8 @@ export interface RaftOptions {
 	readonly batchEntries: number;
 	/** Off: a server that was disconnected disturbs the others when it returns. */
 	readonly preVote: boolean;
+	/** Off: a server helps to replace a leader that it still hears from (thesis 4.2.3). */
+	readonly stickiness: boolean;
 	/** On: entries of older terms are committed by counting copies (the error in thesis figure 3.7). */
 	readonly commitOldTerms: boolean;
 	/** Number of votes and copies that is enough; 0: a majority. */
