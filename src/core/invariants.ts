@@ -6,8 +6,9 @@ import { decode } from "../shared/codec.ts";
 import { bodyOf, kindId, offsetOf, readUs, recordAtWord, recordNodeWord } from "../shared/event-record.ts";
 import type { Plan } from "../shared/plan.ts";
 import { formatDurationUs } from "../shared/units.ts";
+import { ClusterTracker, nodeEventKindIds } from "./cluster-tracker.ts";
 import type { EventObserver } from "./log-sink.ts";
-import type { Fact, Invariant, InvariantFold, ServiceRegistry } from "./node-api.ts";
+import type { ClusterView, Fact, Invariant, InvariantFold, NodeEvent, ServiceRegistry } from "./node-api.ts";
 
 export interface Violation {
 	/** Index of the violating event; -1 if the violation was found at the end of the run. */
@@ -51,8 +52,8 @@ interface InvariantState {
 const noFactReason = "no program has published a fact about it";
 const onlyAtEndReason = "it is checked at the end of the run";
 
-function initialState(invariant: Invariant): InvariantState {
-	const fold = invariant.start();
+function initialState(invariant: Invariant, cluster: ClusterView): InvariantState {
+	const fold = invariant.start(cluster);
 	const reason = fold.undecided === undefined ? noFactReason : (fold.undecided() ?? "");
 	return { invariant, fold, violation: null, isConcluded: false, unmetEndCondition: "", reasons: [{ fromEvent: -1, reason }] };
 }
@@ -65,11 +66,19 @@ function recordUndecidedReason({ fold, reasons }: InvariantState, index: number)
 	if (reason !== lastReason) reasons.push({ fromEvent: index, reason });
 }
 
+function recordResult(state: InvariantState, description: string | null, event: Omit<Violation, "description">): void {
+	state.isConcluded = false;
+	// A run may continue past the lab's end. Its result must not depend on when results were requested earlier.
+	if (state.violation?.eventIndex === -1) state.violation = null;
+	if (description !== null && state.violation === null) state.violation = { ...event, description };
+}
+
 const factKindId = kindId("factStated");
 const nameOffset = offsetOf("factStated", "name");
 
 export class InvariantMonitor implements EventObserver {
-	readonly kindIds: ReadonlySet<number> = new Set([factKindId]);
+	readonly kindIds: ReadonlySet<number>;
+	readonly #cluster: ClusterTracker;
 	readonly #plan: Plan;
 	readonly #states: readonly InvariantState[];
 	/** Subscribed invariants, by the name index of the fact. */
@@ -77,11 +86,17 @@ export class InvariantMonitor implements EventObserver {
 
 	constructor(plan: Plan, invariants: readonly Invariant[]) {
 		this.#plan = plan;
-		this.#states = invariants.map(initialState);
+		this.#cluster = new ClusterTracker(plan);
+		this.#states = invariants.map((invariant) => initialState(invariant, this.#cluster));
+		this.kindIds = new Set([factKindId, ...(this.#states.some(({ fold }) => fold.onNodeEvent !== undefined) ? nodeEventKindIds : [])]);
 		this.#statesByFact = plan.names.map((name) => this.#states.filter(({ invariant }) => invariant.facts.includes(name)));
 	}
 
 	onEvent(words: Int32Array, start: number, index: number): void {
+		if (words[start] !== factKindId) {
+			if (this.kindIds.has(words[start] as number)) this.#onNodeEvent(this.#cluster.apply(words, start), index);
+			return;
+		}
 		const subscribers = this.#statesByFact[words[start + nameOffset] as number] ?? [];
 		if (subscribers.length === 0) return;
 		const fact: Fact = {
@@ -91,12 +106,17 @@ export class InvariantMonitor implements EventObserver {
 			atUs: readUs(words, start + recordAtWord),
 		};
 		for (const state of subscribers) {
-			state.isConcluded = false;
-			// A run may continue past the lab's end. Its result must not depend on when results were requested earlier.
-			if (state.violation?.eventIndex === -1) state.violation = null;
-			const description = state.fold.onFact(fact);
-			if (description !== null && state.violation === null) state.violation = { eventIndex: index, atUs: fact.atUs, description };
+			recordResult(state, state.fold.onFact(fact), { eventIndex: index, atUs: fact.atUs });
 			recordUndecidedReason(state, index);
+		}
+	}
+
+	#onNodeEvent(event: NodeEvent, eventIndex: number): void {
+		for (const state of this.#states) {
+			if (state.fold.onNodeEvent === undefined) continue;
+			recordResult(state, state.fold.onNodeEvent(event), { eventIndex, atUs: event.atUs });
+			// Without `undecided`, only a fact decides.
+			if (state.fold.undecided !== undefined) recordUndecidedReason(state, eventIndex);
 		}
 	}
 

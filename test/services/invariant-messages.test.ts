@@ -1,14 +1,16 @@
 /** Messages of violated invariants use correct plurals and suitable units. */
 import { describe, expect, test } from "vitest";
-import type { Fact } from "../../src/core/node-api.ts";
+import type { ClusterView, Fact } from "../../src/core/node-api.ts";
 import { registry } from "../../src/os/registry.ts";
 
 type FactTuple = readonly [name: string, value: unknown, node?: string, atUs?: number];
 
+const runningCluster: ClusterView = { nodesWith: () => [], bootOf: () => ({ incarnation: 1, atUs: 0 }), wallUs: (_, atUs) => atUs };
+
 /** The message of the first violation, including violations found at the end of the run. */
 function firstViolation(invariantName: string, facts: readonly FactTuple[]): string | null {
 	const invariants = [...registry.values()].flatMap(({ invariants: own }) => own ?? []);
-	const fold = invariants.find(({ name }) => name === invariantName)?.start();
+	const fold = invariants.find(({ name }) => name === invariantName)?.start(runningCluster);
 	if (fold === undefined) throw new Error(`unknown invariant ${invariantName}`);
 	let message: string | null = null;
 	for (const [name, value, node = "a", atUs = 3_920_000] of facts) message ??= fold.onFact({ name, value, node, atUs } as Fact);
@@ -59,14 +61,6 @@ describe("messages use suitable units of time", () => {
 
 	test.each([
 		["time.boundKept", [["time.set", clockSet(4_000_000)]], "the clock of a differs from the server's by 80ms, its bound was 1.5ms"],
-		[
-			"time.skewLimited",
-			[
-				["time.set", clockSet(3_920_000)],
-				["time.set", clockSet(3_920_250), "b"],
-			],
-			"the clocks differ by 250us after b set its clock, expected 0us at most",
-		],
 		["jobs.effectsOnce", [effect, effect], "step 1 of job j took effect at a (3.92s) and again at a (3.92s)"],
 		[
 			"player.trueFilm",

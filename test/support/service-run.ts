@@ -1,5 +1,6 @@
 /** Runs one service on several nodes, inline on the real kernel, and offers queries for tests. By default the nodes form a full mesh. */
 import { InlineExecutor } from "../../src/core/inline-executor.ts";
+import { InvariantMonitor } from "../../src/core/invariants.ts";
 import { Kernel } from "../../src/core/kernel.ts";
 import type { Inspection, PlainValue, ServiceDefinition } from "../../src/core/node-api.ts";
 import { EventList, type ListedEvent, type ListedFact } from "./event-list.ts";
@@ -21,6 +22,7 @@ export class ServiceRun {
 	readonly kernel: Kernel;
 	readonly list: EventList;
 	readonly #definition: ServiceDefinition;
+	readonly #invariants: InvariantMonitor;
 
 	constructor({ definition, count, config = {}, configs = {}, nodes: nodeOverrides = {}, seed = 1, ...tiny }: ServiceRunOptions) {
 		this.#definition = definition;
@@ -36,6 +38,8 @@ export class ServiceRun {
 		this.kernel = new Kernel({ plan, seed, executor: new InlineExecutor(registry) });
 		this.list = new EventList(plan);
 		this.kernel.log.observe(this.list);
+		this.#invariants = new InvariantMonitor(plan, definition.invariants ?? []);
+		this.kernel.log.observe(this.#invariants);
 		this.kernel.advance({ untilUs: plan.untilUs });
 	}
 
@@ -67,15 +71,9 @@ export class ServiceRun {
 
 	/** The invariant's first violation, or null. */
 	violationOf(invariantName: string): string | null {
-		const invariant = this.#definition.invariants?.find(({ name }) => name === invariantName);
-		if (invariant === undefined) throw new Error(`${this.#definition.name} has no invariant ${invariantName}`);
-		const fold = invariant.start();
-		for (const { node, atUs, fields, body } of this.list.of("factStated")) {
-			if (!invariant.facts.includes(String(fields.name))) continue;
-			const violation = fold.onFact({ node, name: String(fields.name), value: body, atUs });
-			if (violation !== null) return violation;
-		}
-		return fold.end?.(this.kernel.plan.untilUs) ?? null;
+		const result = this.#invariants.verdicts().find(({ name }) => name === invariantName);
+		if (result === undefined) throw new Error(`${this.#definition.name} has no invariant ${invariantName}`);
+		return result.violation?.description ?? null;
 	}
 }
 

@@ -51,10 +51,10 @@ links:
 checks:
   - id: causal-order
     expression: holds broadcast.causalOrder
-    shows: Every node receives causes before their effects.
+    shows: Every node delivers causes before their effects.
   - id: everyone-is-told
     expression: holds broadcast.everyoneIsTold
-    shows: Every node receives every message.
+    shows: Every node delivers every message once.
 
 variants:
   - id: plain

@@ -68,7 +68,7 @@ links:
 checks:
   - id: bound-kept
     expression: holds time.boundKept
-    shows: Each clock differs from the server's by at most half the round trip minus the minimum latency.
+    shows: When a clock is set, it differs from the server's by at most the bound that its node computes.
   - id: together
     expression: holds time.skewLimited
     shows: After the first synchronisations, all clocks stay within the allowed difference.

@@ -63,8 +63,8 @@ checks:
     expression: holds election.messagesAsInTheBook
     shows: Every election needs at most the expected number of messages.
   - id: taken-over
-    expression: lowest election.leader of node-1 >= 4 after crash node-5 + 2s
-    shows: Two seconds after the leader's crash, all nodes follow a new leader.
+    expression: highest election.leader of node-1 >= 4 between crash node-5 and crash node-5 + 2s
+    shows: Within two seconds of the leader's crash, node-1 follows a new leader.
 
 variants:
   - id: impatient

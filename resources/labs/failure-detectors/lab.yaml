@@ -90,7 +90,7 @@ checks:
     shows: Only the suspected node itself can end a suspicion.
   - id: agreement
     expression: holds membership.agreement
-    shows: At the end, all nodes agree which nodes are alive.
+    shows: At the end, all running nodes agree which nodes are alive.
   - id: all-back
     expression: lowest membership.alive >= 8 after 33s
     shows: At the end, all eight nodes are considered alive.

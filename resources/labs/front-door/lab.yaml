@@ -111,7 +111,7 @@ checks:
     shows: Every server is busy for at most 80% of any second.
   - id: eased-in
     expression: maxUtilisation of web-3 <= 0.3 over 500ms between restart web-3 and restart web-3 + 1200ms
-    shows: After its restart, web-3 gets only a few requests at first.
+    shows: Just after its restart, web-3 is busy for at most 30% of the time.
   - id: taken-back
     expression: requests http.request to web-3 >= 1 after restart web-3 + 1s
     shows: web-3 gets requests again after its restart.

@@ -66,7 +66,7 @@ checks:
     shows: Every node learns the news.
   - id: soon
     expression: highest gossip.learnedInRound <= 26
-    shows: Every node learns the news within 26 rounds.
+    shows: No node learns the news later than round 26.
 
 variants:
   - id: lost-interest

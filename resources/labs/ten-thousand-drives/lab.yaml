@@ -313,7 +313,7 @@ checks:
     shows: At least 300 drives fail in the year.
   - id: healed-in-time
     expression: highest drives.healedAfterHours <= 360
-    shows: Every missing replica is restored within 15 days.
+    shows: No finished repair took longer than 15 days.
 
 variants:
   - id: one-copy

@@ -80,7 +80,7 @@ checks:
     shows: Every participant that voted yes learns the decision.
   - id: not-blocked
     expression: highest commit.inDoubtUs <= 3000000
-    shows: Every participant waits at most 3 seconds for a decision.
+    shows: A participant that learns a decision has waited at most 3 seconds.
 
 variants:
   - id: coordinator-gone

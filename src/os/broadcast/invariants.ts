@@ -57,6 +57,11 @@ class Delivered {
 class CausalOrder implements InvariantFold {
 	readonly #nodes = new Map<string, Delivered>();
 	readonly #pasts = new Map<string, ReadonlyMap<number, number>>();
+	#isAnyDelivered = false;
+
+	undecided(): string | null {
+		return this.#isAnyDelivered ? null : "no member delivered a message of another one";
+	}
 
 	#of(node: string): Delivered {
 		const known = this.#nodes.get(node) ?? new Delivered();
@@ -76,6 +81,7 @@ class CausalOrder implements InvariantFold {
 		}
 		if (!isFact(fact, messageDelivered)) return null;
 		const message = fact.value;
+		this.#isAnyDelivered = true;
 		const past = this.#pasts.get(idOf(message)) ?? new Map();
 		const missing = delivered.missing(past, message);
 		delivered.learn(past);
@@ -86,10 +92,17 @@ class CausalOrder implements InvariantFold {
 
 class AllDelivered implements InvariantFold {
 	readonly #missing = new Map<string, number>();
+	readonly #delivered = new Map<string, Delivered>();
 
-	onFact(fact: Fact): null {
+	onFact(fact: Fact): string | null {
 		if (isFact(fact, messagePosted)) this.#note(fact.value, fact.value.members - 1);
-		else if (isFact(fact, messageDelivered)) this.#note(fact.value, (this.#missing.get(idOf(fact.value)) ?? 0) - 1);
+		if (!isFact(fact, messageDelivered)) return null;
+		const { node, value: message } = fact;
+		const delivered = this.#delivered.get(node) ?? new Delivered();
+		this.#delivered.set(node, delivered);
+		if (delivered.has(message)) return `${node} delivered ${nameOf(message)} twice`;
+		delivered.add(message);
+		this.#note(message, (this.#missing.get(idOf(message)) ?? 0) - 1);
 		return null;
 	}
 

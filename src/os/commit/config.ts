@@ -4,6 +4,7 @@ import { type LabContext, SettingError } from "../../shared/lab/lab-context.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 import { refuseTogether, settingsOfOthers } from "../common/config/agreement.ts";
 import { readSettings } from "../common/config/read-settings.ts";
+import { refuseIneffectiveMistake } from "../common/mistakes.ts";
 import { type CommitProtocol, commitProtocols } from "./protocol.ts";
 
 /**
@@ -98,6 +99,13 @@ export const commitSettings = [
 /** @throws QuorateError `lab-invalid` with the key and what was expected */
 export function readCommitConfig(config: PlainValue, lab?: LabContext): CommitConfig {
 	const { values } = readSettings("commit", commitSettings, config, lab);
+	refuseIneffectiveMistake(lab, {
+		service: "commit",
+		mistake: values.mistake,
+		key: "protocol",
+		algorithm: values.protocol,
+		appliesTo: { "hasty-leader": ["paxos"], "ignore-votes": ["two-phase", "three-phase"] },
+	});
 	const commit: CommitConfig = {
 		protocol: values.protocol,
 		transactions: values.transactions,

@@ -1,11 +1,16 @@
 /** The guarantees of atomic commit, checked with the facts that members publish. Pure. */
-import type { Fact, Invariant, InvariantFold } from "../../core/node-api.ts";
+import type { ClusterView, Fact, Invariant, InvariantFold } from "../../core/node-api.ts";
 import { isFact } from "../../shared/fact.ts";
 import { transactionDecided, transactionVoted } from "./fact-names.ts";
 import type { Outcome } from "./protocol.ts";
 
 class Atomic implements InvariantFold {
 	readonly #outcomes = new Map<number, { readonly outcome: Outcome; readonly node: string }>();
+	#hasCompared = false;
+
+	undecided(): string | null {
+		return this.#hasCompared ? null : "no transaction was decided by two nodes";
+	}
 
 	onFact(fact: Fact): string | null {
 		if (!isFact(fact, transactionDecided)) return null;
@@ -13,28 +18,60 @@ class Atomic implements InvariantFold {
 		const { transaction, outcome } = fact.value;
 		const known = this.#outcomes.get(transaction) ?? { outcome, node };
 		this.#outcomes.set(transaction, known);
+		this.#hasCompared ||= known.node !== node;
 		return known.outcome === outcome ? null : `transaction ${transaction}: ${known.node} decided ${known.outcome}, ${node} decided ${outcome}`;
 	}
 }
 
 class NoCommitAgainstAVote implements InvariantFold {
-	readonly #refused = new Map<number, string>();
+	readonly #participants: readonly string[];
+	/** By transaction and participant. A no stands, even if the participant votes again. */
+	readonly #votes = new Map<string, boolean>();
+	#isAnyJudged = false;
+
+	constructor(cluster: ClusterView) {
+		// The first member is the coordinator.
+		this.#participants = cluster
+			.nodesWith("commit")
+			.slice(1)
+			.map(({ name }) => name);
+	}
+
+	undecided(): string | null {
+		return this.#isAnyJudged ? null : "no transaction was decided after a vote";
+	}
 
 	onFact(fact: Fact): string | null {
-		if (isFact(fact, transactionVoted) && !fact.value.yes) this.#refused.set(fact.value.transaction, fact.node);
+		if (isFact(fact, transactionVoted)) {
+			const id = `${fact.value.transaction} ${fact.node}`;
+			this.#votes.set(id, fact.value.yes && this.#votes.get(id) !== false);
+		}
 		if (!isFact(fact, transactionDecided)) return null;
 		const { transaction, outcome } = fact.value;
-		const refuser = this.#refused.get(transaction);
-		return outcome === "abort" || refuser === undefined ? null : `transaction ${transaction} was committed although ${refuser} voted no`;
+		const voteOf = (participant: string): boolean | undefined => this.#votes.get(`${transaction} ${participant}`);
+		this.#isAnyJudged ||= this.#participants.some((participant) => voteOf(participant) !== undefined);
+		if (outcome === "abort") return null;
+		const refuser = this.#participants.find((participant) => voteOf(participant) === false);
+		if (refuser !== undefined) return `transaction ${transaction} was committed although ${refuser} voted no`;
+		const silent = this.#participants.find((participant) => voteOf(participant) === undefined);
+		return silent === undefined ? null : `transaction ${transaction} was committed although ${silent} had not voted`;
 	}
 }
 
 class AllDecide implements InvariantFold {
 	readonly #open = new Set<string>();
+	#isAnyYes = false;
+
+	undecided(): string | null {
+		return this.#isAnyYes ? null : "no participant voted yes";
+	}
 
 	onFact(fact: Fact): null {
 		const idOf = (transaction: number): string => `transaction ${transaction} at ${fact.node}`;
-		if (isFact(fact, transactionVoted) && fact.value.yes) this.#open.add(idOf(fact.value.transaction));
+		if (isFact(fact, transactionVoted) && fact.value.yes) {
+			this.#isAnyYes = true;
+			this.#open.add(idOf(fact.value.transaction));
+		}
 		if (isFact(fact, transactionDecided)) this.#open.delete(idOf(fact.value.transaction));
 		return null;
 	}
@@ -55,12 +92,13 @@ export const commitInvariants: readonly Invariant[] = [
 		name: "commit.votesCount",
 		shows: "A transaction is committed only if all participants voted yes (AC3).",
 		facts: [transactionVoted, transactionDecided],
-		start: () => new NoCommitAgainstAVote(),
+		start: (cluster) => new NoCommitAgainstAVote(cluster),
 	},
 	{
 		name: "commit.allDecide",
 		shows: "Every participant that voted yes learns the decision before the run ends (AC5).",
 		facts: [transactionVoted, transactionDecided],
+		isAboutEnd: true,
 		start: () => new AllDecide(),
 	},
 ];

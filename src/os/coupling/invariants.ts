@@ -42,6 +42,7 @@ function littleFold(): InvariantFold {
 		return count;
 	};
 	return {
+		undecided: () => (parts.size > 0 ? null : "no node finished a part"),
 		onFact(fact: Fact): string | null {
 			if (isFact(fact, partUnanswered)) countIn(unanswered, fact.value.work);
 			if (!isFact(fact, partDone)) return null;

@@ -24,6 +24,11 @@ class Edges {
 		}
 	}
 
+	/** Whether a member waits for a resource that another one holds. */
+	get hasEdge(): boolean {
+		return [...this.#wants].some(([member, resource]) => (this.#holders.get(resource) ?? member) !== member);
+	}
+
 	get waiting(): readonly number[] {
 		return [...this.#wants.keys()];
 	}
@@ -44,10 +49,16 @@ class Edges {
 
 class NoneImagined implements InvariantFold {
 	readonly #edges = new Edges();
+	#hasAnyWaited = false;
+
+	undecided(): string | null {
+		return this.#hasAnyWaited ? null : "no node waited for another one";
+	}
 
 	onFact(fact: Fact): string | null {
 		if (!isFact(fact, deadlockFound)) {
 			this.#edges.learn(fact);
+			this.#hasAnyWaited ||= this.#edges.hasEdge;
 			return null;
 		}
 		const { member } = fact.value;

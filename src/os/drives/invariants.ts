@@ -1,16 +1,23 @@
 /** The invariant: no data is lost at the end of the run. It uses the coordinator's facts about lost stripes. Pure. */
-import type { Fact, Invariant, InvariantFold } from "../../core/node-api.ts";
+import type { ClusterView, Fact, Invariant, InvariantFold } from "../../core/node-api.ts";
 import { type FactValue, isFact } from "../../shared/fact.ts";
 import { formatCount } from "../../shared/units.ts";
 import { stripesFound, stripesLost, stripesPlaced } from "./fact-names.ts";
 
 export const noDataLost = "drives.noDataLost";
 
-function lossFold(): InvariantFold {
+function lossFold(cluster: ClusterView): InvariantFold {
+	let coordinator: string | null = null;
 	let lost = 0;
 	let first: FactValue<typeof stripesLost> | null = null;
 	return {
+		onNodeEvent: () => null,
+		undecided() {
+			if (coordinator === null) return "no data was placed";
+			return cluster.bootOf(coordinator) === null ? `${coordinator} is down and cannot report losses` : null;
+		},
 		onFact(fact: Fact): null {
+			coordinator = fact.node;
 			if (isFact(fact, stripesLost)) first ??= fact.value;
 			if (isFact(fact, stripesLost) || isFact(fact, stripesFound)) lost = fact.value.total;
 			if (lost === 0) first = null;

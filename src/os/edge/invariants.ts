@@ -1,5 +1,5 @@
 /**
- * What players promise: a film is played completely, in order and with the correct bytes, whichever
+ * What players promise: a film is played without gaps, in order and with the correct bytes, whichever
  * servers sent it. The correct bytes are computed in film.ts. Pure.
  */
 import type { Fact, Invariant, InvariantFold } from "../../core/node-api.ts";
@@ -29,7 +29,7 @@ function trueFilm(): InvariantFold {
 export const playerInvariants: readonly Invariant[] = [
 	{
 		name: "player.trueFilm",
-		shows: "Every film is played completely and in order, and every segment equals the origin's.",
+		shows: "The segments of a film are played in order and without gaps, and each one equals the origin's.",
 		facts: [segmentPlayed],
 		start: trueFilm,
 	},

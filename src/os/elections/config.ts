@@ -1,7 +1,9 @@
 /** Settings of `elections`. */
 import type { PlainValue } from "../../shared/codec.ts";
+import type { LabContext } from "../../shared/lab/lab-context.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 import { readSettings } from "../common/config/read-settings.ts";
+import { refuseIneffectiveMistake } from "../common/mistakes.ts";
 import { type ElectionAlgorithm, type ElectionMistake, electionAlgorithms, electionMistakes } from "./election.ts";
 
 export interface ElectionConfig {
@@ -70,8 +72,15 @@ export const electionSettings = [
 ] as const satisfies readonly Setting[];
 
 /** @throws QuorateError `lab-invalid` with the key and what was expected */
-export function readElectionConfig(config: PlainValue): ElectionConfig {
+export function readElectionConfig(config: PlainValue, lab?: LabContext): ElectionConfig {
 	const { values } = readSettings("elections", electionSettings, config);
+	refuseIneffectiveMistake(lab, {
+		service: "elections",
+		mistake: values.mistake,
+		key: "algorithm",
+		algorithm: values.algorithm,
+		appliesTo: { impatient: ["bully"] },
+	});
 	return {
 		algorithm: values.algorithm,
 		identities: values.identities,

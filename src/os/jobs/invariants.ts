@@ -26,6 +26,7 @@ function effectsOnce(): InvariantFold {
 function rightAnswer(): InvariantFold {
 	const known = new Map<string, string>();
 	return {
+		undecided: () => (known.size > 0 ? null : "no user received the answer of a job"),
 		onFact(fact: Fact): string | null {
 			if (!isFact(fact, answerReceived)) return null;
 			const { program: name, argument, answer } = fact.value;

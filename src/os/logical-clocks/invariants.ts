@@ -77,10 +77,16 @@ class OnWrites implements InvariantFold {
 
 class VectorsExact implements InvariantFold {
 	readonly #causes = new Causes();
+	#writes = 0;
+
+	undecided(): string | null {
+		return this.#writes > 1 ? null : "there were fewer than 2 writes";
+	}
 
 	onFact(stated: Fact): string | null {
 		if (!isFact(stated, noteWritten)) return null;
 		const write = stated.value;
+		this.#writes++;
 		const seen = write.vector.map(() => 0);
 		for (const [writer, sequence] of this.#causes.add(write).past.values()) seen[writer] = Math.max(seen[writer] ?? 0, sequence);
 		const isExact = seen.every((count, member) => count === write.vector[member]);
@@ -90,10 +96,16 @@ class VectorsExact implements InvariantFold {
 
 class NoUpdateLost implements InvariantFold {
 	readonly #causes = new Causes();
+	#isAnyDiscarded = false;
+
+	undecided(): string | null {
+		return this.#isAnyDiscarded ? null : "no write replaced another one";
+	}
 
 	onFact(fact: Fact): string | null {
 		if (isFact(fact, noteWritten)) this.#causes.add(fact.value);
 		if (!isFact(fact, noteKept)) return null;
+		this.#isAnyDiscarded = true;
 		const { winner, loser } = fact.value;
 		if (!this.#causes.isBefore(winner, loser)) return null;
 		return `${fact.node} discarded ${told(loser)} for ${told(winner)}, although its writer had seen the other write`;

@@ -1,7 +1,9 @@
 /** Settings of `membership`. */
 import type { PlainValue } from "../../shared/codec.ts";
+import type { LabContext } from "../../shared/lab/lab-context.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 import { readSettings } from "../common/config/read-settings.ts";
+import { refuseIneffectiveMistake } from "../common/mistakes.ts";
 import { phiMax } from "./phi.ts";
 import { type TargetChoice, targetChoices } from "./targets.ts";
 
@@ -142,8 +144,15 @@ export const membershipSettings = [
 ] as const satisfies readonly Setting[];
 
 /** @throws QuorateError `lab-invalid` with the key and what was expected */
-export function readMembershipConfig(config: PlainValue): MembershipConfig {
+export function readMembershipConfig(config: PlainValue, lab?: LabContext): MembershipConfig {
 	const { values, refuse } = readSettings("membership", membershipSettings, config);
+	refuseIneffectiveMistake(lab, {
+		service: "membership",
+		mistake: values.mistake,
+		key: "detector",
+		algorithm: values.detector,
+		appliesTo: { hearsay: ["swim"] },
+	});
 	const membership: MembershipConfig = {
 		detector: values.detector,
 		periodUs: values.period,

@@ -1,5 +1,5 @@
 /** The guarantees of membership, checked with what members publish about each other. Pure. */
-import type { Fact, Invariant, InvariantFold } from "../../core/node-api.ts";
+import type { ClusterView, Fact, Invariant, InvariantFold } from "../../core/node-api.ts";
 import { type FactValue, isFact } from "../../shared/fact.ts";
 import { opinionChanged } from "./fact-names.ts";
 
@@ -10,23 +10,26 @@ function isLaterWord(a: StatedOpinion, b: StatedOpinion): boolean {
 	return a.life === b.life && a.incarnation > b.incarnation;
 }
 
-class NoFalseDeath implements InvariantFold {
-	/** For each start of a member, the first fact that says it is dead. */
-	readonly #deaths = new Map<string, { readonly by: string; readonly fact: StatedOpinion }>();
-
-	onFact(fact: Fact): string | null {
-		if (!isFact(fact, opinionChanged)) return null;
-		const { node, value: stated } = fact;
-		const id = `${stated.key} ${stated.life}`;
-		const death = this.#deaths.get(id);
-		if (stated.state === "dead" && (death === undefined || isLaterWord(death.fact, stated))) this.#deaths.set(id, { by: node, fact: stated });
-		if (stated.state !== "alive" || death === undefined || !isLaterWord(stated, death.fact)) return null;
-		return `${death.by} considered ${stated.key} dead, but ${node} received a message from it, and it had not restarted`;
-	}
+function noFalseDeath(cluster: ClusterView): InvariantFold {
+	return {
+		onNodeEvent: () => null,
+		onFact(fact: Fact): string | null {
+			if (!isFact(fact, opinionChanged) || fact.value.state !== "dead") return null;
+			const { key, life } = fact.value;
+			// An opinion about an earlier start is correct: that one has crashed. Life 0: it has never been heard from.
+			if (cluster.bootOf(key)?.incarnation !== Math.max(1, life)) return null;
+			return `${fact.node} considered ${key} dead, but ${key} had not crashed`;
+		},
+	};
 }
 
 class SuspectsSpeakForThemselves implements InvariantFold {
 	readonly #stated = new Map<string, StatedOpinion>();
+	#isAnySuspected = false;
+
+	undecided(): string | null {
+		return this.#isAnySuspected ? null : "no member was suspected";
+	}
 
 	onFact(fact: Fact): string | null {
 		if (!isFact(fact, opinionChanged)) return null;
@@ -34,6 +37,7 @@ class SuspectsSpeakForThemselves implements InvariantFold {
 		const id = `${node} ${stated.key}`;
 		const before = this.#stated.get(id);
 		this.#stated.set(id, stated);
+		this.#isAnySuspected ||= stated.state !== "alive";
 		// Life 0 is assumed after a start: the member no longer knows its earlier opinion.
 		if (before === undefined || before.state === "alive" || stated.state !== "alive" || stated.life !== before.life || stated.life === 0) return null;
 		return isLaterWord(stated, before) ? null : `${node} no longer considers ${stated.key} ${before.state}, without a message from ${stated.key}`;
@@ -42,6 +46,23 @@ class SuspectsSpeakForThemselves implements InvariantFold {
 
 class Agreement implements InvariantFold {
 	readonly #last = new Map<string, Map<string, StatedOpinion>>();
+	readonly #cluster: ClusterView;
+
+	constructor(cluster: ClusterView) {
+		this.#cluster = cluster;
+	}
+
+	onNodeEvent(): null {
+		return null;
+	}
+
+	undecided(): string | null {
+		return this.#running().length > 1 ? null : "fewer than 2 members are running";
+	}
+
+	#running(): readonly string[] {
+		return [...this.#last.keys()].filter((member) => this.#cluster.bootOf(member) !== null);
+	}
 
 	onFact(fact: Fact): null {
 		if (!isFact(fact, opinionChanged)) return null;
@@ -52,12 +73,10 @@ class Agreement implements InvariantFold {
 	}
 
 	end(): string | null {
-		const members = [...this.#last.keys()];
-		const holdDead = (key: string): readonly string[] => members.filter((by) => this.#last.get(by)?.get(key)?.state === "dead");
-		const gone = members.filter((key) => 2 * holdDead(key).length > members.length - 1);
-		const voters = members.filter((member) => !gone.includes(member));
-		for (const key of members) {
-			const states = voters.filter((by) => by !== key).map((by) => ({ by, state: this.#last.get(by)?.get(key)?.state ?? "alive" }));
+		const voters = this.#running();
+		for (const key of this.#last.keys()) {
+			// A member has no opinion about itself, and so counts itself as alive.
+			const states = voters.map((by) => ({ by, state: this.#last.get(by)?.get(key)?.state ?? "alive" }));
 			const [first] = states;
 			const other = states.find(({ state }) => state !== first?.state);
 			if (first !== undefined && other !== undefined)
@@ -72,7 +91,7 @@ export const membershipInvariants: readonly Invariant[] = [
 		name: "membership.noFalseDeath",
 		shows: "No live member is considered dead (accuracy; Chandra and Toueg 1996).",
 		facts: [opinionChanged],
-		start: () => new NoFalseDeath(),
+		start: noFalseDeath,
 	},
 	{
 		name: "membership.ownWord",
@@ -82,9 +101,9 @@ export const membershipInvariants: readonly Invariant[] = [
 	},
 	{
 		name: "membership.agreement",
-		shows: "At the end of the run, all members agree which of them are alive. Members that most consider dead are ignored.",
+		shows: "At the end of the run, all running members agree which members are alive.",
 		facts: [opinionChanged],
 		isAboutEnd: true,
-		start: () => new Agreement(),
+		start: (cluster) => new Agreement(cluster),
 	},
 ];

@@ -1,7 +1,9 @@
 /** Settings of `mutual-exclusion`. */
 import type { PlainValue } from "../../shared/codec.ts";
+import type { LabContext } from "../../shared/lab/lab-context.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 import { readSettings } from "../common/config/read-settings.ts";
+import { refuseIneffectiveMistake } from "../common/mistakes.ts";
 import { type MutexMistake, mutexAlgorithms, mutexMistakes } from "./algorithm.ts";
 import type { MutexAlgorithm } from "./fact-names.ts";
 
@@ -53,8 +55,21 @@ export const mutexSettings = [
 ] as const satisfies readonly Setting[];
 
 /** @throws QuorateError `lab-invalid` with the key and what was expected */
-export function readMutexConfig(config: PlainValue): MutexConfig {
+export function readMutexConfig(config: PlainValue, lab?: LabContext): MutexConfig {
 	const { values } = readSettings("mutual-exclusion", mutexSettings, config);
+	refuseIneffectiveMistake(lab, {
+		service: "mutual-exclusion",
+		mistake: values.mistake,
+		key: "algorithm",
+		algorithm: values.algorithm,
+		appliesTo: {
+			"never-defer": ["ricart-agrawala"],
+			"split-quorums": ["maekawa"],
+			"no-inquiry": ["maekawa"],
+			"unnumbered-token": ["token-ring"],
+			"two-tokens": ["token-ring"],
+		},
+	});
 	return {
 		algorithm: values.algorithm,
 		entries: values.entries,

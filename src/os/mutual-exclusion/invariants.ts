@@ -2,7 +2,7 @@
  * The guarantees of mutual exclusion, checked with the facts that members publish when they want to enter, enter and leave.
  * Pure.
  */
-import type { Fact, Invariant, InvariantFold } from "../../core/node-api.ts";
+import type { Fact, Invariant, InvariantFold, NodeEvent } from "../../core/node-api.ts";
 import { isFact } from "../../shared/fact.ts";
 import { formatCount } from "../../shared/units.ts";
 import { entryWanted, sectionEntered, sectionLeft } from "./fact-names.ts";
@@ -10,6 +10,11 @@ import { type EntryCost, entryCost } from "./formulas.ts";
 
 class OneAtATime implements InvariantFold {
 	readonly #inside = new Set<string>();
+
+	onNodeEvent({ node, kind }: NodeEvent): null {
+		if (kind === "crashed") this.#inside.delete(node);
+		return null;
+	}
 
 	onFact(fact: Fact): string | null {
 		const { node } = fact;
@@ -23,6 +28,11 @@ class OneAtATime implements InvariantFold {
 
 class EveryoneEnters implements InvariantFold {
 	readonly #waiting = new Set<string>();
+
+	onNodeEvent({ node, kind }: NodeEvent): null {
+		if (kind === "crashed") this.#waiting.delete(node);
+		return null;
+	}
 
 	onFact(fact: Fact): null {
 		if (isFact(fact, entryWanted)) this.#waiting.add(fact.node);

@@ -1,6 +1,7 @@
 /** The guarantees of the pair for its customers. Pure. */
-import type { Fact, Invariant, InvariantFold } from "../../core/node-api.ts";
+import type { Fact, Invariant, InvariantFold, NodeEvent } from "../../core/node-api.ts";
 import { type FactValue, isFact } from "../../shared/fact.ts";
+import { formatCount } from "../../shared/units.ts";
 import { type Content, orderAcknowledged, recordWritten, roleChanged } from "./fact-names.ts";
 
 class OneWriter implements InvariantFold {
@@ -25,9 +26,21 @@ class NoLostOrder implements InvariantFold {
 	readonly #records = new Map<string, FactValue<typeof recordWritten>>();
 	/** The acknowledged order for each record. */
 	readonly #acknowledged = new Map<string, FactValue<typeof orderAcknowledged>>();
+	#database = "";
+
+	undecided(): string | null {
+		return this.#acknowledged.size > 0 ? null : "no order was acknowledged";
+	}
+
+	onNodeEvent({ node, kind }: NodeEvent): string | null {
+		if (kind !== "wiped" || node !== this.#database) return null;
+		this.#records.clear();
+		return this.#acknowledged.size === 0 ? null : `the disk of ${node} was wiped, with ${formatCount(this.#acknowledged.size, "acknowledged order")}`;
+	}
 
 	onFact(fact: Fact): string | null {
 		if (isFact(fact, recordWritten)) {
+			this.#database = fact.node;
 			this.#records.set(fact.value.key, fact.value);
 			return this.#missing(fact.value.key);
 		}
@@ -58,6 +71,10 @@ class NoLostOrder implements InvariantFold {
 
 class OneLeader implements InvariantFold {
 	readonly #leaders = new Map<number, string>();
+
+	undecided(): string | null {
+		return this.#leaders.size > 0 ? null : "no server was elected for a term";
+	}
 
 	onFact(fact: Fact): string | null {
 		if (!isFact(fact, roleChanged)) return null;

@@ -2,7 +2,7 @@
  * The guarantees of a quorum store, checked with what nodes store and what clients receive. With some settings they do not
  * hold. Pure.
  */
-import type { Fact, Invariant, InvariantFold } from "../../core/node-api.ts";
+import type { Fact, Invariant, InvariantFold, NodeEvent } from "../../core/node-api.ts";
 import { type FactValue, isFact } from "../../shared/fact.ts";
 import { formatCount } from "../../shared/units.ts";
 import { hintStored, itemAdded, itemsDropped, keysLoaded, readAnswered, readSent, versionsStored } from "./fact-names.ts";
@@ -49,18 +49,43 @@ class NothingLost implements InvariantFold {
 	readonly #added: FactValue<typeof itemAdded>[] = [];
 	/** Stored items, by node and key. */
 	readonly #kept = new Map<string, { readonly of: string; readonly items: readonly string[] }>();
-	readonly #dropped = new Map<string, FactValue<typeof itemsDropped>>();
+	/** The latest reason why a copy of an item was lost, by key and item. */
+	readonly #causes = new Map<string, string>();
+	readonly #everStored = new Set<string>();
 	#isOver = false;
+
+	onNodeEvent({ node, kind }: NodeEvent): null {
+		if (kind === "wiped") this.#forget(node, `its last copy was on the disk of ${node}, which was wiped`);
+		return null;
+	}
+
+	#forget(node: string, cause?: string): void {
+		for (const [place, { of, items }] of this.#kept) {
+			if (!place.startsWith(`${node} `)) continue;
+			this.#kept.delete(place);
+			if (cause !== undefined) for (const item of items) this.#causes.set(`${of} ${item}`, cause);
+		}
+	}
+
+	#onDropped({ of, items, winner }: FactValue<typeof itemsDropped>): void {
+		for (const id of items.map((item) => `${of} ${item}`)) {
+			const cause = this.#everStored.has(id)
+				? `${winner} had not seen it and overwrote it with a later time`
+				: `its write was dropped on arrival, because its timestamp was older than that of a version that ${winner} had written before`;
+			this.#causes.set(id, cause);
+		}
+	}
 
 	onFact(fact: Fact): null {
 		const { node } = fact;
 		if (isFact(fact, itemAdded)) this.#added.push(fact.value);
-		else if (isFact(fact, keysLoaded)) {
-			for (const place of [...this.#kept.keys()]) if (place.startsWith(`${node} `)) this.#kept.delete(place);
-		} else if (isFact(fact, itemsDropped)) for (const item of fact.value.items) this.#dropped.set(`${fact.value.of} ${item}`, fact.value);
+		else if (isFact(fact, keysLoaded)) this.#forget(node);
+		else if (isFact(fact, itemsDropped)) this.#onDropped(fact.value);
 		else if (isFact(fact, versionsStored)) {
 			const { key, versions } = fact.value;
-			this.#kept.set(`${node} ${key}`, { of: key, items: versions.flatMap(({ items }) => items) });
+			const items = versions.flatMap((version) => version.items);
+			this.#kept.set(`${node} ${key}`, { of: key, items });
+			for (const item of items) this.#everStored.add(`${key} ${item}`);
 		} else if (isFact(fact, hintStored)) {
 			const hint = fact.value;
 			if ("gone" in hint) this.#kept.delete(`${node} for ${hint.key}`);
@@ -80,20 +105,31 @@ class NothingLost implements InvariantFold {
 		const lost = this.#added.filter(({ key, to }) => !there.has(`${to} ${key}`));
 		const [first] = lost;
 		if (first === undefined) return null;
-		const why = this.#dropped.get(`${first.to} ${first.key}`);
-		const because = why === undefined ? "" : `: ${why.winner} had not seen it and overwrote it with a later time`;
+		const why = this.#causes.get(`${first.to} ${first.key}`);
+		const because = why === undefined ? "" : `: ${why}`;
 		return `${lost.length} of ${formatCount(this.#added.length, "acknowledged item")} ${lost.length === 1 ? "is" : "are"} lost; the first one is ${first.key} of ${first.to}${because}`;
 	}
 }
 
 class Converges implements InvariantFold {
 	readonly #kept = new Map<string, Map<string, string>>();
+	#hasTwoCopies = false;
+
+	undecided(): string | null {
+		return this.#hasTwoCopies ? null : "no key has two copies";
+	}
+
+	onNodeEvent({ node, kind }: NodeEvent): null {
+		if (kind === "wiped") for (const byNode of this.#kept.values()) byNode.delete(node);
+		return null;
+	}
 
 	onFact(fact: Fact): null {
 		if (!isFact(fact, versionsStored)) return null;
 		const { key, versions } = fact.value;
 		const byNode = this.#kept.get(key) ?? new Map<string, string>();
 		this.#kept.set(key, byNode.set(fact.node, versions.map(nameOf).join("; ")));
+		this.#hasTwoCopies ||= byNode.size > 1;
 		return null;
 	}
 

@@ -81,6 +81,7 @@ function leaderAppendOnly(): InvariantFold {
 	const ledTerms = new Map<string, number>();
 	let latestTerm = 0;
 	return {
+		undecided: () => (latestTerm > 0 ? null : "no leader was elected"),
 		onFact(fact: Fact): string | null {
 			const { node } = fact;
 			if (isFact(fact, leaderElected)) {
@@ -103,12 +104,15 @@ function leaderAppendOnly(): InvariantFold {
 function logMatching(): InvariantFold {
 	const logs = new PublishedLogs();
 	const chains = new Map<string, { readonly chain: number; readonly node: string }>();
+	let hasCompared = false;
 	return {
+		undecided: () => (hasCompared ? null : "no entry is in the logs of two servers"),
 		onFact(fact: Fact): string | null {
 			const log = logs.of(fact.node);
 			for (let index = logs.take(fact); index <= log.lastIndex; index++) {
 				const [term, chain] = log.linkAt(index) as Link;
 				const known = chains.get(`${index} ${term}`);
+				hasCompared ||= known !== undefined && known.node !== fact.node;
 				if (known === undefined) chains.set(`${index} ${term}`, { chain, node: fact.node });
 				else if (known.chain !== chain)
 					return `${known.node} and ${fact.node} both have an entry ${index} of term ${term}, but their logs are not equal up to there`;
@@ -147,6 +151,7 @@ function stateMachineSafety(): InvariantFold {
 	const logs = new PublishedLogs();
 	const committed = new Committed();
 	return {
+		undecided: () => (committed.last > 0 ? null : "no entry was committed"),
 		onFact(fact: Fact): string | null {
 			if (!isFact(fact, entriesCommitted)) {
 				logs.take(fact);
@@ -162,6 +167,7 @@ function leaderCompleteness(): InvariantFold {
 	const logs = new PublishedLogs();
 	const committed = new Committed();
 	return {
+		undecided: () => (committed.last > 0 ? null : "no entry was committed"),
 		onFact(fact: Fact): string | null {
 			const log = logs.of(fact.node);
 			if (isFact(fact, entriesCommitted)) committed.take(log, fact.value);

@@ -1,9 +1,13 @@
 /** Settings of `time-sync`. */
 import type { PlainValue } from "../../shared/codec.ts";
+import type { LabContext } from "../../shared/lab/lab-context.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 import { readSettings } from "../common/config/read-settings.ts";
+import { refuseIneffectiveMistake } from "../common/mistakes.ts";
 
 const timeAlgorithms = ["cristian", "berkeley", "ntp"] as const;
+export const timeSyncService = "time-sync";
+
 export type TimeAlgorithm = (typeof timeAlgorithms)[number];
 
 /** - `ignore-travel`: ignores the latency. - `no-filter`: uses every sample. - `no-tolerance`: includes very wrong clocks in the mean. */
@@ -46,7 +50,7 @@ export const timeSettings = [
 	{
 		key: "minDelay",
 		label: "Minimum latency",
-		help: "The minimum latency in one direction, if it is known.",
+		help: "For cristian: the minimum latency in one direction, if it is known.",
 		type: { kind: "duration", from: "0us", to: "1h" },
 		default: "0us",
 	},
@@ -86,8 +90,15 @@ export const timeSettings = [
 ] as const satisfies readonly Setting[];
 
 /** @throws QuorateError `lab-invalid` with the key and what was expected */
-export function readTimeConfig(config: PlainValue): TimeConfig {
+export function readTimeConfig(config: PlainValue, lab?: LabContext): TimeConfig {
 	const { values } = readSettings("time-sync", timeSettings, config);
+	refuseIneffectiveMistake(lab, {
+		service: "time-sync",
+		mistake: values.mistake,
+		key: "algorithm",
+		algorithm: values.algorithm,
+		appliesTo: { "ignore-travel": ["cristian"], "no-filter": ["ntp"], "no-tolerance": ["berkeley"] },
+	});
 	return {
 		algorithm: values.algorithm,
 		periodUs: values.period,

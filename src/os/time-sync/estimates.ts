@@ -44,22 +44,34 @@ export function ntpSample({ askedUs, receivedUs, sentUs, answeredUs }: Exchange)
 	return { offsetUs: Math.round((receivedUs - askedUs + sentUs - answeredUs) / 2), delayUs, boundUs: Math.ceil(delayUs / 2) };
 }
 
+export interface TimedSample extends Sample {
+	/** On the client's monotonic clock. */
+	readonly takenUs: number;
+}
+
+/** The error of a sample grows with its age, because clocks drift by up to 500 ppm (RFC 5905, section 7.2). */
+export function boundAtUs({ boundUs, takenUs }: TimedSample, nowUs: number): number {
+	return boundUs + Math.ceil((nowUs - takenUs) / 2_000);
+}
+
 /**
- * Stores the last eight samples and uses the one with the smallest delay, because it waited in the fewest queues.
+ * Stores the last eight samples and uses the one with the smallest delay, because it waited in the fewest queues. A sample that
+ * contradicts the newest one is discarded: the server's clock has jumped since.
  *
  * @source RFC 5905, section 10, the clock filter algorithm
  */
 export class ClockFilter {
 	readonly #size: number;
-	#samples: Sample[] = [];
+	#samples: TimedSample[] = [];
 
 	constructor(size = 8) {
 		this.#size = size;
 	}
 
 	/** @returns the sample to use */
-	add(sample: Sample): Sample {
-		this.#samples = [...this.#samples.slice(-(this.#size - 1)), sample].slice(-this.#size);
+	add(sample: TimedSample): TimedSample {
+		const agrees = (older: TimedSample): boolean => Math.abs(older.offsetUs - sample.offsetUs) <= boundAtUs(older, sample.takenUs) + sample.boundUs;
+		this.#samples = [...this.#samples, sample].slice(-this.#size).filter(agrees);
 		return this.#samples.reduce((best, other) => (other.delayUs <= best.delayUs ? other : best));
 	}
 }

@@ -2,9 +2,10 @@
  * The invariants of clock synchronisation. They know the simulation time. A bound refers to the server's clock, so they
  * also use the error of that clock. Pure folds.
  */
-import type { Fact, Invariant, InvariantFold } from "../../core/node-api.ts";
+import type { ClusterView, Fact, Invariant, InvariantFold, NodeEvent } from "../../core/node-api.ts";
 import { isFact } from "../../shared/fact.ts";
 import { formatDurationUs } from "../../shared/units.ts";
+import { readTimeConfig, type TimeConfig, timeSyncService } from "./config.ts";
 import { clockSet, timeServed } from "./fact-names.ts";
 
 /**
@@ -36,39 +37,76 @@ class BoundKept implements InvariantFold {
 	}
 }
 
+interface Member {
+	readonly name: string;
+	readonly config: TimeConfig;
+	/** The member's time minus `ClusterView.wallUs`, from its latest fact. */
+	correctionUs: number;
+}
+
+/** Compares the clocks of all running members, including the server and those that never get an answer. */
 class SkewLimited implements InvariantFold {
-	/** Error of each member's clock when it was last set, after the initial time. */
-	readonly #errorsUs = new Map<string, number>();
+	readonly #cluster: ClusterView;
+	readonly #members: readonly Member[];
+	#hasCompared = false;
+
+	constructor(cluster: ClusterView) {
+		this.#cluster = cluster;
+		this.#members = cluster.nodesWith(timeSyncService).map(({ name, config }) => ({ name, config: readTimeConfig(config), correctionUs: 0 }));
+	}
 
 	onFact(fact: Fact): string | null {
-		if (!isFact(fact, clockSet)) return null;
 		const { node, atUs } = fact;
-		const { timeUs, limitUs, isSettled } = fact.value;
-		if (!isSettled) return null;
-		this.#errorsUs.set(node, timeUs - atUs);
-		const errorsUs = [...this.#errorsUs.values()];
-		const apartUs = Math.max(...errorsUs) - Math.min(...errorsUs);
-		return apartUs <= limitUs
-			? null
-			: `the clocks differ by ${formatDurationUs(apartUs)} after ${node} set its clock, expected ${formatDurationUs(limitUs)} at most`;
+		const timeUs = isFact(fact, clockSet) ? fact.value.timeUs : isFact(fact, timeServed) ? fact.value : null;
+		if (timeUs === null) return null;
+		// Drift is largest just before a correction.
+		const before = this.#compare(atUs);
+		this.#correct(node, timeUs - this.#cluster.wallUs(node, atUs));
+		return before ?? this.#compare(atUs);
+	}
+
+	onNodeEvent({ node, kind, atUs }: NodeEvent): string | null {
+		if (kind === "booted") this.#correct(node, 0);
+		return this.#compare(atUs);
+	}
+
+	end(untilUs: number): string | null {
+		return this.#compare(untilUs);
 	}
 
 	undecided(): string | null {
-		return this.#errorsUs.size > 1 ? null : "fewer than 2 clocks were synchronised";
+		return this.#hasCompared ? null : "fewer than 2 nodes have run long enough to be synchronised";
+	}
+
+	#correct(node: string, correctionUs: number): void {
+		for (const member of this.#members) if (member.name === node) member.correctionUs = correctionUs;
+	}
+
+	#compare(atUs: number): string | null {
+		const clocks = this.#members
+			.filter(({ name, config }) => atUs - (this.#cluster.bootOf(name)?.atUs ?? Number.POSITIVE_INFINITY) >= config.settleUs)
+			.map(({ name, config, correctionUs }) => ({ name, limitUs: config.limitUs, timeUs: this.#cluster.wallUs(name, atUs) + correctionUs }))
+			.sort((a, b) => a.timeUs - b.timeUs);
+		const [slowest, fastest] = [clocks[0], clocks.at(-1)];
+		if (slowest === undefined || fastest === undefined || slowest === fastest) return null;
+		this.#hasCompared = true;
+		const [apartUs, limitUs] = [fastest.timeUs - slowest.timeUs, Math.max(slowest.limitUs, fastest.limitUs)];
+		if (apartUs <= limitUs) return null;
+		return `the clock of ${fastest.name} is ${formatDurationUs(apartUs)} ahead of that of ${slowest.name}, expected ${formatDurationUs(limitUs)} at most`;
 	}
 }
 
 export const timeInvariants: readonly Invariant[] = [
 	{
 		name: "time.boundKept",
-		shows: "Each clock differs from the server's by at most its bound: half the round trip minus the minimum latency (Cristian 1989).",
+		shows: "When a clock is set, it differs from the server's by at most the bound that its node computes from the round trip (Cristian 1989).",
 		facts: [timeServed, clockSet],
 		start: () => new BoundKept(),
 	},
 	{
 		name: "time.skewLimited",
 		shows: "After the first synchronisations, the clocks differ by no more than the limit of the lab.",
-		facts: [clockSet],
-		start: () => new SkewLimited(),
+		facts: [timeServed, clockSet],
+		start: (cluster) => new SkewLimited(cluster),
 	},
 ];

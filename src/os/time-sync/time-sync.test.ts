@@ -51,7 +51,7 @@ describe("estimates", () => {
 
 	test("the clock filter uses the fastest of the last eight samples", () => {
 		const filter = new ClockFilter();
-		const sample = (delayUs: number) => ({ offsetUs: delayUs, delayUs, boundUs: 0 });
+		const sample = (delayUs: number) => ({ offsetUs: 0, delayUs, boundUs: delayUs / 2, takenUs: 0 });
 		expect(filter.add(sample(50)).delayUs).toBe(50);
 		expect(filter.add(sample(20)).delayUs).toBe(20);
 		for (let count = 0; count < 7; count++) expect(filter.add(sample(90)).delayUs).toBe(20);
@@ -158,4 +158,26 @@ describe("each rule is needed", () => {
 
 test("an invalid configuration is refused with what was expected", () => {
 	expect(() => readTimeConfig({ algorithm: "ptp" })).toThrow("time-sync: algorithm must be one of cristian, berkeley, ntp");
+});
+
+describe("NTP uses the best of the last eight samples", () => {
+	const ntp = (options: Partial<ServiceRunOptions>): ServiceRun => run({ config: { algorithm: "ntp" }, ...options });
+
+	test.each(["n2", "n1"])("so a jump of the clock of %s is followed at the next synchronisation", (node) => {
+		for (const seed of seeds) {
+			const result = ntp({ seed, story: [[4_500_000, `clock ${node} +1h`]], untilUs: 5_500_000 });
+			expect(Math.abs(lastErrorUs(result, "n2") - (node === "n1" ? 3_600_000_000 : 0))).toBeLessThan(100_000);
+			expect(result.facts(clockSet, "n2").at(-1)?.atUs).toBeGreaterThan(5_000_000);
+			expect(result.violationOf("time.boundKept")).toBeNull();
+		}
+	});
+
+	test("so the next best one is used when the best one expires", () => {
+		for (const seed of seeds) {
+			const timesUs = ntp({ seed, untilUs: 60_000_000 })
+				.facts(clockSet, "n2")
+				.map(({ atUs }) => atUs);
+			expect(Math.max(...timesUs.slice(1).map((atUs, index) => atUs - (timesUs[index] as number)))).toBeLessThan(8_500_000);
+		}
+	});
 });

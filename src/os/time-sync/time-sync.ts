@@ -7,12 +7,11 @@
 import type { CallResult, Inspection, Message, NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import type { MessageShapes, PartsOf } from "../../shared/body-shape.ts";
 import { type Group, groupOf } from "../common/group/group.ts";
-import { readTimeConfig, type TimeConfig, timeSettings } from "./config.ts";
-import { berkeleyMeanUs, ClockFilter, cristian, type Estimate, type Exchange, ntpSample } from "./estimates.ts";
+import { readTimeConfig, type TimeConfig, timeSettings, timeSyncService } from "./config.ts";
+import { berkeleyMeanUs, boundAtUs, ClockFilter, cristian, type Estimate, type Exchange, ntpSample } from "./estimates.ts";
 import { clockSet, timeServed } from "./fact-names.ts";
 import { timeInvariants } from "./invariants.ts";
 
-const serviceName = "time-sync";
 const askMessage = "time.ask";
 const adjustMessage = "time.adjust";
 const periodTimer = "time.period";
@@ -40,7 +39,7 @@ class Clockmaker {
 	constructor(ctx: NodeContext, config: TimeConfig) {
 		this.#ctx = ctx;
 		this.#config = config;
-		this.#group = groupOf(ctx, serviceName);
+		this.#group = groupOf(ctx, timeSyncService);
 		this.#filter = new ClockFilter(config.mistake === "no-filter" ? 1 : 8);
 	}
 
@@ -65,7 +64,6 @@ class Clockmaker {
 	}
 
 	*#exchange(name: string): Task<Exchange | undefined> {
-		const askedUs = this.#timeUs();
 		const askedMonoUs = this.#ctx.monoUs();
 		this.#tally.asked++;
 		const result: CallResult<Answer> = yield* this.#ctx.call<Answer>(name, askMessage, null, { timeoutUs: this.#config.timeoutUs });
@@ -74,7 +72,8 @@ class Clockmaker {
 		// Measured with the monotonic clock, because the corrected one can change during the exchange.
 		const roundTripUs = this.#ctx.monoUs() - askedMonoUs;
 		this.#ctx.measure(roundTripMeasure, roundTripUs);
-		return { askedUs, receivedUs, sentUs, answeredUs: askedUs + roundTripUs };
+		const answeredUs = this.#timeUs();
+		return { askedUs: answeredUs - roundTripUs, receivedUs, sentUs, answeredUs };
 	}
 
 	/** Cristian and NTP: the member asks the server. */
@@ -83,21 +82,24 @@ class Clockmaker {
 		const exchange = yield* this.#exchange(server);
 		if (exchange === undefined || correctionUs !== this.#correctionUs) return;
 		const estimate = this.#estimate(exchange);
-		if (estimate !== null) this.#set(estimate.offsetUs, estimate.boundUs, exchange.answeredUs - exchange.askedUs);
+		if (estimate !== null) this.#set(estimate.offsetUs, estimate.boundUs, estimate.roundTripUs);
 	}
 
-	#estimate(exchange: Exchange): Estimate | null {
+	#estimate(exchange: Exchange): (Estimate & { readonly roundTripUs: number }) | null {
 		const { algorithm, minDelayUs, mistake } = this.#config;
 		if (algorithm === "cristian") {
-			const estimate = cristian(exchange, minDelayUs);
+			const estimate = { ...cristian(exchange, minDelayUs), roundTripUs: exchange.answeredUs - exchange.askedUs };
 			return mistake === "ignore-travel" ? { ...estimate, offsetUs: exchange.sentUs - exchange.answeredUs } : estimate;
 		}
-		// The filter compares offsets of the uncorrected clock: they do not change when it is set.
+		// The filter's offsets refer to the monotonic clock, so they stay valid when the clock is corrected or jumps.
+		const nowUs = this.#ctx.monoUs();
+		const aheadUs = this.#timeUs() - nowUs;
 		const sample = ntpSample(exchange);
-		const raw = { ...sample, offsetUs: sample.offsetUs + this.#correctionUs };
-		const best = this.#filter.add(raw);
-		// An older sample was already used.
-		return best === raw ? sample : null;
+		const best = this.#filter.add({ ...sample, offsetUs: sample.offsetUs + aheadUs, takenUs: nowUs });
+		const offsetUs = best.offsetUs - aheadUs;
+		// The clock already follows this older sample.
+		if (best.takenUs !== nowUs && offsetUs === 0) return null;
+		return { offsetUs, boundUs: boundAtUs(best, nowUs), roundTripUs: best.delayUs };
 	}
 
 	/** Berkeley: the master asks all members, computes the mean, and sends each one its correction. */
@@ -156,7 +158,7 @@ const answerParts: PartsOf<Answer> = ["receivedUs", "sentUs"];
 const bodies: MessageShapes = { [askMessage]: { answer: { parts: answerParts } }, [adjustMessage]: { body: "deltaUs" } };
 
 export const timeSyncDefinition: ServiceDefinition = {
-	name: serviceName,
+	name: timeSyncService,
 	version: 2,
 	summary: "Synchronises clocks with a server (Cristian's algorithm or NTP), or with the mean of all clocks (Berkeley algorithm).",
 	names: [
