@@ -1,15 +1,15 @@
 import { afterEach, expect, test, vi } from "vitest";
-import { problemKind, search } from "../../../test/faults/search.ts";
-import { electionsService } from "../../../test/faults/services/groups.ts";
-import { labPlan, runPlan } from "../../../test/support/lab-run.ts";
-import { runService } from "../../../test/support/service-run.ts";
-import { electionsDefinition } from "./elections.ts";
-import { electionWon } from "./fact-names.ts";
-import type * as Rules from "./restart-rules.ts";
+import { electionsDefinition } from "../../src/os/elections/elections.ts";
+import { electionWon } from "../../src/os/elections/fact-names.ts";
+import type * as Rules from "../../src/os/elections/restart-rules.ts";
+import { problemKind, search } from "../faults/search.ts";
+import { electionsService } from "../faults/services/groups.ts";
+import { labPlan, runPlan } from "../support/lab-run.ts";
+import { runService } from "../support/service-run.ts";
 
 const mutation = vi.hoisted(() => ({ joinsAtOnce: false }));
 
-vi.mock("./restart-rules.ts", async (load) => {
+vi.mock("../../src/os/elections/restart-rules.ts", async (load) => {
 	const real = await load<typeof Rules>();
 	return { ...real, joinsRoundsWhileAsking: (incarnation: number) => mutation.joinsAtOnce || real.joinsRoundsWhileAsking(incarnation) };
 });
