@@ -20,6 +20,7 @@ export const excludedFaults: { readonly [invariant: string]: readonly FaultKind[
 	"mutex.messagesAsInTheBook": [...crashes, ...losses, ...disorder],
 	"snapshot.": [...crashes, ...losses, ...disorder],
 	"time.": clockFaults,
+	"time.skewLimited": [...crashes, ...losses, ...stalls],
 };
 
 export function faultsExcludedFor(invariant: string): readonly FaultKind[] {
