@@ -16,6 +16,7 @@ import type { ProgramPlan } from "../shared/plan.ts";
 import { usMax } from "../shared/units.ts";
 import { DeliveryQueue } from "./delivery-queue.ts";
 import type { BootInput, Delivery, NodeControl, NodeFailure, NodeInspection, WindowResult } from "./executor.ts";
+import { routeAsk } from "./node/ask-routing.ts";
 import { type ContextDependencies, ProgramContext } from "./node/context.ts";
 import { handlerDurationUs } from "./node/cpu.ts";
 import { FailingRequests } from "./node/failing-requests.ts";
@@ -326,13 +327,13 @@ export class NodeRuntime {
 		});
 	}
 
-	#ask(askSequence: number, line: string): void {
+	#ask(askSequence: number, typedLine: string): void {
 		const { recorder, tasks } = this.#machine;
-		const responder = this.#services.find(({ service }) => service.ask !== undefined);
+		const { responder, line, hint } = routeAsk(this.#services, typedLine);
 		const answer = responder?.service.ask?.(line);
 		const respond = (text: string): void => {
-			if (responder?.gate?.isClosed === true) responder.gate.hold(() => recorder.answered(askSequence, text));
-			else recorder.answered(askSequence, text);
+			if (responder?.gate?.isClosed === true) responder.gate.hold(() => recorder.answered(askSequence, text + hint));
+			else recorder.answered(askSequence, text + hint);
 		};
 		if (answer === undefined) respond("nobody on this node answers questions");
 		else if (typeof answer === "string") respond(answer);

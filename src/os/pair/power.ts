@@ -13,6 +13,7 @@
  */
 import type { Message, NodeContext, PlainValue, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
+import { powerCutError, powerCutPattern } from "../../shared/power-cut.ts";
 import { readSettings } from "../common/config/read-settings.ts";
 import { bmcService, cutPowerMessage, offMessage, powerBodies, powerOffMessage, powerService, powerSupplyService } from "./contract.ts";
 
@@ -75,7 +76,7 @@ export const powerSupplyDefinition: ServiceDefinition = {
 	name: powerSupplyService,
 	version: 1,
 	summary: "The power supply of a server. The server crashes when its BMC switches it off.",
-	stopsNode: /: power cut by /,
+	stopsNode: powerCutPattern,
 	names: [powerOffMessage],
 	settings: [],
 	configure(config: PlainValue): null {
@@ -88,7 +89,7 @@ export const powerSupplyDefinition: ServiceDefinition = {
 			on: {
 				[powerOffMessage](message: Message): void {
 					// Only its own BMC can switch it off. An uncaught exception ends the node with all its services.
-					if (message.from === bmc) throw new Error(`power cut by ${bmc}`);
+					if (message.from === bmc) throw powerCutError(bmc);
 				},
 			},
 			inspect: () => ({ power: "on", board: bmc ?? "none" }),

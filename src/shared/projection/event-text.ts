@@ -10,6 +10,7 @@ import type { DecodedEvent } from "../event-record.ts";
 import type { DropReason, EventKind } from "../event-schema.ts";
 import type { Plan } from "../plan.ts";
 import { planIndexOf } from "../plan-index.ts";
+import { powerCutPattern } from "../power-cut.ts";
 import { formatFactorMilli } from "../quantities.ts";
 import { formatCount, formatDurationText } from "../units.ts";
 import { decodeOrNull, oneLine, preview } from "./preview.ts";
@@ -130,9 +131,12 @@ const crashTexts: { readonly [reason: string]: string } = {
 };
 
 function crashText(reason: string, errorText: string): string {
+	const controller = reason === "exception" ? powerCutPattern.exec(errorText)?.[1] : undefined;
+	if (controller !== undefined) return `was switched off: power cut by ${controller}`;
+	const detail = textIf(errorText !== "", `: ${errorText}`);
 	const diskCause = reason === "exception" ? diskStopCause(errorText) : null;
-	if (diskCause !== null) return diskCause === "full" ? "stopped because its disk is full" : "stopped because of a disk error";
-	return crashTexts[reason] ?? "crashed";
+	if (diskCause !== null) return `${diskCause === "full" ? "stopped because its disk is full" : "stopped because of a disk error"}${detail}`;
+	return `${crashTexts[reason] ?? "crashed"}${detail}`;
 }
 
 const dropTexts: { readonly [reason in DropReason]: string } = {
@@ -165,7 +169,7 @@ const formatters: { readonly [kind in EventKind]: (fields: EventFieldTexts) => s
 	commandApplied: (fields) => `${fields.origin}: ${fields.line()}`,
 	commandRefused: (fields) => `command without effect: ${fields.line()} (${fields.origin})`,
 	nodeBooted: (fields) => `${fields.self} started, incarnation ${fields.number("incarnation")}`,
-	nodeCrashed: (fields) => `${fields.self} ${crashText(fields.text("reason"), fields.line())}${textIf(fields.line() !== "", `: ${fields.line()}`)}`,
+	nodeCrashed: (fields) => `${fields.self} ${crashText(fields.text("reason"), fields.line())}`,
 	nodeRestarting: (fields) => `${fields.self} is starting and will be up at ${formatTime(fields.number("readyUs"))}`,
 	nodePaused: (fields) => `${fields.self} paused`,
 	nodeResumed: (fields) => `${fields.self} resumed`,
