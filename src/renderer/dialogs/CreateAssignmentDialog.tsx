@@ -102,14 +102,14 @@ export function CreateAssignmentDialog(): ReactElement {
 								<input type="checkbox" checked onChange={() => setCustomLessons(customLessons.filter((other) => other.id !== id))} /> {id}
 							</label>
 						))}
-						{lessons.map(({ id, title: name }) => (
+						{lessons.map(({ id, title: name, isOwn }) => (
 							<label key={id}>
 								<input
 									type="checkbox"
 									checked={selectedIds.includes(id)}
 									onChange={() => setSelectedIds(selectedIds.includes(id) ? selectedIds.filter((other) => other !== id) : [...selectedIds, id])}
 								/>{" "}
-								{name}
+								{name} {isOwn && <span className="chip">{strings.building.inLibrary}</span>}
 							</label>
 						))}
 					</fieldset>

@@ -19,6 +19,7 @@ export const editorStrings = {
 		notALab: (file: string) => `“${file}” is not a lab file. Choose a file that ends with .yaml.`,
 		ownLabs: "Your labs",
 		ownLessons: "Your lessons",
+		inLibrary: "Your library",
 		noOwnLabs: "No labs yet. The labs that you save appear here.",
 		drafts: "Unsaved drafts",
 		edit: "Edit",
