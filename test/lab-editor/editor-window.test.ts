@@ -78,6 +78,13 @@ test("an invalid value is written into the text, blocks the run, and selects its
 	expect(selectedEntry(state)?.label).toBe("balancer");
 });
 
+test("unfinished input leaves no quotes in the text", async () => {
+	const editor = await openTemplate();
+	const { text } = editor.editing.state;
+	for (const input of ["3", "30", "30m", "30ms"]) editor.editing.setField(fieldOf(editor, "balancer", "healthPeriod"), input);
+	expect(editor.editing.state.text).toBe(text.replace("healthPeriod: 200ms", "healthPeriod: 30ms"));
+});
+
 test("refused input is kept for its field, and unreadable text keeps the last outline", async () => {
 	const editor = await openTemplate();
 	const { editing } = editor;

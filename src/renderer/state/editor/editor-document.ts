@@ -9,6 +9,16 @@ import type { TextChange } from "../../../shared/lab-editor/model.ts";
 
 const undoStepsMin = 1_000;
 
+/** The single replacement that turns `before` into `after`, so that the cursor and marks outside it stay in place. */
+function changeBetween(before: string, after: string): TextChange {
+	const commonMax = Math.min(before.length, after.length);
+	let prefix = 0;
+	while (prefix < commonMax && before[prefix] === after[prefix]) prefix++;
+	let suffix = 0;
+	while (suffix < commonMax - prefix && before[before.length - 1 - suffix] === after[after.length - 1 - suffix]) suffix++;
+	return { from: prefix, to: before.length - suffix, insert: after.slice(prefix, after.length - suffix) };
+}
+
 export class EditorDocument {
 	#state: EditorState;
 	#text: string;
@@ -65,15 +75,20 @@ export class EditorDocument {
 		this.dispatch(this.#state.update(spec));
 	}
 
-	/** @param isTyping merges with the previous keystroke into one undo step */
-	change(changes: readonly TextChange[], { isTyping = false }: { readonly isTyping?: boolean } = {}): void {
-		if (changes.length > 0) this.update(isTyping ? { changes, userEvent: "input.type" } : { changes, annotations: isolateHistory.of("full") });
+	/** Applies the changes as one undo step. */
+	change(changes: readonly TextChange[]): void {
+		if (changes.length > 0) this.update({ changes, annotations: isolateHistory.of("full") });
+	}
+
+	/** Sets the text after a keystroke in a field. Quick keystrokes merge into one undo step. */
+	type(text: string): void {
+		if (text !== this.#text) this.update({ changes: changeBetween(this.#text, text), userEvent: "input.type" });
 	}
 
 	/** Replaces the text by another version of the file, as one undo step. */
 	load(fileText: string): void {
 		this.#original = fileText;
-		if (!this.matches(fileText)) this.change([{ from: 0, to: this.#text.length, insert: toEditorText(fileText) }]);
+		if (!this.matches(fileText)) this.change([changeBetween(this.#text, toEditorText(fileText))]);
 	}
 
 	undo(): void {

@@ -26,6 +26,8 @@ export class LabEditing {
 	/** By path. Kept here, so that the input is still there when its form is shown again. */
 	readonly #refusedInputs = new Map<string, RefusedInput>();
 	#isSettingField = false;
+	/** The field that was typed into last, and the text before that began. Null after any other change. */
+	#typing: { readonly key: string; readonly baseText: string } | null = null;
 
 	constructor(fileText: string, catalogue: Catalogue) {
 		this.document = new EditorDocument(fileText);
@@ -117,15 +119,19 @@ export class LabEditing {
 
 	/** Writes a field's input into the text, even if it is not a valid value. @returns false if it was refused */
 	setField({ path, type, input: replaces }: Field, input: string): boolean {
-		const result = applyEdit(this.document.text, { kind: "setField", path, type, input }, this.catalogue);
+		// Each keystroke starts from the same text. Otherwise the quotes that "2" needs would stay around "2s".
+		const baseText = this.#typing?.key === pathKey(path) ? this.#typing.baseText : this.document.text;
+		const result = applyEdit(baseText, { kind: "setField", path, type, input }, this.catalogue);
 		if (!result.isApplied) {
 			this.#refusedInputs.set(pathKey(path), { input, message: result.message, replaces });
 			return false;
 		}
 		this.#refusedInputs.delete(pathKey(path));
 		this.#isSettingField = true;
-		this.document.change(result.changes, { isTyping: true });
+		this.document.type(result.text);
 		this.#isSettingField = false;
+		// Empty input removes a list item, whose path then leads to the next one.
+		this.#typing = input.trim() === "" ? null : { key: pathKey(path), baseText };
 		return true;
 	}
 
@@ -162,6 +168,7 @@ export class LabEditing {
 
 	#onTextChange({ changes }: Transaction): void {
 		const { text, canUndo, canRedo } = this.document;
+		this.#typing = null;
 		const outline = readOutline(text);
 		const { problems, outsideEdits } = this.state;
 		this.store.set({
