@@ -4,7 +4,7 @@
  */
 import type { Page } from "playwright-core";
 
-interface PaintedText {
+export interface PaintedText {
 	readonly text: string;
 	/** The text's anchor point in CSS pixels: its left end, centre or right end, depending on alignment. */
 	readonly x: number;

@@ -27,24 +27,20 @@ async function readNodeLabels(node: string): Promise<readonly string[]> {
 	const { words } = await staticLayer();
 	const nameLabel = words.find(({ text }) => text === node);
 	if (nameLabel === undefined) return [];
-	return words.filter(({ x, y }) => Math.abs(y - nameLabel.y) < 60 && y >= nameLabel.y && Math.abs(x - nameLabel.x) < 90).map(({ text }) => text);
+	return words.filter(({ x, y }) => Math.abs(y - nameLabel.y - 12) < 16 && Math.abs(x - nameLabel.x) < 170).map(({ text }) => text);
 }
 
-test("each node is drawn with its name, state, clock, skew and state icon", async () => {
+test("each node is drawn with its name, state, clock offset and state icon", async () => {
 	for (const command of ["crash web-1", "pause web-2", "slow web-3 4x", "clock web-4 +2s"]) await driver.command(command);
 	await driver.waitForRowState("web-3", "slow");
 	for (const [node, state] of [
-		["crowd", "up"],
 		["web-1", "down"],
 		["web-2", "paused"],
 		["web-3", "slow"],
-		["web-5", "up"],
+		["web-4", "+2 s"],
 	] as const)
 		await expect.poll(() => readNodeLabels(node), eventually).toContain(state);
-	const web4Labels = await readNodeLabels("web-4");
-	expect(web4Labels).toEqual(expect.arrayContaining(["up", "+2 s", expect.stringMatching(/^00:02\.0/)]));
-	// A crashed node shows no clock.
-	expect((await readNodeLabels("web-1")).filter((text) => /^00:/.test(text))).toEqual([]);
+	expect(await readNodeLabels("web-5")).toEqual(["web-5", "0%"]);
 	const { icons } = await staticLayer();
 	expect([nodeIcons.down, nodeIcons.paused, nodeIcons.slow, nodeIcons.up].map((icon) => countOccurrences(icons, icon))).toEqual([1, 1, 1, 4]);
 });

@@ -1,10 +1,10 @@
-/** The topology and the node list with 200 nodes: labels, zooming and filtering. */
+/** The topology and the node list with 200 nodes: summary, zooming and filtering. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, expect, test } from "vitest";
 import { eventually } from "../e2e/window-driver.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";
-import { lastCanvasFrame } from "../support/canvas-recorder.ts";
+import { lastCanvasFrame, type PaintedText } from "../support/canvas-recorder.ts";
 import { record } from "../support/command-line.ts";
 
 const serverCount = 199;
@@ -41,46 +41,34 @@ beforeAll(async () => {
 	await driver.page.locator(".topology-graph").waitFor();
 });
 
-interface Point {
-	readonly x: number;
-	readonly y: number;
+/** The texts that are painted within the stage. */
+async function visibleWords(): Promise<readonly PaintedText[]> {
+	const { width = 0, height = 0 } = (await driver.page.locator(".topology-graph").boundingBox()) ?? {};
+	return (await lastCanvasFrame(driver.page, ".topology-canvas")).words.filter(({ x, y }) => x >= 0 && y >= 0 && x <= width && y <= height);
 }
 
-/** Rendered node positions and the size of the container. */
-function renderedLayout(): Promise<{ readonly nodes: readonly Point[]; readonly width: number; readonly height: number }> {
-	return driver.page.locator(".topology-graph").evaluate((element) => {
-		interface GraphContainer {
-			readonly _cyreg: { readonly cy: { getElementById(id: string): { renderedPosition(): Point; nonempty(): boolean } } };
-			readonly clientWidth: number;
-			readonly clientHeight: number;
-		}
-		const { _cyreg, clientWidth: width, clientHeight: height } = element as unknown as GraphContainer;
-		const nodes: Point[] = [];
-		for (let nodeIndex = 0; _cyreg.cy.getElementById(`n${nodeIndex}`).nonempty(); nodeIndex++) {
-			const { x, y } = _cyreg.cy.getElementById(`n${nodeIndex}`).renderedPosition();
-			nodes.push({ x, y });
-		}
-		return { nodes, width, height };
-	});
-}
+const visibleTexts = async (): Promise<readonly string[]> => (await visibleWords()).map(({ text }) => text);
+const visibleServerCount = async (): Promise<number> => (await visibleTexts()).filter((text) => /^\d+$/.test(text)).length;
+const button = (name: string) => driver.page.locator(".topology").getByRole("button", { name, exact: true });
 
-async function visibleNodeCount(): Promise<number> {
-	const { nodes, width, height } = await renderedLayout();
-	return nodes.filter(({ x, y }) => x >= 0 && y >= 0 && x <= width && y <= height).length;
-}
-
-test("all 200 nodes are visible, and the crashed node is labelled", async () => {
-	await expect.poll(visibleNodeCount, eventually).toBe(serverCount + 1);
-	const paintedTexts = async () => (await lastCanvasFrame(driver.page, ".topology-canvas")).words;
-	await expect.poll(async () => (await paintedTexts()).map(({ text }) => text), eventually).toEqual(expect.arrayContaining(["web-150"]));
+test("the servers are a summary that names the crashed one, and that expands on a click or on Enter", async () => {
+	await expect.poll(visibleTexts, eventually).toEqual(expect.arrayContaining(["hub", "web-*", "web-150 down", "198 up"]));
+	expect(await visibleServerCount()).toBe(0);
+	const position = (await visibleWords()).find(({ text }) => text === "web-*");
+	await driver.page.locator(".topology-graph").click({ position: { x: position?.x ?? 0, y: position?.y ?? 0 } });
+	await expect.poll(visibleServerCount, eventually).toBe(serverCount);
+	await button("Collapse groups").press("Enter");
+	await expect.poll(visibleServerCount, eventually).toBe(0);
+	// The first arrow key selects the hub, and the second a server.
+	for (const key of ["ArrowRight", "ArrowRight", "Enter"]) await driver.page.locator(".topology-graph").press(key);
+	await expect.poll(visibleServerCount, eventually).toBe(serverCount);
 });
 
 test("the Fit button shows all nodes again after zooming in", async () => {
-	const button = (name: string) => driver.page.locator(".topology").getByRole("button", { name, exact: true });
 	for (let presses = 0; presses < 6; presses++) await button("Zoom in").click();
-	await expect.poll(visibleNodeCount, eventually).toBeLessThan(serverCount / 2);
+	await expect.poll(visibleServerCount, eventually).toBeLessThan(serverCount / 2);
 	await button("Fit").click();
-	await expect.poll(visibleNodeCount, eventually).toBe(serverCount + 1);
+	await expect.poll(visibleServerCount, eventually).toBe(serverCount);
 });
 
 test("the node list reports its row count, renders only visible rows, and filters by name", async () => {

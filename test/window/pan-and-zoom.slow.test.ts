@@ -10,13 +10,13 @@ const smallWindow = { width: 1_000, height: 560 };
 interface Viewport {
 	readonly size: string;
 	readonly zoom: number;
-	/** Model coordinates of the stage's centre. */
+	/** The part of the drawing at the stage's centre, in percent. */
 	readonly middle: { readonly x: number; readonly y: number };
 	/** Whether every node is visible. */
 	readonly isWhole: boolean;
 }
 
-/** Reads the current viewport. The zoom is in thousandths, and the centre is rounded to whole pixels. */
+/** Reads the current viewport. The zoom is in thousandths. */
 function readViewport(): Promise<Viewport> {
 	return driver.page.locator(".topology-graph").evaluate((element) => {
 		interface Point {
@@ -39,7 +39,7 @@ function readViewport(): Promise<Viewport> {
 				const { x, y } = node.renderedPosition();
 				return x > 0 && y > 0 && x < width && y < height;
 			});
-		const middle = { x: Math.round((width / 2 - pan.x) / zoom), y: Math.round((height / 2 - pan.y) / zoom) };
+		const middle = { x: Math.round((100 * (width / 2 - pan.x)) / zoom / width), y: Math.round((100 * (height / 2 - pan.y)) / zoom / height) };
 		return { size: `${width} x ${height}`, zoom: Math.round(zoom * 1_000), middle, isWhole };
 	});
 }
@@ -59,9 +59,9 @@ async function zoomAndPan(): Promise<Viewport> {
 	const fitted = await readViewport();
 	for (let times = 0; times < 2; times++) await driver.button("Zoom in").click();
 	const { x, y } = (await driver.page.locator(".topology-graph").boundingBox()) ?? { x: 0, y: 0 };
-	await driver.page.mouse.move(x + 30, y + 90);
+	await driver.page.mouse.move(x + 30, y + 30);
 	await driver.page.mouse.down();
-	await driver.page.mouse.move(x + 140, y + 150, { steps: 6 });
+	await driver.page.mouse.move(x + 140, y + 90, { steps: 6 });
 	await driver.page.mouse.up();
 	await expect.poll(async () => (await readViewport()).middle, eventually).not.toEqual(fitted.middle);
 	const zoomed = await readViewport();
@@ -109,8 +109,7 @@ test("the topology fits itself to the stage until the user pans or zooms, and ag
 	const initial = await readViewport();
 	expect(initial.isWhole).toBe(true);
 	const readSmallerViewport = await resizeAndWatch(() => driver.page.setViewportSize(smallWindow));
-	await expect.poll(async () => (await readSmallerViewport())?.zoom ?? initial.zoom, eventually).toBeLessThan(initial.zoom);
-	await expect.poll(async () => (await readViewport()).isWhole, eventually).toBe(true);
+	await expect.poll(readSmallerViewport, eventually).toMatchObject({ middle: { x: 50, y: 50 }, isWhole: true });
 	await zoomAndPan();
 	await driver.button("Fit").click();
 	await expect.poll(async () => (await readViewport()).isWhole, eventually).toBe(true);

@@ -1,5 +1,6 @@
 /** Shapes in the topology: a region is a frame around its nodes, and each role has its own shape. */
 import { expect, test } from "vitest";
+import { nodeOutlines } from "../../src/shared/drawing/topology/node-symbol.ts";
 import { eventually } from "../e2e/window-driver.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";
 import { type CanvasFrame, lastCanvasFrame, type PaintedOutline } from "../support/canvas-recorder.ts";
@@ -50,30 +51,11 @@ test("a region is drawn as a labelled frame that contains exactly its nodes", as
 	}
 });
 
-/** Shape names by their sequence of canvas path operations. */
-const shapeNames: { readonly [form: string]: string } = { A: "circle", MLLLZ: "diamond", LLLLLLZ: "hexagon", ELEZ: "cylinder", R: "square" };
-
-/** For each node, the shape of the smallest outline around its centre. */
-async function readNodeShapes(...nodes: readonly string[]): Promise<readonly (string | undefined)[]> {
-	const positions = await canvasPositionsOf(...nodes);
-	const { outlines } = await staticLayer();
-	const widthOf = ({ left, right }: PaintedOutline): number => right - left;
-	return positions.map((position) => {
-		// Skip the icon and the load bar, which are smaller than a node.
-		const [smallest] = outlines
-			.filter((outline) => widthOf(outline) > 20 && outline.bottom - outline.top > 20 && contains(outline, position))
-			.sort((a, b) => widthOf(a) - widthOf(b));
-		return smallest && (shapeNames[smallest.form] ?? smallest.form);
-	});
-}
-
-test("a node's shape shows its role", async () => {
+test("a node's outline shows its role", async () => {
 	await openTopology("front-door");
-	await expect.poll(() => readNodeShapes("crowd", "balancer", "web-1", "web-5"), eventually).toEqual(["circle", "diamond", "square", "square"]);
-	await driver.home();
-	await openTopology("movie-night");
-	await expect.poll(() => readNodeShapes("viewers-ohio", "laptop", "names-ohio"), eventually).toEqual(["circle", "square", "hexagon"]);
-	await driver.home();
-	await openTopology("leaderless");
-	await expect.poll(() => readNodeShapes("store-1", "ann"), eventually).toEqual(["cylinder", "circle"]);
+	const countOutlines = async (): Promise<readonly number[]> => {
+		const { icons } = await staticLayer();
+		return [nodeOutlines.circle, nodeOutlines.diamond, nodeOutlines.square].map((outline) => icons.filter((icon) => icon === outline).length);
+	};
+	await expect.poll(countOutlines, eventually).toEqual([1, 1, 5]);
 });

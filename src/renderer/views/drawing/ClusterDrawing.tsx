@@ -10,7 +10,7 @@ import { summariseGroup } from "../../../shared/drawing/topology/group-painter.t
 import { estimateWidth } from "../../../shared/drawing/topology/item-sizes.ts";
 import type { TopologyLayout } from "../../../shared/drawing/topology/topology-layout.ts";
 import { paintTopology } from "../../../shared/drawing/topology/topology-painter.ts";
-import type { TopologyScene } from "../../../shared/drawing/topology/topology-scene.ts";
+import type { NodeLook, TopologyScene } from "../../../shared/drawing/topology/topology-scene.ts";
 import { planIndexOf } from "../../../shared/plan-index.ts";
 import { Painted } from "../../drawing/Painted.tsx";
 import { isPlaying } from "../../state/run-state.ts";
@@ -33,6 +33,11 @@ const busyRatio = 0.1;
 const animatedLinksMax = 20;
 /** Room for a typical caption, so that the drawing rarely changes when one appears. */
 const captionWidthEm = 9;
+
+/** Room for a clock offset with its icon. */
+const skewWidthEm = 6;
+
+const noteWidthEmOf = ({ caption, skew }: NodeLook): number => Math.ceil(estimateWidth(caption?.text ?? "", 1)) + (skew === "" ? 0 : skewWidthEm);
 
 interface ClusterDrawingProps extends DrawingProps {
 	/** Text to show under the node names. */
@@ -58,7 +63,7 @@ function NodesAndLinks(props: ClusterDrawingProps): ReactElement {
 	const reserved = useRef({ hasLoad: false, noteWidthEm: captions === undefined ? 0 : captionWidthEm });
 	const hasLoad = reserved.current.hasLoad || (shown?.view.nodes.some(({ utilisationRatio }) => utilisationRatio >= busyRatio) ?? false);
 	const scene = shown === null ? null : describeLessonScene({ plan, shown, nodeRoles, selection, highlight, captions, hasLoad });
-	const noteWidthEm = Math.max(reserved.current.noteWidthEm, ...(scene?.nodes ?? []).map(({ caption }) => Math.ceil(estimateWidth(caption?.text ?? "", 1))));
+	const noteWidthEm = Math.max(reserved.current.noteWidthEm, ...(scene?.nodes ?? []).map(noteWidthEmOf));
 	reserved.current = { hasLoad, noteWidthEm };
 	const layout = useMemo(
 		() => (size === null ? null : layOutLesson(plan, size, { hide, hasLoad, noteWidthEm, expanded })),

@@ -17,11 +17,17 @@ export interface Painter {
 	readonly layout: TopologyLayout;
 }
 
+const anchorRatios = { start: 0, middle: 0.5, end: 1 } as const;
+type Anchor = keyof typeof anchorRatios;
+
 /** A part of a label's line. */
 export interface Run {
 	readonly widthPx: number;
-	/** @param at the left end, at the middle of the line */
-	paint(at: Point): void;
+	/**
+	 * @param at the left end, at the middle of the line
+	 * @param anchor the part of a text that stays in place if its width differs from the estimate
+	 */
+	paint(at: Point, anchor?: Anchor): void;
 }
 
 export const dimOpacity = 0.42;
@@ -29,7 +35,8 @@ const runGapEm = 0.4;
 
 export function textRun({ surface, palette }: Painter, text: string, sizePx: number, tone: Tone | "ink" | "soft"): Run {
 	const style = { sizePx, weight: tone === "soft" ? 400 : 600, fill: palette[tone] };
-	return { widthPx: estimateWidth(text, sizePx), paint: ({ x, y }) => surface.text(text, { ...style, x, y: y + sizePx * 0.35 }) };
+	const widthPx = estimateWidth(text, sizePx);
+	return { widthPx, paint: ({ x, y }, anchor = "start") => surface.text(text, { ...style, anchor, x: x + widthPx * anchorRatios[anchor], y: y + sizePx * 0.35 }) };
 }
 
 function skewRun(painter: Painter, skew: string, sizePx: number): Run {
@@ -80,9 +87,10 @@ export class Line {
 
 	/** Aligns the line towards the symbol. */
 	paint(box: Box, y: number, side: LabelSide): void {
-		let x = box.left + ((this.roomPx + this.#gapPx) * (1 - labelSides[side].x)) / 2;
+		const anchor = labelSides[side].x === 0 ? "middle" : labelSides[side].x > 0 ? "start" : "end";
+		let x = box.left + (this.roomPx + this.#gapPx) * anchorRatios[anchor];
 		for (const run of this.runs) {
-			run.paint({ x, y });
+			run.paint({ x, y }, anchor);
 			x += run.widthPx + this.#gapPx;
 		}
 	}
