@@ -243,7 +243,7 @@ test("lanes are reordered and zoomed by keyboard, and every view highlights the 
 	await expect.poll(readHighlights, eventually).toEqual({ topology: [false, false], timeline: [false, false] });
 });
 
-test("the leader has a crown and a label, and a suspected node is labelled", async () => {
+test("the leader has a crown and a label, and a suspected node has a badge", async () => {
 	await driver.home();
 	await driver.start("leader-election", "Start paused");
 	await driver.keyboard.press("2");
@@ -257,6 +257,6 @@ test("the leader has a crown and a label, and a suspected node is labelled", asy
 	await driver.keyboard.press("2");
 	await driver.command("pause node-3");
 	await driver.runUntil("4s");
-	await expect.poll(() => readNodeLabels("node-3"), eventually).toContainEqual(expect.stringMatching(/^suspected/));
-	expect((await readNodeLabels("node-5")).join(" ")).not.toContain("suspected");
+	await expect.poll(async () => countOccurrences((await staticLayer()).icons, nodeIcons.suspected), eventually).toBe(1);
+	expect(await readNodeLabels("node-3")).toContain("paused");
 });

@@ -48,6 +48,7 @@ async function visibleWords(): Promise<readonly PaintedText[]> {
 }
 
 const visibleTexts = async (): Promise<readonly string[]> => (await visibleWords()).map(({ text }) => text);
+/** The members of an expanded group are labelled with their numbers. */
 const visibleServerCount = async (): Promise<number> => (await visibleTexts()).filter((text) => /^\d+$/.test(text)).length;
 const button = (name: string) => driver.page.locator(".topology").getByRole("button", { name, exact: true });
 

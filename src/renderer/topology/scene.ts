@@ -2,7 +2,7 @@
  * Paints the cluster at the displayed time on two canvases over the graph. The static layer is repainted when its appearance
  * changes, the message layer on every frame with movement. Driven by the shared frame loop.
  */
-import { InFlightPositions } from "../../shared/drawing/flights.ts";
+import { InFlightPositions, isCopy } from "../../shared/drawing/flights.ts";
 import type { Point } from "../../shared/drawing/message-path.ts";
 import { messageSizePx } from "../../shared/drawing/topology/small-symbols.ts";
 import { paintTopology } from "../../shared/drawing/topology/topology-painter.ts";
@@ -137,11 +137,19 @@ export class Scene implements Drawing {
 	}
 
 	#paintMessages(context: CanvasRenderingContext2D, state: RunState, atUs: number): void {
-		this.messages = (state.shown?.flights ?? []).flatMap((flight) => {
-			const at = this.#flights.at(flight, this.#graph.layout.routeOf, atUs);
-			return at === undefined ? [] : [{ flight, at: this.#graph.toStage(at) }];
-		});
 		const [sizePx, palette] = [this.#messageSizePx, readPalette()];
+		const occupied = new Set<string>();
+		this.messages = (state.shown?.flights ?? []).flatMap((flight) => {
+			const point = this.#flights.at(flight, this.#graph.layout.routeOf, atUs);
+			if (point === undefined) return [];
+			// On a busy link, one symbol stands for the ordinary messages that it would cover.
+			const at = this.#graph.toStage(point);
+			const cell = `${this.#flights.formOf(flight)} ${Math.round(at.x / sizePx / 2)} ${Math.round(at.y / sizePx / 2)}`;
+			const isSpecial = isCopy(flight) || state.causality !== null || (state.selection?.kind === "message" && isSameFlight(state.selection.flight, flight));
+			if (occupied.has(cell) && !isSpecial) return [];
+			occupied.add(cell);
+			return [{ flight, at }];
+		});
 		// Lost messages are painted last, so that no other covers them.
 		for (const isLost of [false, true])
 			for (const drawn of this.messages) if ((drawn.flight.fate === "lost") === isLost) this.#paintMessage(context, drawn, state, sizePx, palette);

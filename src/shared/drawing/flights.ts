@@ -40,7 +40,7 @@ export const isCopy = ({ copy }: { readonly copy?: number }): boolean => copy !=
 const replyNamePattern = /respon|reply|ack|pong|answer|voted|result|granted/i;
 /** Keeps the messages of both directions apart. */
 const lineOffsetPx = 4;
-const endMarginPx = 16;
+const endMarginPx = 21;
 
 export class InFlightPositions {
 	readonly #plan: Plan;

@@ -27,7 +27,7 @@ export const drawingLabels = {
 	suspectedBy: (count: number) => `suspected by ${count}`,
 	blockedLinks: (count: number) => (count === 1 ? "1 link blocked" : `${count} links blocked`),
 	skewedClocks: (count: number) => (count === 1 ? "1 clock off" : `${count} clocks off`),
-	commonLatency: (text: string) => `latency ${text} unless shown`,
+	commonLatency: (text: string) => `most links: ${text}`,
 	partition: "partition",
 	/** Labels of fault bands. */
 	bands: {

@@ -32,7 +32,7 @@ export function element(name: string, attributes: Attributes, ...children: reado
 }
 
 const sansFontFamily = "system-ui, 'Segoe UI', 'Noto Sans', 'DejaVu Sans', sans-serif";
-export const monoFontFamily = "ui-monospace, 'Cascadia Mono', 'DejaVu Sans Mono', Menlo, monospace";
+const monoFontFamily = "ui-monospace, 'Cascadia Mono', 'DejaVu Sans Mono', Menlo, monospace";
 
 export interface SvgTextOptions {
 	readonly x: number;

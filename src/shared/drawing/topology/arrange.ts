@@ -1,11 +1,11 @@
 /** Searches for the clearest drawing of a model: tries each arrangement in each style, and keeps the best without overlaps. Pure. */
-import type { Size } from "../boxes.ts";
-import type { Point } from "../message-path.ts";
+import { type Box, centreOf, type Size } from "../boxes.ts";
+import { distance, type Point } from "../message-path.ts";
 import { facingColumns } from "./facing-columns.ts";
-import { estimateWidth, type ItemSize, itemSize, loadWidthEm, notePx, type Place, type SizeContext, type TopologyStyle, topologyStyles } from "./item-sizes.ts";
+import { estimateWidth, itemSize, loadWidthEm, notePx, type Place, type SizeContext, type TopologyStyle, topologyStyles } from "./item-sizes.ts";
 import { createRouter, type Route } from "./link-routes.ts";
 import { areRegionsClear, type Board, chooseSides, fillCanvas, isClear, placeItems } from "./placement.ts";
-import type { TopologyModel } from "./topology-model.ts";
+import { busyRole, type TopologyModel } from "./topology-model.ts";
 import { bendMeshedLines, hintedPositions, prefersRing, ringPlaces, rowPlaces, spaceEvenly, withOuterLabels } from "./unit-positions.ts";
 
 export interface Arrangement extends Board {
@@ -16,7 +16,6 @@ export interface Arrangement extends Board {
 }
 
 export interface ArrangeOptions extends Omit<SizeContext, "style"> {
-	readonly canvas: Size;
 	readonly radiusMax: number;
 	readonly hasLoad: boolean;
 	/** Fixed positions on the canvas, if every item has one. */
@@ -31,7 +30,7 @@ interface Candidate {
 
 /** Larger models get rows and straight links, because the search would take too long. */
 export const searchedItemsMax = 48;
-const routePenalties: { readonly [kind in Route["kind"]]: number } = { straight: 0, curve: 0.4, detour: 1.5, blocked: Number.POSITIVE_INFINITY };
+const routePenalties: { readonly [kind in Route["kind"]]: number } = { straight: 0, curve: 0.4, detour: 3, blocked: Number.POSITIVE_INFINITY };
 /** A drawing whose symbols and labels cover more of the canvas looks crowded. */
 const coveredRatioMax = 0.36;
 const smallestStyle = topologyStyles.at(-1) as TopologyStyle;
@@ -44,10 +43,10 @@ function stretched(units: readonly Place[], penalty: number): Candidate {
 	return { penalty, place };
 }
 
-/** Widens the labels of the right column, so that each load bar fits on the line of its name. */
+/** Widens the labels of the web servers in the right column, so that each load bar fits on the line of its name. */
 function withLoadColumn(units: readonly Place[], penalty: number): Candidate {
 	const place: Candidate["place"] = (board, style) => {
-		const names = board.model.items.map(({ kind, name }, item) => (kind === "node" && units[item]?.side === "right" ? name : ""));
+		const names = board.model.items.map(({ kind, name, role }, item) => (kind === "node" && role === busyRole && units[item]?.side === "right" ? name : ""));
 		const loadOffsetPx = Math.max(...names.map((name) => estimateWidth(name, style.fontPx))) + 2;
 		const width = loadOffsetPx + notePx(style) * (loadWidthEm + 0.4);
 		if (names.every((name) => name === "") || width > board.canvas.width * 0.31) return undefined;
@@ -59,7 +58,7 @@ function withLoadColumn(units: readonly Place[], penalty: number): Candidate {
 	return { penalty, place };
 }
 
-function rows(model: TopologyModel, { canvas }: ArrangeOptions, penalty: number): Candidate {
+function inRows(model: TopologyModel, { canvas }: ArrangeOptions, penalty: number): Candidate {
 	const count = model.items.length;
 	const columns = Math.ceil(count / Math.max(1, Math.round(Math.sqrt((count * canvas.height) / canvas.width))));
 	return { penalty, place: (board) => ({ sizes: board.sizes, places: fillCanvas(board, rowPlaces(count, columns)) }) };
@@ -76,23 +75,31 @@ function candidatesFor(model: TopologyModel, options: ArrangeOptions): readonly 
 		{ penalty: penalty + 0.1, place: (board) => ({ sizes: board.sizes, places: inColumns(board) }) },
 	];
 	const isRow = hinted.every(({ y }) => y === hinted[0]?.y);
-	if (model.edges.length === 0 && (isRow || model.items.some(({ hint }) => hint === undefined))) return [rows(model, options, 0), ...compact(3.5)];
+	if (model.edges.length === 0 && (isRow || model.items.some(({ hint }) => hint === undefined))) return [inRows(model, options, 0), ...compact(3.5)];
 	const rings = (penalty: number): Candidate[] => [stretched(ringPlaces(model, true), penalty), stretched(ringPlaces(model, false), penalty + 0.1)];
 	if (prefersRing(model, hinted)) return [...rings(0), ...compact(1.5)];
 	const bent = bendMeshedLines(model, withOuterLabels(hinted));
 	return [...(hasLoad ? [withLoadColumn(bent, -1.2)] : []), stretched(bent, 0), stretched(spaceEvenly(bent), 1.2), ...compact(3.5), ...rings(4.5)];
 }
 
-function isCrowded(sizes: readonly ItemSize[], canvas: Size): boolean {
-	return (
-		sizes.reduce((sum, { body, label }) => sum + body.width * body.height + label.width * label.height, 0) > canvas.width * canvas.height * coveredRatioMax
-	);
+/** An expanded group is meant to be large, so it does not count. */
+function isCrowded({ model, sizes, canvas }: Board): boolean {
+	const areas = sizes.map(({ body, label }, item) => (model.items[item]?.kind === "grid" ? 0 : body.width * body.height + label.width * label.height));
+	return areas.reduce((sum, area) => sum + area, 0) > canvas.width * canvas.height * coveredRatioMax;
+}
+
+/** In steps of `topologyStyles`. A link must be direct, but long enough to be clicked and to show a message. */
+function routeCost({ kind, points }: Route, [a, b]: readonly [Box, Box], { radius }: TopologyStyle): number {
+	const isShort = Math.max(a.left - b.right, b.left - a.right, a.top - b.bottom, b.top - a.bottom) < 10 + radius;
+	const length = points.slice(1).reduce((sum, point, index) => sum + distance(points[index] as Point, point), 0);
+	return routePenalties[kind] + (isShort ? 1.2 : 0) + (length / distance(centreOf(a), centreOf(b)) - 1) * 6;
 }
 
 export const clearancePx = ({ radius }: TopologyStyle): number => 2 + radius * 0.25;
 
-function search(model: TopologyModel, options: ArrangeOptions, styles: readonly TopologyStyle[]): Arrangement | undefined {
-	const { canvas, fixed } = options;
+/** @param canvas that of the options, or a larger one */
+function search(model: TopologyModel, options: ArrangeOptions, canvas: Size, styles: readonly TopologyStyle[]): Arrangement | undefined {
+	const { fixed } = options;
 	const attempts = candidatesFor(model, options)
 		.flatMap((candidate) => styles.map((style, step) => ({ candidate, style, cost: step + candidate.penalty })))
 		.sort((a, b) => a.cost - b.cost);
@@ -105,7 +112,7 @@ function search(model: TopologyModel, options: ArrangeOptions, styles: readonly 
 		if (baseCost >= costMax) break;
 		const sizes = sizesByStyle.get(style) ?? [];
 		const isSmallest = style === smallestStyle;
-		const placement = !isSmallest && isCrowded(sizes, canvas) ? undefined : candidate.place({ model, sizes, canvas }, style);
+		const placement = !isSmallest && isCrowded({ model, sizes, canvas }) ? undefined : candidate.place({ model, sizes, canvas }, style);
 		if (placement === undefined) continue;
 		const items = placeItems({ model, canvas, ...placement }, placement.places);
 		if (!isClear(items, canvas, isSmallest ? 2 : style.radius * 0.3) || (fixed === undefined && !areRegionsClear(items))) continue;
@@ -116,11 +123,7 @@ function search(model: TopologyModel, options: ArrangeOptions, styles: readonly 
 			if (cost >= costMax) break;
 			const next = route(edge);
 			routes.push(next);
-			const [a, b] = [items[edge.a]?.body, items[edge.b]?.body];
-			// A link must be long enough to be clicked and to show a message.
-			const isShort =
-				a !== undefined && b !== undefined && Math.max(a.left - b.right, b.left - a.right, a.top - b.bottom, b.top - a.bottom) < 10 + style.radius * 0.7;
-			cost += (routePenalties[next.kind] + (isShort ? 1.2 : 0)) * routeWeight;
+			cost += routeCost(next, [items[edge.a]?.body as Box, items[edge.b]?.body as Box], style) * routeWeight;
 		}
 		if (cost < costMax) best = { arrangement: { model, canvas, ...placement, routes, context: { ...options, style } }, cost };
 	}
@@ -135,7 +138,7 @@ function arrangeUnchecked(model: TopologyModel, options: ArrangeOptions): Arrang
 		width: Math.max(1, ...sizes.map(({ body, label }) => Math.max(body.width, label.width))) + 16,
 		height: Math.max(1, ...sizes.map(({ body, label }) => body.height + label.height)) + 20,
 	};
-	const columns = Math.max(1, Math.ceil(Math.sqrt((sizes.length * cell.height * options.aspectRatio) / cell.width)));
+	const columns = Math.max(1, Math.ceil(Math.sqrt((sizes.length * cell.height * options.canvas.width) / options.canvas.height / cell.width)));
 	const needed = { width: columns * cell.width, height: Math.ceil(sizes.length / columns) * cell.height };
 	const growth = options.fixed === undefined ? Math.max(1, needed.width / options.canvas.width, needed.height / options.canvas.height) : 1;
 	const board = { model, sizes, canvas: { width: options.canvas.width * growth, height: options.canvas.height * growth } };
@@ -143,17 +146,20 @@ function arrangeUnchecked(model: TopologyModel, options: ArrangeOptions): Arrang
 	return { ...board, context, places, routes: model.edges.map(({ a, b }) => ({ kind: "straight", points: [places[a] as Place, places[b] as Place] })) };
 }
 
+const denseEdgesMin = 20;
 const growthRatio = 1.12;
 const growthStepsMax = 20;
 
 /** If nothing fits even in the smallest style, the result has a larger canvas of the same proportions. */
 export function arrange(model: TopologyModel, options: ArrangeOptions): Arrangement {
 	let { canvas } = options;
-	const radiusMax = Math.max(smallestStyle.radius, Math.min(options.radiusMax, canvas.width / 17, canvas.height / 8));
+	// Many links need room between the nodes.
+	const [columns, rows] = model.edges.length >= denseEdgesMin ? [22, 14] : [17, 8];
+	const radiusMax = Math.max(smallestStyle.radius, Math.min(options.radiusMax, canvas.width / columns, canvas.height / rows));
 	let styles = topologyStyles.filter(({ radius }) => radius <= radiusMax);
 	const stepCount = model.items.length === 0 || model.items.length > searchedItemsMax ? 0 : options.fixed === undefined ? growthStepsMax : 1;
 	for (let step = 0; step < stepCount; step++) {
-		const arrangement = search(model, { ...options, canvas }, styles);
+		const arrangement = search(model, options, canvas, styles);
 		if (arrangement !== undefined) return arrangement;
 		[canvas, styles] = [{ width: canvas.width * growthRatio, height: canvas.height * growthRatio }, [smallestStyle]];
 	}

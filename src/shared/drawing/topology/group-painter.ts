@@ -12,6 +12,7 @@ import { mean } from "./topology-model.ts";
 import { isBlocked, type NodeLook, type TopologyScene } from "./topology-scene.ts";
 
 const icons = { expand: "M14 4h6v6M20 4l-6 6M10 20H4v-6M4 20l6-6", collapse: "M20 10h-6V4M14 10l6-6M4 14h6v6M10 14l-6 6" };
+const numberedCellRadiusMin = 11;
 /** The worst first. */
 const notableStates: readonly NodeState[] = ["down", "paused", "suspected", "booting", "slow", "leader"];
 
@@ -56,17 +57,20 @@ function paintHeader(painter: Painter, item: PlacedItem, scene: TopologyScene): 
 }
 
 /** Filled from below by its load; solid, with the state's icon, if the node is not simply up. */
-function paintCell({ surface, palette }: Painter, vertex: PlacedVertex, { state, loadRatio, isSelected, isMarked, isDimmed, cone }: NodeLook): void {
-	const { x, y, radius } = vertex;
+function paintCell(painter: Painter, vertex: PlacedVertex, { name, state, loadRatio, isSelected, isMarked, isDimmed, cone }: NodeLook): void {
+	const { surface, palette } = painter;
+	const { x, y, radius, item } = vertex;
 	const box = boxAround(vertex, { width: radius * 2, height: radius * 2 });
 	const area = areaOf(box, radius * 0.3);
 	const colour = palette[nodeTones[state]];
 	surface.faded(isDimmed && state === "up" ? dimOpacity : 1, () => {
 		surface.rect(area, { fill: colour, fillOpacity: state === "up" ? 0.14 : 1, stroke: colour, widthPx: 1 });
 		const loadPx = area.height * Math.min(1, loadRatio ?? 0);
-		if (state === "up") surface.rect({ ...area, y: box.bottom - loadPx, height: loadPx }, { fill: palette[loadTone(loadRatio ?? 0)], fillOpacity: 0.55 });
+		if (state === "up") surface.rect({ ...area, y: box.bottom - loadPx, height: loadPx }, { fill: palette[loadTone(loadRatio ?? 0)], fillOpacity: 0.4 });
 		else paintIcon(surface, nodeIcons[state], { x, y, sizePx: radius * 1.8 }, { stroke: palette.surface, widthPx: Math.max(1, radius * 0.25) });
 	});
+	const number = textRun(painter, memberName(item, name), Math.max(11, radius * 0.85), "ink");
+	if (state === "up" && radius >= numberedCellRadiusMin && number.widthPx < radius * 2) number.paint({ x: x - number.widthPx / 2, y }, "middle");
 	const ring = isSelected || isMarked ? palette.select : cone === undefined ? undefined : palette[cone === "past" ? "past" : "future"];
 	if (ring !== undefined) surface.rect(areaOf(inflate(box, 1), radius * 0.4), { stroke: ring, widthPx: 3 });
 }

@@ -64,8 +64,7 @@ export interface SizeContext {
 	readonly style: TopologyStyle;
 	/** Room for the line under each name, in multiples of `notePx`. */
 	readonly noteWidthEm: number;
-	/** Of the canvas. */
-	readonly aspectRatio: number;
+	readonly canvas: Size;
 }
 
 export const groupPaddingPx = 7;
@@ -82,7 +81,7 @@ export interface GroupGrid extends Size {
 /** A member's name without the prefix that the group's title shows. */
 export const memberName = ({ name }: Item, fullName: string): string => displayName(fullName.slice(name.length - 1));
 
-export function groupGrid(item: Item, { plan, style, aspectRatio }: SizeContext): GroupGrid {
+export function groupGrid(item: Item, { plan, style, canvas }: SizeContext): GroupGrid {
 	const count = item.vertices.length;
 	const headerPx = groupPaddingPx + lineHeight(style) * 2 + 3;
 	const widthMin = Math.max(estimateWidth(displayName(item.name), style.fontPx) + notePx(style) * 6, notePx(style) * 11);
@@ -94,13 +93,15 @@ export function groupGrid(item: Item, { plan, style, aspectRatio }: SizeContext)
 		return { headerPx, columns, cell, radius, width, height: headerPx + Math.ceil(count / columns) * cell.height + groupPaddingPx };
 	};
 	if (item.kind === "summary") {
-		const side = style.radius * Math.min(1, Math.sqrt(60 / count));
+		// Cells grow to use a fifth of the canvas, unless regions need the room.
+		const roomySide = Math.sqrt((canvas.width * canvas.height) / 5 / plan.nodes.length / (1 + plan.regions.length));
+		const side = Math.max(style.radius * Math.min(1, Math.sqrt(60 / count)), Math.min(style.radius * 1.6, roomySide));
 		return withCells({ width: side, height: side }, side * 0.42, Math.sqrt(count * 1.4));
 	}
 	const radius = Math.max(11, style.radius * 0.7);
 	const nameWidth = Math.max(...item.vertices.map((node) => estimateWidth(memberName(item, plan.nodes[node]?.name ?? ""), notePx(style))));
 	const cell = { width: radius * 2 + Math.max(nameWidth, notePx(style) * 2) + 10, height: radius * 2 + 16 };
-	return withCells(cell, radius, Math.sqrt((count * cell.height * aspectRatio * 0.75) / cell.width));
+	return withCells(cell, radius, Math.sqrt((count * cell.height * canvas.width * 0.75) / canvas.height / cell.width));
 }
 
 export function itemSize(item: Item, context: SizeContext): ItemSize {

@@ -1,11 +1,11 @@
 /** Paints links with their marks and labels. Dash pattern and mark, as well as colour, show a link's state. Pure. */
-import { type Box, boxAround, centreOf, inflate, overlapArea, polylineCrosses } from "../boxes.ts";
+import { areaOf, type Box, boxAround, centreOf, inflate, overlapArea, polylineCrosses } from "../boxes.ts";
 import { type Point, pointAlong } from "../message-path.ts";
 import { type LinkState, linkTones } from "../node-state.ts";
 import type { Stroke } from "../surface.ts";
 import { estimateWidth, notePx } from "./item-sizes.ts";
 import { dimOpacity, type Painter, textRun } from "./node-painter.ts";
-import { paintMessage } from "./small-symbols.ts";
+import { messageSizePx, paintMessage } from "./small-symbols.ts";
 import { busGapPx, type TopologyLayout } from "./topology-layout.ts";
 import { isBlocked, type LinkLook, type TopologyScene } from "./topology-scene.ts";
 
@@ -65,17 +65,16 @@ function markPosition({ points, look }: LinkLine): Point | undefined {
 
 const labelRatios = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8];
 
-/** Boxes beside the line, from its middle outwards. */
-function* labelSpots({ points, look }: LinkLine, sizePx: number): Generator<Box> {
+/** Boxes along the line, from its middle outwards. @param gapPx their distance from the line; undefined centres them on it */
+function* labelSpots({ points, look }: LinkLine, sizePx: number, gapPx: number | undefined): Generator<Box> {
 	const size = { width: estimateWidth(look.text, sizePx), height: sizePx };
 	for (const ratio of labelRatios) {
 		const [before, at, after] = [-0.02, 0, 0.02].map((offset) => pointAlong(points, ratio + offset)) as [Point, Point, Point];
 		const [dx, dy] = [after.x - before.x, after.y - before.y];
 		const length = Math.sqrt(dx * dx + dy * dy) || 1;
 		const normal = { x: (dy / length) * Math.sign(dx || 1), y: -Math.abs(dx) / length };
-		// The gap leaves room for passing messages.
-		const reachPx = (Math.abs(normal.x) * size.width + Math.abs(normal.y) * size.height) / 2 + sizePx * 0.7;
-		for (const side of [1, -1]) yield boxAround({ x: at.x + normal.x * reachPx * side, y: at.y + normal.y * reachPx * side }, size);
+		const reachPx = (Math.abs(normal.x) * size.width + Math.abs(normal.y) * size.height) / 2 + (gapPx ?? 0);
+		for (const side of gapPx === undefined ? [0] : [1, -1]) yield boxAround({ x: at.x + normal.x * reachPx * side, y: at.y + normal.y * reachPx * side }, size);
 	}
 }
 
@@ -84,25 +83,31 @@ export interface LinkLabel {
 	readonly look: LinkLook;
 }
 
-/** Places labels where they touch no node, label or link, those of faulty links first. A label without such a place is omitted. */
+/**
+ * Places labels where they touch no node, label or other link, those of changed links first. A label without such a place is omitted.
+ * It stands beside its link, clear of passing messages; that of a changed link may also cover its own line.
+ */
 export function placeLinkLabels(layout: TopologyLayout, lines: readonly LinkLine[]): readonly LinkLabel[] {
 	const markSize = { width: markSizePx(layout) * 2, height: markSizePx(layout) * 2 };
 	const marks = lines.flatMap((line) => markPosition(line) ?? []).map((at) => boxAround(at, markSize));
-	const gapPx = notePx(layout.style) * 0.7;
 	const taken = [...layout.items.flatMap(({ body, label }) => [body, label]), ...marks];
-	const isFree = (spot: Box, own: LinkLine): boolean =>
-		Math.min(spot.left, spot.top, layout.size.width - spot.right, layout.size.height - spot.bottom) >= 0 &&
-		taken.every((box) => overlapArea(box, inflate(spot, 2)) === 0) &&
-		// A wide margin to other links keeps it clear which link the label belongs to.
-		!lines.some((line) => polylineCrosses(line.points, inflate(spot, line === own ? 2 : gapPx)));
+	const findSpot = (own: LinkLine, gapPx: number | undefined): Box | undefined => {
+		for (const spot of labelSpots(own, notePx(layout.style), gapPx)) {
+			// A wide margin to other links keeps it clear which link the label belongs to.
+			const [near, far] = [inflate(spot, 1), inflate(spot, gapPx ?? 1)];
+			const isOnCanvas = Math.min(spot.left, spot.top, layout.size.width - spot.right, layout.size.height - spot.bottom) >= 0;
+			const isCrossed = (line: LinkLine): boolean =>
+				line === own ? gapPx !== undefined && polylineCrosses(line.points, near) : polylineCrosses(line.points, far);
+			if (isOnCanvas && taken.every((box) => overlapArea(box, near) === 0) && !lines.some(isCrossed)) return spot;
+		}
+		return undefined;
+	};
 	const labelled = lines.filter(({ look }) => look.text !== "").sort((a, b) => Number(a.look.state === "up") - Number(b.look.state === "up"));
 	return labelled.flatMap((line) => {
-		for (const box of labelSpots(line, notePx(layout.style))) {
-			if (!isFree(box, line)) continue;
-			taken.push(box);
-			return [{ box, look: line.look }];
-		}
-		return [];
+		const box = findSpot(line, messageSizePx(layout.style) + 4) ?? findSpot(line, 7) ?? (line.look.state === "up" ? undefined : findSpot(line, undefined));
+		if (box === undefined) return [];
+		taken.push(box);
+		return [{ box, look: line.look }];
 	});
 }
 
@@ -124,12 +129,19 @@ export function paintLinks(painter: Painter, scene: TopologyScene): void {
 	const { surface, palette, layout } = painter;
 	const edges = edgeLines(layout, scene);
 	const lines = [...edges, ...gridLines(layout, scene)];
-	for (const line of lines) paintLine(painter, line);
+	// In a mesh, healthy links would cover the others.
+	const standsOut = ({ look }: LinkLine): number => Number(look.state !== "up" || look.isSelected === true);
+	for (const line of lines.toSorted((a, b) => standsOut(a) - standsOut(b))) paintLine(painter, line);
 	for (const line of lines) {
 		const at = markPosition(line);
 		const form = line.look.state === "clogged" ? "held" : "lost";
 		if (at !== undefined) paintMessage(surface, { form, isCopy: false }, { ...at, sizePx: markSizePx(layout) }, palette);
 	}
-	for (const { box, look } of placeLinkLabels(layout, edges))
-		textRun(painter, look.text, notePx(layout.style), look.state === "up" ? "soft" : linkTones[look.state]).paint({ x: box.left, y: centreOf(box).y });
+	for (const { box, look } of placeLinkLabels(layout, edges)) {
+		if (look.state !== "up") surface.rect(areaOf(inflate(box, 1), 4), { fill: palette.paper });
+		textRun(painter, look.text, notePx(layout.style), look.state === "up" ? "soft" : linkTones[look.state]).paint(
+			{ x: box.left, y: centreOf(box).y },
+			"middle",
+		);
+	}
 }

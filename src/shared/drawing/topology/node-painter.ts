@@ -6,7 +6,7 @@ import { loadLimitRatio, nodeTones, type Tone } from "../node-state.ts";
 import type { DrawingPalette } from "../palette.ts";
 import type { Surface } from "../surface.ts";
 import { displayName, estimateWidth, type LabelSide, labelSides, lineHeight, loadWidthEm, notePx, type TopologyStyle } from "./item-sizes.ts";
-import { type NodeSymbol, paintNodeSymbol, paintOutline } from "./node-symbol.ts";
+import { type NodeSymbol, paintBadge, paintNodeSymbol, paintOutline } from "./node-symbol.ts";
 import { paintClock, paintLoadBar, paintQueueBadge } from "./small-symbols.ts";
 import type { PlacedVertex, TopologyLayout } from "./topology-layout.ts";
 import type { Emphasis, NodeLook } from "./topology-scene.ts";
@@ -36,7 +36,10 @@ const runGapEm = 0.4;
 export function textRun({ surface, palette }: Painter, text: string, sizePx: number, tone: Tone | "ink" | "soft"): Run {
 	const style = { sizePx, weight: tone === "soft" ? 400 : 600, fill: palette[tone] };
 	const widthPx = estimateWidth(text, sizePx);
-	return { widthPx, paint: ({ x, y }, anchor = "start") => surface.text(text, { ...style, anchor, x: x + widthPx * anchorRatios[anchor], y: y + sizePx * 0.35 }) };
+	return {
+		widthPx,
+		paint: ({ x, y }, anchor = "start") => surface.text(text, { ...style, anchor, x: x + widthPx * anchorRatios[anchor], y: y + sizePx * 0.35 }),
+	};
 }
 
 function skewRun(painter: Painter, skew: string, sizePx: number): Run {
@@ -145,6 +148,8 @@ export function paintNode(painter: Painter, vertex: PlacedVertex, look: NodeLook
 	const isDimmed = look.isDimmed === true && !look.isSelected;
 	if (isDimmed) paintOutline(surface, symbol, { fill: palette.paper });
 	surface.faded(isDimmed ? dimOpacity : 1, () => paintNodeSymbol(surface, symbol, palette));
+	// A node that is paused or down may be suspected as well.
+	if (look.suspicionCount > 0 && look.state !== "suspected") paintBadge(surface, { ...symbol, state: "suspected" }, "left", palette);
 	if (!paintText(painter, vertex, look) && look.queueLength > 0)
 		paintQueueBadge(
 			surface,

@@ -67,11 +67,16 @@ export function paintNodeSymbol(surface: Surface, symbol: NodeSymbol, palette: D
 	const icon = roleIcons.find(([pattern]) => pattern.test(role))?.[1] ?? shapeIcons[shape];
 	const sizePx = radius * (shape === "diamond" ? 1 : 1.14);
 	paintIcon(surface, icon, { x, y, sizePx }, { stroke: palette.ink, widthPx: Math.max(1.1, radius * 0.075) });
-	if (state === undefined) return;
+	if (state !== undefined) paintBadge(surface, { ...symbol, state }, "right", palette);
+}
+
+/** Paints a state's badge at one of the symbol's upper corners. */
+export function paintBadge(surface: Surface, symbol: NodeSymbol & { readonly state: NodeState }, corner: "left" | "right", palette: DrawingPalette): void {
+	const { x, y, radius, role, state } = symbol;
 	const badgeRadius = Math.max(state === "up" ? 4.5 : 6, Math.min(radius * 0.36, 5 + radius * 0.17));
-	const offset = radius * (shape === "diamond" ? 0.66 : 0.78);
-	const badge = { x: x + offset, y: y - offset, sizePx: badgeRadius * 1.45 };
-	surface.circle(badge.x, badge.y, badgeRadius, { fill: colour, stroke: palette.surface, widthPx: 1.5 });
+	const offset = radius * (shapeForRole(role) === "diamond" ? 0.66 : 0.78);
+	const badge = { x: corner === "left" ? x - offset : x + offset, y: y - offset, sizePx: badgeRadius * 1.45 };
+	surface.circle(badge.x, badge.y, badgeRadius, { fill: palette[nodeTones[state]], stroke: palette.surface, widthPx: 1.5 });
 	paintIcon(surface, nodeIcons[state], badge, { stroke: palette.surface, widthPx: Math.max(1.3, badgeRadius * 0.2) });
 }
 

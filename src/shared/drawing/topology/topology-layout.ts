@@ -88,7 +88,7 @@ export function layOutTopology(request: LayoutRequest): TopologyLayout {
 	const canvas = { width: Math.max(40, size.width - marginPx * 2), height: Math.max(40, size.height - marginPx * 2) };
 	const pins = model.items.flatMap(({ vertices }) => pinned.get(vertices[0]) ?? []);
 	const fixed = pins.length === model.items.length ? pins.map((pin) => shift(toCanvas(pin, size), -marginPx)) : undefined;
-	const arrangement = arrange(model, { plan, canvas, noteWidthEm, hasLoad, radiusMax, fixed, aspectRatio: canvas.width / canvas.height });
+	const arrangement = arrange(model, { plan, canvas, noteWidthEm, hasLoad, radiusMax, fixed });
 	const layout = describe(arrangement);
 	return fixed === undefined ? layout.withPinned(pinned) : layout;
 }

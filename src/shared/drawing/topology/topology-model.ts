@@ -55,6 +55,8 @@ export interface ModelOptions {
 
 /** With more nodes, groups are collapsed. */
 export const namedNodesMax = 20;
+/** Nodes of this role always show their load; others once they have some. */
+export const busyRole = "web";
 const groupSizeMin = 3;
 
 type PlanNode = TopologyPlan["nodes"][number];

@@ -7,6 +7,7 @@ import { drawingLabels } from "../labels.ts";
 import { estimateQueueLength, type LinkState, linkStateOf, type NodeState, nodeStateOf, shapeForRole, type Tone } from "../node-state.ts";
 import { shortDuration } from "../time-scale.ts";
 import { linkTexts } from "./link-labels.ts";
+import { busyRole } from "./topology-model.ts";
 
 /** Ways in which a node or link stands out. */
 export interface Emphasis {
@@ -54,7 +55,7 @@ export interface SceneSource {
 
 /** Smaller skews are not shown. */
 const shownSkewUsMin = 500;
-/** Less load is shown only on servers, which are expected to have some. */
+/** A role shows load bars while one of its nodes has this much. */
 const shownLoadRatioMin = 0.02;
 /** With more faulty links, only their marks are drawn. */
 const namedFaultsMax = 3;
@@ -66,7 +67,7 @@ export function skewText(skewUs: number): string {
 export const isBlocked = (state: LinkState): boolean => state !== "up" && state !== "changed";
 
 export function describeScene({ plan, view, nodeRoles, skewsUs }: SceneSource): TopologyScene {
-	const busyRoles = new Set(["web", ...view.nodes.flatMap(({ role, utilisationRatio }) => (utilisationRatio >= shownLoadRatioMin ? [role] : []))]);
+	const busyRoles = new Set([busyRole, ...view.nodes.flatMap(({ role, utilisationRatio }) => (utilisationRatio >= shownLoadRatioMin ? [role] : []))]);
 	const nodes = view.nodes.map((nodeView, node): NodeLook => {
 		const { name, role, utilisationRatio } = nodeView;
 		const state = nodeStateOf(nodeView, { isLeader: nodeRoles.leaders.has(node), isSuspected: nodeRoles.suspicionCounts.has(node) });

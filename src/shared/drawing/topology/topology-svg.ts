@@ -24,6 +24,8 @@ export interface TopologySvgInput extends SceneSource {
 	readonly id?: string;
 }
 
+/** Fonts that are no wider than the layout assumes, unlike some systems' default. */
+const drawingFonts = "'IBM Plex Sans', Arial, 'Liberation Sans', Helvetica, sans-serif";
 const exportSize = { width: 860, height: 480 };
 const widthPxMin = 860;
 const marginPx = 14;
@@ -73,7 +75,11 @@ export function topologySvg(input: TopologySvgInput): string {
 		const at = positions.at(flight, layout.routeOf, view.virtualUs);
 		if (at !== undefined) paintMessage(surface, positions.styleOf(flight), { ...at, sizePx: messageSizePx(layout.style) }, palette);
 	}
-	const drawing = element("g", { transform: `translate(${Math.round((widthPx - layout.size.width) / 2)} ${headingPx + marginPx})` }, surface.take());
+	const drawing = element(
+		"g",
+		{ transform: `translate(${Math.round((widthPx - layout.size.width) / 2)} ${headingPx + marginPx})`, "font-family": drawingFonts },
+		surface.take(),
+	);
 	surface.lines([[20, heightPx - 40, widthPx - 20, heightPx - 40]], { stroke: palette.line });
 	paintLegend(surface, input, heightPx - 20);
 	const content = [headingSvg(heading, palette, widthPx), drawing, surface.take()].join("\n");

@@ -115,7 +115,7 @@ export function bendMeshedLines(model: TopologyModel, positions: readonly Place[
 			for (const [index, item] of line.entries()) {
 				const position = bent[item] as Place;
 				const offset = (2 * index) / (line.length - 1) - 1;
-				const depth = (position[across] >= middle ? 1 : -1) * Math.min(0.3, line.length * 0.06);
+				const depth = (position[across] >= middle ? 1 : -1) * Math.min(0.22, line.length * 0.06);
 				bent[item] = { ...position, [across]: position[across] + depth * (1 - offset * offset) };
 			}
 	}
