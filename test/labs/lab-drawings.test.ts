@@ -77,3 +77,12 @@ test.each(["budget-pdf", "front-door", "one-box-or-many", "quorum-of-three", "sp
 			for (const a of nodes) for (const b of nodes) if (a.position[axis] < b.position[axis] - 0.05) expect(a.drawn[axis]).toBeLessThan(b.drawn[axis] as number);
 	},
 );
+
+test.each(canvases)("a changed link in a fan keeps its label at $name", (size) => {
+	const plan = labPlan("front-door");
+	const layout = layOutTopology({ plan, size, hasLoad: true });
+	const links = plan.links.map(
+		(_, link) => ({ state: link === 4 ? "changed" : "cut", isForwardCut: false, text: link === 4 ? "1 ms · loss 10%" : "" }) as const,
+	);
+	expect(placeLinkLabels(layout, edgeLines(layout, { nodes: [], links, partition: null }))).toHaveLength(1);
+});

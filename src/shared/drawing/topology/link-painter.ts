@@ -63,6 +63,7 @@ function markPosition({ points, look }: LinkLine): Point | undefined {
 	return isBlocked(look.state) ? pointAlong(points, look.state === "oneWay" ? (look.isForwardCut ? 0.3 : 0.7) : 0.44) : undefined;
 }
 
+const smallLabelPx = 12;
 const labelRatios = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8];
 
 /** Boxes along the line, from its middle outwards. @param gapPx their distance from the line; undefined centres them on it */
@@ -85,29 +86,35 @@ export interface LinkLabel {
 
 /**
  * Places labels where they touch no node, label or other link, those of changed links first. A label without such a place is omitted.
- * It stands beside its link, clear of passing messages; that of a changed link may also cover its own line.
+ * It stands beside its link, clear of passing messages; that of a changed link may also cover its own line, be smaller, or show only the loss.
  */
 export function placeLinkLabels(layout: TopologyLayout, lines: readonly LinkLine[]): readonly LinkLabel[] {
 	const markSize = { width: markSizePx(layout) * 2, height: markSizePx(layout) * 2 };
 	const marks = lines.flatMap((line) => markPosition(line) ?? []).map((at) => boxAround(at, markSize));
 	const taken = [...layout.items.flatMap(({ body, label }) => [body, label]), ...marks];
-	const findSpot = (own: LinkLine, gapPx: number | undefined): Box | undefined => {
-		for (const spot of labelSpots(own, notePx(layout.style), gapPx)) {
+	const findSpot = (own: LinkLine, gapPx: number | undefined, sizePx = notePx(layout.style)): Box | undefined => {
+		for (const spot of labelSpots(own, sizePx, gapPx)) {
 			// A wide margin to other links keeps it clear which link the label belongs to.
 			const [near, far] = [inflate(spot, 1), inflate(spot, gapPx ?? 1)];
 			const isOnCanvas = Math.min(spot.left, spot.top, layout.size.width - spot.right, layout.size.height - spot.bottom) >= 0;
 			const isCrossed = (line: LinkLine): boolean =>
-				line === own ? gapPx !== undefined && polylineCrosses(line.points, near) : polylineCrosses(line.points, far);
+				line.points === own.points ? gapPx !== undefined && polylineCrosses(line.points, near) : polylineCrosses(line.points, far);
 			if (isOnCanvas && taken.every((box) => overlapArea(box, near) === 0) && !lines.some(isCrossed)) return spot;
 		}
 		return undefined;
 	};
 	const labelled = lines.filter(({ look }) => look.text !== "").sort((a, b) => Number(a.look.state === "up") - Number(b.look.state === "up"));
 	return labelled.flatMap((line) => {
-		const box = findSpot(line, messageSizePx(layout.style) + 4) ?? findSpot(line, 7) ?? (line.look.state === "up" ? undefined : findSpot(line, undefined));
-		if (box === undefined) return [];
-		taken.push(box);
-		return [{ box, look: line.look }];
+		const texts = line.look.state === "up" ? [line.look.text] : new Set([line.look.text, line.look.text.split(" · ").at(-1) ?? ""]);
+		for (const text of texts) {
+			const own = { ...line, look: { ...line.look, text } };
+			const beside = findSpot(own, messageSizePx(layout.style) + 4) ?? findSpot(own, 7);
+			const box = beside ?? (line.look.state === "up" ? undefined : (findSpot(own, undefined) ?? findSpot(own, undefined, smallLabelPx)));
+			if (box === undefined) continue;
+			taken.push(box);
+			return [{ box, look: own.look }];
+		}
+		return [];
 	});
 }
 
@@ -139,7 +146,7 @@ export function paintLinks(painter: Painter, scene: TopologyScene): void {
 	}
 	for (const { box, look } of placeLinkLabels(layout, edges)) {
 		if (look.state !== "up") surface.rect(areaOf(inflate(box, 1), 4), { fill: palette.paper });
-		textRun(painter, look.text, notePx(layout.style), look.state === "up" ? "soft" : linkTones[look.state]).paint(
+		textRun(painter, look.text, Math.round(box.bottom - box.top), look.state === "up" ? "soft" : linkTones[look.state]).paint(
 			{ x: box.left, y: centreOf(box).y },
 			"middle",
 		);
