@@ -1,10 +1,13 @@
 /** The options, signal handling and progress bar that all batch commands share. */
+import { existsSync, statSync } from "node:fs";
+import { dirname } from "node:path";
 import type { Command } from "commander";
 import { type Part, parsePart } from "../../shared/batch/part.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { type RunLimits, runLimitsDefault } from "../batch/headless-run.ts";
 import type { WorkLimits } from "../batch/task-pool.ts";
 import { Interrupts } from "./interrupts.ts";
+import { requireNoOverwrite } from "./output-file.ts";
 import { Progress } from "./progress.ts";
 import { parsePositiveDuration, parseWholeNumber } from "./run-flags.ts";
 import type { Terminal } from "./terminal.ts";
@@ -65,6 +68,14 @@ export function parsePartFlags({ part, merge, out }: Pick<PoolFlags, "part" | "m
 	if (part !== undefined && merge === true) throw new QuorateError("usage", "Use --part or --merge, not both");
 	if ((part !== undefined || merge === true) && out === undefined) throw new QuorateError("usage", "--part and --merge need --out FILE");
 	return part === undefined ? null : parsePart(part);
+}
+
+/** A part writes only its journal, so the file itself may exist. */
+export function requireWritableOut(out: string, { force, part, example }: { readonly force?: boolean; readonly part?: string; readonly example: string }): void {
+	if (out === "" || statSync(out, { throwIfNoEntry: false })?.isDirectory() === true)
+		throw new QuorateError("usage", `--out needs the name of a file, such as ${example}`);
+	if (!existsSync(dirname(out))) throw new QuorateError("usage", `${out} cannot be written: folder not found`);
+	if (part === undefined) requireNoOverwrite(out, force === true);
 }
 
 export interface BatchControls {

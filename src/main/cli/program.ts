@@ -20,6 +20,7 @@ import { libraryOption } from "./library-flag.ts";
 import { replayCommand } from "./replay-command.ts";
 import { runCommand } from "./run-command.ts";
 import type { RunFlags } from "./run-flags.ts";
+import { addSearchCommand } from "./search-command.ts";
 import { type ServeFlags, serveCommand } from "./serve-command.ts";
 import type { FilterFlags, ReadFlags } from "./sessions.ts";
 import { addSweepCommand } from "./sweep-command.ts";
@@ -38,6 +39,7 @@ Examples:
   quorate run front-door --seed 7 --save a.quorate another run, saved in a file
   quorate run ping --at "3s cut client-1 server-1" add a fault
   quorate sweep split-brain --set guard=none,lease count failures over 100 seeds
+  quorate search elections --save found.quorate    look for faults that make a check fail
   quorate replay a.quorate --node web-3 --from 5s  list the events of web-3
   quorate verify a.quorate                         run again and compare all events
 
@@ -99,6 +101,8 @@ function buildProgram(terminal: Terminal, finish: (code: ExitCode) => void): Com
 		.option("--speed <factor>", "0.01x to 100x of real time, or max", "max")
 		.option("--set <name=value>", "set a parameter of the lab; can be repeated", collect, [])
 		.option("--at <line>", 'add a command with its time, such as "6s crash web-3"; can be repeated', collect, [])
+		.option("--no-scenario", "leave out the commands of the lab's scenario")
+		.option("--invariant <name>", "also check this invariant of the lab's services; can be repeated", collect, [])
 		.option("--detail <level>", "events that --save stores: full, messages or summary (default: full)")
 		.option("--save <file>", "save the run in a file")
 		.option("--force", "replace an existing session")
@@ -115,6 +119,7 @@ function buildProgram(terminal: Terminal, finish: (code: ExitCode) => void): Com
 		.action(async (lab: string | undefined, flags: RunFlags) => finish(await runCommand(lab, flags, terminal)));
 
 	addSweepCommand(program, terminal, finish);
+	addSearchCommand(program, terminal, finish);
 
 	program
 		.command("replay")

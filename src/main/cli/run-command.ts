@@ -2,13 +2,13 @@
 
 import { registry } from "../../os/registry.ts";
 import { deserialiseError, QuorateError } from "../../shared/errors.ts";
-import { lateCommandWarnings } from "../../shared/lab/compile.ts";
+import { type LabOverrides, lateCommandWarnings } from "../../shared/lab/compile.ts";
 import { sessionDetails } from "../../shared/session.ts";
 import { joinShellWords } from "../../shared/shell-words.ts";
 import { formatDurationUs, parseDurationUs } from "../../shared/units.ts";
-import { resolveLabName, takenLabNameWarnings } from "../run/lab-catalog.ts";
+import { compile, readLab, resolveLabName, takenLabNameWarnings } from "../run/lab-catalog.ts";
 import { LabRun } from "../run/lab-run.ts";
-import { defaultTask, newSession, parseSeed, parseSpeed, prepareLab } from "../run/options.ts";
+import { defaultTask, newSession, parseSeed, parseSpeed } from "../run/options.ts";
 import { requireNewSessionPath } from "../run/session-file.ts";
 import { prepareFork } from "../run/session-fork.ts";
 import { prepareRerun } from "../run/session-rerun.ts";
@@ -116,17 +116,17 @@ function prepareFromLab(name: string, flags: RunFlags & LibraryFlag): PreparedRu
 	const detail = parseChoice("detail", flags.detail ?? "full", sessionDetails);
 	const untilUs = flags.until === undefined ? undefined : parsePositiveDuration("--until", flags.until);
 	const library = libraryOf(flags);
-	const { lab, plan, warnings } = prepareLab(
-		{
-			lab: resolveLabName(name, library),
-			variant: flags.variant,
-			parameters: parseSettings(flags.set),
-			untilUs,
-			story: flags.at,
-			exploreRaces: flags.exploreRaces,
-		},
-		registry,
-	);
+	const overrides: LabOverrides = {
+		variant: flags.variant,
+		parameters: parseSettings(flags.set),
+		untilUs,
+		story: flags.at,
+		exploreRaces: flags.exploreRaces,
+		withoutScenario: flags.scenario === false,
+		invariants: flags.invariant,
+	};
+	const lab = readLab(resolveLabName(name, library));
+	const { plan, warnings } = compile(lab, registry, overrides);
 	const savedPath = flags.save ?? null;
 	const base = defaultTask({ plan, seed, executor: parseExecutorOptions(flags), speed: parseSpeed(flags.speed) });
 	const executor = base.executor.name;
@@ -155,6 +155,8 @@ function reproArgs(flags: RunFlags, seed: number): string[] {
 		...(flags.variant === undefined ? [] : ["--variant", flags.variant]),
 		...(flags.until === undefined ? [] : ["--until", flags.until]),
 		...flags.set.flatMap((setting) => ["--set", setting]),
+		...(flags.scenario === false ? ["--no-scenario"] : []),
+		...(flags.invariant ?? []).flatMap((name) => ["--invariant", name]),
 		...flags.at.flatMap((line) => ["--at", line]),
 		...(flags.exploreRaces === true ? ["--explore-races"] : []),
 	];
@@ -162,7 +164,7 @@ function reproArgs(flags: RunFlags, seed: number): string[] {
 
 /** Rejects the options that configure a lab, plus `others`, because the session determines them. */
 function rejectSetupOptions(mode: "--fork" | "--again", flags: RunFlags, others: { readonly [option: string]: string | undefined }): void {
-	const options = { "--seed": flags.seed, "--variant": flags.variant, "--explore-races": flags.exploreRaces, "--set": flags.set[0], ...others };
+	const options = { "--seed": flags.seed, "--variant": flags.variant, "--explore-races": flags.exploreRaces, "--set": flags.set[0], "--no-scenario": flags.scenario === false ? true : undefined, "--invariant": flags.invariant?.[0], ...others };
 	for (const [name, value] of Object.entries(options))
 		if (value !== undefined) throw new QuorateError("usage", `${name} cannot be used with ${mode}: the session decides it`);
 }

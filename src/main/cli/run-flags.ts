@@ -12,6 +12,9 @@ export interface RunFlags {
 	readonly speed: string;
 	readonly set: readonly string[];
 	readonly at: readonly string[];
+	/** False with `--no-scenario`. */
+	readonly scenario?: boolean;
+	readonly invariant?: readonly string[];
 	readonly detail?: string;
 	readonly save?: string;
 	readonly force?: boolean;

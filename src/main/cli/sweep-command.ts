@@ -1,6 +1,5 @@
 /** `quorate sweep`: runs a lab for many seeds and parameter values, and writes a row for each run. Thread: main. */
-import { existsSync, rmSync, statSync } from "node:fs";
-import { dirname } from "node:path";
+import { rmSync } from "node:fs";
 import type { Command } from "commander";
 import { type Part, partSize, wholeBatch } from "../../shared/batch/part.ts";
 import { type SweepRow, sweepRow } from "../../shared/batch/sweep-row.ts";
@@ -26,6 +25,7 @@ import {
 	parseRunLimits,
 	parseWorkLimits,
 	type RunLimitFlags,
+	requireWritableOut,
 	withBatchControls,
 } from "./batch-flags.ts";
 import { type ExitCode, exitCodes } from "./exit-codes.ts";
@@ -98,17 +98,10 @@ function readSweep(labName: string, flags: SweepFlags): Sweep {
 	};
 }
 
-function requireWritable(out: string, { force, part }: SweepFlags): void {
-	if (out === "" || statSync(out, { throwIfNoEntry: false })?.isDirectory() === true)
-		throw new QuorateError("usage", "--out needs the name of a file, such as runs.csv");
-	if (!existsSync(dirname(out))) throw new QuorateError("usage", `${out} cannot be written: folder not found`);
-	if (part === undefined) requireNoOverwrite(out, force === true);
-}
-
 async function sweepCommand(labName: string | undefined, flags: SweepFlags, terminal: Terminal): Promise<ExitCode> {
 	const { out } = flags;
 	const part = parsePartFlags(flags);
-	if (out !== undefined) requireWritable(out, flags);
+	if (out !== undefined) requireWritableOut(out, { ...flags, example: "runs.csv" });
 	if (out !== undefined && flags.merge === true) return mergeSweep(labName, { ...flags, out }, terminal);
 	if (labName === undefined) throw new QuorateError("usage", "No lab given", { advice: "Example: quorate sweep split-brain --seeds 200 --out runs.csv" });
 	const sweep = readSweep(labName, flags);

@@ -5,7 +5,7 @@ import type { CombinationTally, SweepSummary } from "../../shared/batch/sweep-su
 import { valueText } from "../../shared/check/value-text.ts";
 import { type Infer, z } from "../../shared/contract/schema.ts";
 import { joinShellWords } from "../../shared/shell-words.ts";
-import { formatDurationUs } from "../../shared/units.ts";
+import { runArguments } from "../run/run-arguments.ts";
 import { formatCount, pluralise } from "./format.ts";
 import { ownCommand } from "./own-command.ts";
 
@@ -72,16 +72,8 @@ function tableLines(summary: SweepSummary): readonly string[] {
 
 function runCommandAt({ labName, library, spec, layout }: SweepDetails, index: number): string {
 	const { combination, seed } = runAt(layout.grid, index);
-	return joinShellWords([
-		...ownCommand(),
-		...["run", labName, "--seed", String(seed)],
-		...(library === null ? [] : ["--library", library]),
-		...(spec.variant === "" ? [] : ["--variant", spec.variant]),
-		...(spec.untilUs === null ? [] : ["--until", formatDurationUs(spec.untilUs)]),
-		...Object.entries(combinationAt(layout.grid, combination)).flatMap(([name, value]) => ["--set", `${name}=${value}`]),
-		...spec.story.flatMap((line) => ["--at", line]),
-		...(spec.exploreRaces ? ["--explore-races"] : []),
-	]);
+	const overrides = { ...spec, untilUs: spec.untilUs ?? undefined, parameters: combinationAt(layout.grid, combination) };
+	return joinShellWords([...ownCommand(), ...runArguments({ lab: labName, seed, library, overrides })]);
 }
 
 const firstRunTexts = [

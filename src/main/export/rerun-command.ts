@@ -4,11 +4,10 @@
  */
 import { canonicalJson } from "../../shared/canonical-json.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import type { LabOverrides } from "../../shared/lab/compile.ts";
 import { joinShellWords } from "../../shared/shell-words.ts";
-import { formatDurationUs } from "../../shared/units.ts";
 import { labIds, readLab } from "../run/lab-catalog.ts";
 import { compileLabText, recoverOverrides } from "../run/recover-overrides.ts";
+import { runArguments } from "../run/run-arguments.ts";
 import type { ExportSource } from "./source.ts";
 
 /** Null if the run can only be reproduced from the session file. */
@@ -18,7 +17,7 @@ export function rerunCommand(source: ExportSource, branch: number): string | nul
 	return nullOnError(() => {
 		if (!labIds().includes(plan.labId) || readLab(plan.labId).text !== labText) return null;
 		const setup = recoverOverrides(plan, labText);
-		return canonicalJson(compileLabText(labText, setup)) === canonicalJson(plan) ? joinShellWords(commandArguments(plan.labId, header.seed, setup)) : null;
+		return canonicalJson(compileLabText(labText, setup)) === canonicalJson(plan) ? joinShellWords(["quorate", ...runArguments({ lab: plan.labId, seed: header.seed, overrides: setup })]) : null;
 	});
 }
 
@@ -41,23 +40,4 @@ function nullOnError<Result>(action: () => Result): Result | null {
 		if (error instanceof QuorateError) return null;
 		throw error;
 	}
-}
-
-function commandArguments(
-	labId: string,
-	seed: number,
-	{ variant = "", parameters = {}, untilUs, story = [], exploreRaces = false }: LabOverrides,
-): readonly string[] {
-	return [
-		"quorate",
-		"run",
-		labId,
-		"--seed",
-		String(seed),
-		...(variant === "" ? [] : ["--variant", variant]),
-		...(untilUs === undefined ? [] : ["--until", formatDurationUs(untilUs)]),
-		...Object.entries(parameters).flatMap(([name, value]) => ["--set", `${name}=${value}`]),
-		...story.flatMap((line) => ["--at", line]),
-		...(exploreRaces ? ["--explore-races"] : []),
-	];
 }

@@ -24,7 +24,11 @@ export function recoverOverrides(plan: Plan, labText: string): LabOverrides {
 	const keyOf = ({ atUs, line }: ScheduledCommand): string => `${atUs} ${line}`;
 	// The lab's scenario may depend on its parameters.
 	const lab = changed.length === 0 ? defaultPlan : compileLabText(labText, { variant, parameters });
-	const labCommands = new Set([...lab.story.map(keyOf), ...(lab.hiddenFaults ?? []).map(formatHiddenFault)]);
+	const scenarioOf = ({ story, hiddenFaults = [] }: Plan): ReadonlySet<string> => new Set([...story.map(keyOf), ...hiddenFaults.map(formatHiddenFault)]);
+	const runCommands = scenarioOf(plan);
+	const withoutScenario = [...scenarioOf(lab)].some((command) => !runCommands.has(command));
+	const labCommands = withoutScenario ? new Set<string>() : scenarioOf(lab);
+	const invariants = plan.checks.filter(({ id, expression }) => expression === `holds ${id}` && !lab.checks.some((own) => own.id === id)).map(({ id }) => id);
 	return {
 		variant,
 		parameters,
@@ -34,5 +38,7 @@ export function recoverOverrides(plan: Plan, labText: string): LabOverrides {
 			...(plan.hiddenFaults ?? []).map(formatHiddenFault).filter((fault) => !labCommands.has(fault)),
 		],
 		exploreRaces: plan.exploreRaces,
+		...(withoutScenario && { withoutScenario }),
+		...(invariants.length > 0 && { invariants }),
 	};
 }

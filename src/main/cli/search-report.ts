@@ -1,0 +1,76 @@
+/** The text that `quorate search` prints: the failure and how to repeat it, or what was tried. */
+import { faultKindInfo, faultKindWords } from "../../shared/batch/fault-kinds.ts";
+import type { SearchFailure, SearchResult, SearchTried } from "../../shared/batch/search-spec.ts";
+import { formatTime } from "../../shared/projection/event-text.ts";
+import { formatCount, pluralise } from "./format.ts";
+
+/** Also the `--json` output. Its fields are documented: add, but never change or remove. */
+export interface SearchReport extends SearchResult {
+	/** The shell command that repeats the failure. */
+	readonly command: string | null;
+	readonly saved: string | null;
+}
+
+const namesShownMax = 12;
+
+function nameList(names: readonly string[]): string {
+	const rest = names.length - namesShownMax;
+	return rest > 0 ? `${names.slice(0, namesShownMax).join(", ")} and ${formatCount(rest)} more` : names.join(", ");
+}
+
+function triedLines({ seeds, runs, faults, undecidedRuns, neverDecided, overLimit, errors, firstProblem }: SearchTried): readonly string[] {
+	if (seeds === 0) return [];
+	const faultCounts = faults.map(({ kind, count }) => `${faultKindInfo[kind].word} ${formatCount(count)}`);
+	const givenUp = [overLimit > 0 && `${pluralise(overLimit, "seed")} over a limit`, errors > 0 && `${pluralise(errors, "seed")} with an internal error of Quorate`];
+	return [
+		`  tried     ${pluralise(seeds, "seed")} in ${pluralise(runs, "run")}; ${pluralise(undecidedRuns, "run")} had a check that was not decided`,
+		`  drawn     ${faultCounts.join(", ") || "no faults"}`,
+		...(neverDecided.length === 0 ? [] : [`  untested  no run decided ${nameList(neverDecided)}`]),
+		...(firstProblem === "" ? [] : [`  skipped   ${givenUp.filter(Boolean).join(", ")} (${firstProblem})`]),
+	];
+}
+
+function failureLines({ seed, check, shows, observed, atUs, eventIndex, commands, drawnFaults, outsideModel }: SearchFailure): readonly string[] {
+	const cause = commands.length === 0 ? "without any added fault" : `with ${pluralise(commands.length, "fault")}`;
+	const when = eventIndex === null ? "at the end of the run" : `event ${eventIndex}, ${formatTime(atUs).trim()}`;
+	const shrinking = `  None of them can be removed; the first failing run had ${formatCount(drawnFaults)}.`;
+	return [
+		`Seed ${seed} fails ${cause}.`,
+		`  failed    ${check}: ${shows}`,
+		`            ${observed} (${when})`,
+		...commands.map((line, index) => `  ${(index === 0 ? "faults" : "").padEnd(10)}${line}`),
+		...(commands.length > 1 ? [`          ${shrinking}`] : []),
+		...(outsideModel.length === 0 ? [] : [`  note      The service does not promise this under these faults: ${faultKindWords(outsideModel)}.`]),
+	];
+}
+
+function resultLines({ status, failure, tried, checks, command, saved }: SearchReport): readonly string[] {
+	if (failure !== null) {
+		const advice = tried.seeds === 0 ? ["To search for other failures, use --no-scenario, or --check with another check."] : [];
+		const savedLines = saved === null ? [] : [`  saved     ${saved}`];
+		return [...failureLines(failure), ...triedLines(tried), `  digest    ${failure.digest}`, ...savedLines, `  again     ${command}`, ...advice];
+	}
+	if (status === "partFailed") return ["A seed of this part fails. The merge shrinks the first failure of all parts.", ...triedLines(tried)];
+	const headline = tried.runs === 0 && tried.seeds > 0 ? "No run was finished, so nothing was tested." : "No failure found.";
+	return [headline, `  checks    ${nameList(checks)}`, ...triedLines(tried), "This is no proof: other seeds or faults can still fail."];
+}
+
+export function searchReportLines(report: SearchReport): readonly string[] {
+	const leftOut = report.alreadyViolated.map((name) => `Note: ${name} was left out. The lab does not check it, and it fails without any added fault.`);
+	// Labs and parts can come from strangers.
+	return [...leftOut, ...resultLines(report)].map((line) => line.replaceAll(/\p{Cc}/gu, " "));
+}
+
+export function searchTitle({ seeds, kinds, nodes }: Pick<SearchResult, "kinds" | "nodes"> & { readonly seeds: number }): string {
+	return `Searching ${pluralise(seeds, "seed")}. Faults: ${faultKindWords(kinds)}. Nodes: ${nameList(nodes)}.`;
+}
+
+/** Kinds have the names that `--faults` accepts. */
+export function searchReportJson({ kinds, tried, failure, ...report }: SearchReport): string {
+	return JSON.stringify({
+		...report,
+		failure: failure && { ...failure, outsideModel: failure.outsideModel.map((kind) => faultKindInfo[kind].word) },
+		kinds: kinds.map((kind) => faultKindInfo[kind].word),
+		tried: { ...tried, faults: Object.fromEntries(tried.faults.map(({ kind, count }) => [faultKindInfo[kind].word, count])) },
+	});
+}

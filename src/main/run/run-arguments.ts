@@ -1,0 +1,27 @@
+/** The arguments of `quorate` that repeat a run. */
+import type { LabOverrides } from "../../shared/lab/compile.ts";
+import { formatDurationUs } from "../../shared/units.ts";
+
+export interface RunToRepeat {
+	/** Name or path. */
+	readonly lab: string;
+	readonly seed: number;
+	/** The value of `--library`, if one was given. */
+	readonly library?: string | null | undefined;
+	readonly overrides: LabOverrides;
+}
+
+export function runArguments({ lab, seed, library = null, overrides }: RunToRepeat): readonly string[] {
+	const { variant = "", parameters = {}, untilUs, story = [], invariants = [] } = overrides;
+	return [
+		...["run", lab, "--seed", String(seed)],
+		...(library === null ? [] : ["--library", library]),
+		...(variant === "" ? [] : ["--variant", variant]),
+		...(untilUs === undefined ? [] : ["--until", formatDurationUs(untilUs)]),
+		...Object.entries(parameters).flatMap(([name, value]) => ["--set", `${name}=${value}`]),
+		...(overrides.withoutScenario === true ? ["--no-scenario"] : []),
+		...invariants.flatMap((name) => ["--invariant", name]),
+		...story.flatMap((line) => ["--at", line]),
+		...(overrides.exploreRaces === true ? ["--explore-races"] : []),
+	];
+}
