@@ -3,7 +3,7 @@ import { Philox, wordToIntBelow } from "../random.ts";
 
 /** Separates this stream from the kernel's streams of the same seed. */
 const searchPurpose = 99;
-const streams = ["faults", "messages", "restarts"] as const;
+const streams = ["faults", "messages", "restarts", "runs"] as const;
 
 export class Choices {
 	readonly #philox: Philox;

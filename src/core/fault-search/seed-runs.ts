@@ -3,6 +3,7 @@ import type { Fault } from "../../shared/batch/fault-kinds.ts";
 import { searchDefaults } from "../../shared/batch/search-spec.ts";
 import type { Kernel } from "../kernel.ts";
 import { AimedRestarts } from "./aimed-restarts.ts";
+import { Choices } from "./choices.ts";
 import type { FaultSpace } from "./fault-space.ts";
 import { FaultInjector } from "./injector.ts";
 
@@ -17,17 +18,17 @@ export interface PlannedRun {
 
 export const replayOf = (given: readonly Fault[]): PlannedRun => ({ given, drive: (kernel) => kernel, faults: () => given });
 
-const aimedSeedPeriod = 3;
 const aimedRunsMax = 4;
 
 /**
  * A seed starts with one run under random faults. If a node loses data that others may rely on, it is repeated with different faults
- * after that point, in up to `variationsMax` runs. Every third seed then repeats its first run with aimed restarts. If the lab has a
+ * after that point, in up to `variationsMax` runs. A third of the seeds then repeat their first run with aimed restarts. If the lab has a
  * scenario, half of these aim at a run without random faults, which could mask the effect.
  */
 export function* runsOfSeed(space: FaultSpace, seed: number, variationsMax = 8): Generator<PlannedRun, void> {
-	const restarts = seed % aimedSeedPeriod === 0 && space.kinds.includes("crash") ? new AimedRestarts(space, seed) : null;
-	const isAimedAtScenario = restarts !== null && seed % 2 === 0 && space.plan.story.length > 0;
+	const choices = new Choices(seed, "runs");
+	const restarts = choices.oneIn(3) && space.kinds.includes("crash") ? new AimedRestarts(space, seed) : null;
+	const isAimedAtScenario = restarts !== null && choices.oneIn(2) && space.plan.story.length > 0;
 	let firstFaults: readonly Fault[] = [];
 	for (let variation = 0; variation < variationsMax; variation++) {
 		const run: { injector?: FaultInjector } = {};

@@ -40,11 +40,11 @@ function expectMinimal(lab: string, spec: Partial<SearchSpec>, found: SearchFail
 const unguardedPair: Partial<SearchSpec> = { settings: [{ name: "tokens", value: "ignored" }], withoutScenario: true, checks: ["one-writer"], untilUs: 9_000_000 };
 
 test("the bully fault is found and shrunk to one restart if its fix is removed", async () => {
-	const spec = { checks: ["one-leader-a-round"], seeds: 2_000 };
+	const spec = { checks: ["one-leader-a-round"], seeds: 2_000, untilUs: 7_000_000 };
 	mutation.joinsAtOnce = true;
 	const { failure, kinds } = await search("elections", spec);
-	console.log(failure);
 	expect(kinds).toEqual(["crash"]);
+	expect(failure?.drawnFaults).toBeGreaterThan(1);
 	expect(failure).toMatchObject({ check: "one-leader-a-round", commands: [expect.stringMatching(/s restart node-4$/)], outsideModel: [] });
 	expectMinimal("elections", spec, failure);
 	mutation.joinsAtOnce = false;

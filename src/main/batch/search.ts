@@ -74,6 +74,7 @@ function describeFailure({ seed, check, faults }: Candidate, run: CheckedRun | n
 		check: check.id,
 		isAddedInvariant: check.isAdded,
 		shows: check.shows,
+		expression: check.expression,
 		observed: verdict.observed,
 		atUs: evidence?.atUs ?? run.untilUs,
 		eventIndex: evidence?.index ?? null,

@@ -30,16 +30,16 @@ function triedLines({ seeds, runs, faults, undecidedRuns, neverDecided, overLimi
 	];
 }
 
-function failureLines({ seed, check, shows, observed, atUs, eventIndex, commands, drawnFaults, outsideModel }: SearchFailure): readonly string[] {
+function failureLines({ seed, check, shows, expression, observed, atUs, eventIndex, commands, drawnFaults, outsideModel }: SearchFailure): readonly string[] {
 	const cause = commands.length === 0 ? "without any added fault" : `with ${pluralise(commands.length, "fault")}`;
 	const when = eventIndex === null ? "at the end of the run" : `event ${eventIndex}, ${formatTime(atUs).trim()}`;
-	const shrinking = `  None of them can be removed; the first failing run had ${formatCount(drawnFaults)}.`;
+	const shrinking = `None of them can be removed; the first failing run had ${formatCount(drawnFaults)}.`;
 	return [
 		`Seed ${seed} fails ${cause}.`,
 		`  failed    ${check}: ${shows}`,
-		`            ${observed} (${when})`,
+		`            ${expression}; observed: ${observed} (${when})`,
 		...commands.map((line, index) => `  ${(index === 0 ? "faults" : "").padEnd(10)}${line}`),
-		...(commands.length > 1 ? [`          ${shrinking}`] : []),
+		...(commands.length > 1 ? [`            ${shrinking}`] : []),
 		...(outsideModel.length === 0 ? [] : [`  note      The service does not promise this under these faults: ${faultKindWords(outsideModel)}.`]),
 	];
 }

@@ -92,6 +92,7 @@ export const searchFailure = z.strictObject({
 	isAddedInvariant: z.boolean(),
 	/** The sentence of the check. */
 	shows: text(100_000),
+	expression: text(100_000),
 	observed: text(100_000),
 	/** The time of the first evidence, or else the end of the run. */
 	atUs: timeUs,
