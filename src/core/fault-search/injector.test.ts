@@ -10,7 +10,14 @@ import { FaultInjector } from "./injector.ts";
 
 const plan = labPlan("elections", { withoutScenario: true, untilUs: 3_000_000 });
 const names = plan.nodes.map(({ name }) => name);
-const spaceOf = (kinds: readonly FaultKind[], nodes = names): FaultSpace => ({ plan, kinds, nodes, linkOnlyTargets: names.filter((name) => !nodes.includes(name)), fromUs: 0, healUs: 2_000_000 });
+const spaceOf = (kinds: readonly FaultKind[], nodes = names): FaultSpace => ({
+	plan,
+	kinds,
+	nodes,
+	linkOnlyTargets: names.filter((name) => !nodes.includes(name)),
+	fromUs: 0,
+	healUs: 2_000_000,
+});
 const newKernel = (seed: number): Kernel => new Kernel({ plan, seed, executor: new InlineExecutor(registry) });
 
 function inject(space: FaultSpace, kernel: Kernel, windowsMax = Number.POSITIVE_INFINITY): readonly Fault[] {

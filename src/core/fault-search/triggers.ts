@@ -2,8 +2,9 @@
  * Watches a run for the events after which a fault does most harm: disk writes, syncs, and the messages sent around them. The caller
  * stops the run there, to inject a fault directly after the event.
  */
-import type { EventObserver } from "../log-sink.ts";
+
 import { kindId, offsetOf, recordNodeWord } from "../../shared/event-record.ts";
+import type { EventObserver } from "../log-sink.ts";
 
 /**
  * - `written`: a write that is not synced yet

@@ -37,7 +37,12 @@ function expectMinimal(lab: string, spec: Partial<SearchSpec>, found: SearchFail
 	for (const command of failure.commands) expect(fails(failure.commands.filter((other) => other !== command)), command).toBe(false);
 }
 
-const unguardedPair: Partial<SearchSpec> = { settings: [{ name: "tokens", value: "ignored" }], withoutScenario: true, checks: ["one-writer"], untilUs: 9_000_000 };
+const unguardedPair: Partial<SearchSpec> = {
+	settings: [{ name: "tokens", value: "ignored" }],
+	withoutScenario: true,
+	checks: ["one-writer"],
+	untilUs: 9_000_000,
+};
 
 test("the bully fault is found and shrunk to one restart if its fix is removed", async () => {
 	const spec = { checks: ["one-leader-a-round"], seeds: 2_000, untilUs: 7_000_000 };

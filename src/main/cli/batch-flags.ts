@@ -71,7 +71,10 @@ export function parsePartFlags({ part, merge, out }: Pick<PoolFlags, "part" | "m
 }
 
 /** A part writes only its journal, so the file itself may exist. */
-export function requireWritableOut(out: string, { force, part, example }: { readonly force?: boolean; readonly part?: string; readonly example: string }): void {
+export function requireWritableOut(
+	out: string,
+	{ force, part, example }: { readonly force?: boolean; readonly part?: string; readonly example: string },
+): void {
 	if (out === "" || statSync(out, { throwIfNoEntry: false })?.isDirectory() === true)
 		throw new QuorateError("usage", `--out needs the name of a file, such as ${example}`);
 	if (!existsSync(dirname(out))) throw new QuorateError("usage", `${out} cannot be written: folder not found`);

@@ -164,7 +164,15 @@ function reproArgs(flags: RunFlags, seed: number): string[] {
 
 /** Rejects the options that configure a lab, plus `others`, because the session determines them. */
 function rejectSetupOptions(mode: "--fork" | "--again", flags: RunFlags, others: { readonly [option: string]: string | undefined }): void {
-	const options = { "--seed": flags.seed, "--variant": flags.variant, "--explore-races": flags.exploreRaces, "--set": flags.set[0], "--no-scenario": flags.scenario === false ? true : undefined, "--invariant": flags.invariant?.[0], ...others };
+	const options = {
+		"--seed": flags.seed,
+		"--variant": flags.variant,
+		"--explore-races": flags.exploreRaces,
+		"--set": flags.set[0],
+		"--no-scenario": flags.scenario === false ? true : undefined,
+		"--invariant": flags.invariant?.[0],
+		...others,
+	};
 	for (const [name, value] of Object.entries(options))
 		if (value !== undefined) throw new QuorateError("usage", `${name} cannot be used with ${mode}: the session decides it`);
 }

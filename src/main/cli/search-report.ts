@@ -21,7 +21,10 @@ function nameList(names: readonly string[]): string {
 function triedLines({ seeds, runs, faults, undecidedRuns, neverDecided, overLimit, errors, firstProblem }: SearchTried): readonly string[] {
 	if (seeds === 0) return [];
 	const faultCounts = faults.map(({ kind, count }) => `${faultKindInfo[kind].word} ${formatCount(count)}`);
-	const givenUp = [overLimit > 0 && `${pluralise(overLimit, "seed")} over a limit`, errors > 0 && `${pluralise(errors, "seed")} with an internal error of Quorate`];
+	const givenUp = [
+		overLimit > 0 && `${pluralise(overLimit, "seed")} over a limit`,
+		errors > 0 && `${pluralise(errors, "seed")} with an internal error of Quorate`,
+	];
 	return [
 		`  tried     ${pluralise(seeds, "seed")} in ${pluralise(runs, "run")}; ${pluralise(undecidedRuns, "run")} had a check that was not decided`,
 		`  drawn     ${faultCounts.join(", ") || "no faults"}`,

@@ -17,7 +17,9 @@ export function rerunCommand(source: ExportSource, branch: number): string | nul
 	return nullOnError(() => {
 		if (!labIds().includes(plan.labId) || readLab(plan.labId).text !== labText) return null;
 		const setup = recoverOverrides(plan, labText);
-		return canonicalJson(compileLabText(labText, setup)) === canonicalJson(plan) ? joinShellWords(["quorate", ...runArguments({ lab: plan.labId, seed: header.seed, overrides: setup })]) : null;
+		return canonicalJson(compileLabText(labText, setup)) === canonicalJson(plan)
+			? joinShellWords(["quorate", ...runArguments({ lab: plan.labId, seed: header.seed, overrides: setup })])
+			: null;
 	});
 }
 

@@ -41,5 +41,8 @@ export function invariantCheck(name: string, plan: Plan, services: readonly Serv
 	const invariant = known.find((candidate) => candidate.name === name);
 	if (invariant !== undefined) return { id: name, expression: `holds ${name}`, shows: invariant.shows ?? name };
 	const names = [...new Set(known.map((candidate) => candidate.name))];
-	throw new QuorateError("usage", `unknown invariant: "${name}"${names.length === 0 ? "; the services of this lab have no invariants" : suggestionHint(name, names)}`);
+	throw new QuorateError(
+		"usage",
+		`unknown invariant: "${name}"${names.length === 0 ? "; the services of this lab have no invariants" : suggestionHint(name, names)}`,
+	);
 }
