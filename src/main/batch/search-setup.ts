@@ -48,7 +48,7 @@ export function labOverridesOf({ variant, settings, untilUs, story, exploreRaces
 }
 
 /** The lab's checks, the built-in one, and then the other invariants of its services. */
-export function searchableChecks(plan: Plan): readonly WatchedCheck[] {
+function searchableChecks(plan: Plan): readonly WatchedCheck[] {
 	const own = [...plan.checks, builtInCheck(plan) ?? []].flat().map((check): WatchedCheck => {
 		const { subject } = parseCheck(check.expression, plan);
 		return { ...check, invariant: subject.kind === "invariant" ? (plan.names[subject.name] ?? null) : null, isAdded: false };

@@ -67,7 +67,7 @@ export type SeedResult = Infer<typeof seedResult>;
 export const hasFailure = (result: SeedResult): boolean => result.status === "finished" && result.failure !== null;
 
 /** Counts the seeds up to the first failure, and neither the run without faults nor those of the shrinker. */
-export const searchTried = z.strictObject({
+const searchTried = z.strictObject({
 	seeds: count,
 	runs: count,
 	faults: faultCounts,
@@ -84,7 +84,7 @@ export const searchTried = z.strictObject({
 });
 export type SearchTried = Infer<typeof searchTried>;
 
-export const searchFailure = z.strictObject({
+const searchFailure = z.strictObject({
 	seed: count,
 	/** The id of the failed check, or the name of an invariant. */
 	check: text(200),
