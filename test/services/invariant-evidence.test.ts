@@ -39,7 +39,6 @@ describe("without evidence", () => {
 			"coupling.rightAnswer",
 			// Nodes request resources, win rounds and suspect each other without any answer.
 			...["deadlock.noneLeft", "election.messagesAsInTheBook", "membership.ownWord"],
-			"store.linearizable",
 		];
 		expect(passed.filter((name) => !decidedAlone.includes(name))).toEqual([]);
 	});

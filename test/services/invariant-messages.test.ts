@@ -73,7 +73,7 @@ describe("messages use suitable units of time", () => {
 				["store.called", { id: "1", key: "k", operation: { kind: "read" } }],
 				["store.answered", { id: "1", value: "x", succeeded: true }, "a", 3_930_000],
 			],
-			"the answers for k do not fit a single copy; the first one without an explanation is the read of k by a at 3.92s, which gave x",
+			"the answers for k do not fit a single copy: the read by a at 3.92s found x, which no client had written",
 		],
 	] satisfies readonly (readonly [string, readonly FactTuple[], string])[])("%s", (name, facts, message) => {
 		expect(firstViolation(name, facts)).toBe(message);

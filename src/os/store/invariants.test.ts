@@ -3,7 +3,7 @@ import type { Fact, PlainValue } from "../../core/node-api.ts";
 import type { FactValue } from "../../shared/fact.ts";
 import { answerReceived, requestSent } from "./fact-names.ts";
 import { storeInvariants } from "./invariants.ts";
-import type { RegisterOperation } from "./linearizability.ts";
+import type { RegisterOperation } from "./linearizability-model.ts";
 
 type Answer = Omit<FactValue<typeof answerReceived>, "id">;
 
@@ -38,7 +38,7 @@ describe("the guarantee of the store", () => {
 
 	test("is violated when the next write does not find an acknowledged one, even without a read", () => {
 		expect(judge([write("x", null), write("y", null)]).breach).toContain(
-			"the first one without an explanation is the write of y to k by a at 2us, which found null",
+			"the write of y by a at 2us found nothing, but the write of x by a was already acknowledged at 1us",
 		);
 	});
 
@@ -50,12 +50,13 @@ describe("the guarantee of the store", () => {
 		expect(judge([write("x", null), read("x"), write("y", "x")])).toEqual({ breach: null, undecided: "no client read k after the last acknowledged write" });
 	});
 
-	test("is not decided when the search for an order took too long", () => {
+	test("is violated by a value that no client wrote, however many writes are concurrent", () => {
 		const writes = Array.from({ length: 40 }, (_, i) => write(`v${i}`));
-		expect(judge([...writes, read("w")], { areAtOnce: true })).toEqual({
-			breach: null,
-			undecided: "the search for an order of the requests to k took too long",
-		});
+		expect(judge([...writes, read("w")], { areAtOnce: true }).breach).toContain("the read by a at 40us found w, which no client had written");
+	});
+
+	test("is not decided when no request was answered", () => {
+		expect(judge([[{ kind: "write", value: "x" }, null]])).toEqual({ breach: null, undecided: "the store answered no request" });
 	});
 
 	test("is checked with reads only, if the clients of an older session published nothing else", () => {

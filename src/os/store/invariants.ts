@@ -4,35 +4,37 @@
  */
 import type { Fact, Invariant, InvariantFold } from "../../core/node-api.ts";
 import { type FactValue, isFact } from "../../shared/fact.ts";
-import { formatDurationUs } from "../../shared/units.ts";
+import { type ClientCall, conflictSentence } from "./conflict-report.ts";
 import { answerReceived, requestSent } from "./fact-names.ts";
-import { type Call, explain } from "./linearizability.ts";
+import { explain } from "./linearizability.ts";
+import { type Call, isAnswered } from "./linearizability-model.ts";
 
 type SentRequest = FactValue<typeof requestSent>;
 type ReceivedAnswer = FactValue<typeof answerReceived>;
 
 interface RecordedCall {
 	readonly fact: SentRequest;
-	readonly label: string;
+	readonly client: string;
 	readonly calledUs: number;
 	answeredUs: number;
 	answer: ReceivedAnswer | null;
 }
 
-function sentence({ node, atUs }: Fact, { key, operation }: SentRequest): string {
-	const what = operation.kind === "read" ? `the read of ${key}` : `the ${operation.kind} of ${String(operation.value)} to ${key}`;
-	return `${what} by ${node} at ${formatDurationUs(atUs)}`;
+function callOf({ fact: { operation }, client, calledUs, answeredUs, answer }: RecordedCall): ClientCall {
+	const call = { client, calledUs, answeredUs };
+	if (operation.kind === "read") return { ...call, operation: { kind: "read", value: answer?.value ?? null } };
+	if (operation.kind === "write") return { ...call, operation: { ...operation, found: answer?.found } };
+	return { ...call, operation: { ...operation, succeeded: answer?.succeeded, found: answer?.found } };
 }
 
-/** @returns the call for the search; a read without an answer is left out, because it proves nothing */
-function callOf({ fact: { operation }, label, calledUs, answeredUs, answer }: RecordedCall): Call[] {
-	if (operation.kind === "read") {
-		return answer === null ? [] : [{ operation: { kind: "read", value: answer.value }, label: `${label}, which gave ${answer.value}`, calledUs, answeredUs }];
+function callsByKey(recorded: Iterable<RecordedCall>): ReadonlyMap<string, readonly ClientCall[]> {
+	const byKey = new Map<string, ClientCall[]>();
+	for (const call of recorded) {
+		const calls = byKey.get(call.fact.key) ?? [];
+		calls.push(callOf(call));
+		byKey.set(call.fact.key, calls);
 	}
-	const found = answer?.found;
-	const told = found === undefined ? label : `${label}, which found ${found}`;
-	if (operation.kind === "write") return [{ operation: { ...operation, found }, label: told, calledUs, answeredUs }];
-	return [{ operation: { ...operation, succeeded: answer?.succeeded, found }, label: told, calledUs, answeredUs }];
+	return byKey;
 }
 
 /** A write in the last second of a run may stay unread. */
@@ -43,7 +45,7 @@ const unreadUsMax = 1_000_000;
  * what their changes replaced, so only their reads are checked.
  */
 function hasUnread(calls: readonly Call[], untilUs: number): boolean {
-	const answered = calls.filter(({ answeredUs }) => answeredUs < Number.POSITIVE_INFINITY);
+	const answered = calls.filter(isAnswered);
 	const seen = new Set(answered.map(({ operation }) => (operation.kind === "read" ? operation.value : operation.found)));
 	const lastLookUs = answered.reduce((lastUs, { calledUs }) => Math.max(lastUs, calledUs), 0);
 	return answered.some(({ operation, answeredUs }) => {
@@ -69,7 +71,7 @@ function linearizable(): InvariantFold {
 			if (isFact(fact, requestSent)) {
 				const called = fact.value;
 				const id = `${fact.node} ${called.id}`;
-				told.set(id, { fact: called, label: sentence(fact, called), calledUs: fact.atUs, answeredUs: Number.POSITIVE_INFINITY, answer: null });
+				told.set(id, { fact: called, client: fact.node, calledUs: fact.atUs, answeredUs: Number.POSITIVE_INFINITY, answer: null });
 			} else if (isFact(fact, answerReceived)) {
 				const answer = fact.value;
 				const call = told.get(`${fact.node} ${answer.id}`);
@@ -81,13 +83,12 @@ function linearizable(): InvariantFold {
 			return null;
 		},
 		end(untilUs): string | null {
-			const byKey = new Map<string, Call[]>();
-			for (const call of told.values()) byKey.set(call.fact.key, [...(byKey.get(call.fact.key) ?? []), ...callOf(call)]);
 			const [tooLong, unread]: [string[], string[]] = [[], []];
-			for (const [key, calls] of byKey) {
+			for (const [key, calls] of callsByKey(told.values())) {
 				const explanation = explain(calls);
-				if (explanation.kind === "impossible")
-					return `the answers for ${key} do not fit a single copy; the first one without an explanation is ${explanation.stuck}`;
+				if (explanation.kind === "impossible") {
+					return conflictSentence(key, explanation.conflict, calls);
+				}
 				if (explanation.kind === "undecided") tooLong.push(key);
 				else if (hasUnread(calls, untilUs)) unread.push(key);
 			}
@@ -95,6 +96,7 @@ function linearizable(): InvariantFold {
 				...(tooLong.length === 0 ? [] : [`the search for an order of the requests to ${namesOf(tooLong)} took too long`]),
 				...(unread.length === 0 ? [] : [`no client read ${namesOf(unread)} after the last acknowledged write`]),
 			];
+			if (![...told.values()].some(isAnswered)) reasons.push("the store answered no request");
 			undecided = reasons.length === 0 ? null : reasons.join("; ");
 			return null;
 		},

@@ -1,13 +1,15 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { type Call, explain, type RegisterOperation } from "./linearizability.ts";
+import { generateHistory, type HistoryOptions } from "../../../test/support/register-histories.ts";
+import { explain } from "./linearizability.ts";
+import { type Call, effectsOf, type RegisterOperation } from "./linearizability-model.ts";
+import { search } from "./linearizability-search.ts";
 
 const never = Number.POSITIVE_INFINITY;
 const call = (calledUs: number, answeredUs: number, operation: RegisterOperation): Call => ({
 	operation,
 	calledUs,
 	answeredUs,
-	label: `${operation.kind} at ${calledUs}`,
 });
 const write = (from: number, to: number, value: string | null): Call => call(from, to, { kind: "write", value });
 const read = (from: number, to: number, value: string | null): Call => call(from, to, { kind: "read", value });
@@ -49,13 +51,52 @@ describe("a history is impossible", () => {
 	});
 });
 
-test("the answer without an explanation is reported", () => {
-	expect(explain([write(0, 1, "x"), read(2, 3, null)])).toEqual({ kind: "impossible", stuck: "read at 2" });
+describe("the conflict", () => {
+	const noise = [read(0, 1, null), write(100, 101, "z"), read(102, 103, "z")];
+	test.each<[string, Call[], unknown]>([
+		["of a stale read", [write(2, 3, "x"), write(4, 5, "y"), read(6, 7, "x")], { kind: "stale", source: 0, overwriter: 1, observer: 2 }],
+		["of a lost key", [write(2, 3, "x"), write(4, 5, "y"), read(6, 7, null)], { kind: "stale", source: null, overwriter: 1, observer: 2 }],
+		["of a read before its write", [read(2, 3, "x"), write(4, 5, "x")], { kind: "unwritten", observer: 0 }],
+		["of two reads in the wrong order", [read(3, 4, "x"), read(5, 6, null), write(2, 10, "x")], { kind: "unordered", calls: [0, 1] }],
+		[
+			"of an unanswered write that would have to take effect twice",
+			[read(3, 4, "x"), write(5, 6, "y"), read(7, 8, "x"), write(2, never, "x")],
+			{ kind: "unordered", calls: [0, 1, 2] },
+		],
+	])("%s has only the calls that matter", (_what, calls, conflict) => {
+		expect(explain([...calls, ...noise])).toEqual({ kind: "impossible", conflict });
+	});
 });
 
-test("a search that takes too long returns `undecided`", () => {
+test("a search that exceeds its budget returns `undecided`", () => {
 	const calls = Array.from({ length: 30 }, (_, i) => write(0, 100, String(i)));
-	expect(explain([...calls, read(101, 102, "nobody's")], 1_000)).toEqual({ kind: "undecided" });
+	expect(explain([...calls, read(101, 102, "7")], 100)).toEqual({ kind: "undecided" });
+});
+
+describe.each<[string, Pick<HistoryOptions, "values" | "swapRatio"> & Partial<HistoryOptions>]>([
+	["unique values", { values: 0, swapRatio: 0 }],
+	["unique values and swaps", { values: 0, swapRatio: 0.4 }],
+	["replaced values and 40 clients", { values: 0, swapRatio: 0.4, reportsFound: true, clients: 40 }],
+	["repeated values", { values: 5, swapRatio: 0 }],
+	["repeated values and swaps", { values: 5, swapRatio: 0.5 }],
+])("2,000 calls, 30 of them unanswered, with %s", (_what, options) => {
+	const history = (staleReads: number): Call[] => generateHistory({ seed: 1, calls: 2_000, unanswered: 30, clients: 5, staleReads, ...options });
+
+	test("are explained within 500 steps per call", () => {
+		expect(explain(history(0), 1_000_000)).toEqual({ kind: "explained" });
+	});
+
+	test("are impossible with stale reads, also for the search alone", () => {
+		const calls = history(60);
+		expect(explain(calls).kind).toBe("impossible");
+		expect(search(effectsOf(calls), { steps: 1_000_000 }).kind).toBe("impossible");
+	});
+});
+
+test("a history is impossible if its reads need more changes than are unanswered", () => {
+	const calls = generateHistory({ seed: 2, calls: 2_000, unanswered: 30, clients: 5, values: 5, swapRatio: 0.5 });
+	const flips = Array.from({ length: 40 }, (_, i) => read(1_000_000 + 2 * i, 1_000_001 + 2 * i, String(i % 2)));
+	expect(search(effectsOf([...calls, ...flips]), { steps: 5_000_000 }).kind).toBe("impossible");
 });
 
 /** Tries every order of the calls that respects their times. */
@@ -75,7 +116,30 @@ function bruteForce(calls: readonly Call[], state: string | null = null): boolea
 	});
 }
 
-test("for small histories, the search and trying every order give the same result", () => {
+/** Compares the verdict with `bruteForce`, and checks that a conflict remains without the reads outside it. @returns the verdict */
+function expectRightVerdict(calls: readonly Call[]): string {
+	const expected = bruteForce(calls) ? "explained" : "impossible";
+	const explanation = explain(calls);
+	const message = JSON.stringify(calls);
+	expect([explanation.kind, search(effectsOf(calls), { steps: 1_000_000 }).kind], message).toEqual([expected, expected]);
+	if (explanation.kind === "impossible") {
+		const { conflict } = explanation;
+		const kept = conflict.kind === "unordered" ? conflict.calls : [conflict.observer];
+		expect(bruteForce(calls.filter((other, i) => kept.includes(i) || other.operation.kind !== "read")), message).toBe(false);
+	}
+	return expected;
+}
+
+test("for nearly valid histories with many unanswered calls, the search and trying every order give the same result", () => {
+	const verdicts = Array.from({ length: 600 }, (_, seed) =>
+		expectRightVerdict(
+			generateHistory({ seed, calls: 11, clients: 1 + (seed % 4), unanswered: seed % 5, values: [0, 2, 3][seed % 3] as number, swapRatio: 0.5, staleReads: 2 }),
+		),
+	);
+	expect(new Set(verdicts)).toEqual(new Set(["explained", "impossible"]));
+});
+
+test("for arbitrary small histories, the search and trying every order give the same result", () => {
 	const value = fc.constantFrom("x", "y", null);
 	const found = fc.constantFrom("x", null, undefined, undefined);
 	const operation: fc.Arbitrary<RegisterOperation> = fc.oneof(
@@ -85,7 +149,7 @@ test("for small histories, the search and trying every order give the same resul
 			kind: fc.constant("swap" as const),
 			expected: value,
 			value: fc.constantFrom("x", "y"),
-			succeeded: fc.constantFrom(true, false, undefined),
+			succeeded: fc.boolean(),
 			found,
 		}),
 	);
@@ -95,7 +159,7 @@ test("for small histories, the search and trying every order give the same resul
 	});
 	fc.assert(
 		fc.property(fc.array(anyCall, { maxLength: 6 }), (calls) => {
-			expect(explain(calls).kind).toBe(bruteForce(calls) ? "explained" : "impossible");
+			expectRightVerdict(calls);
 		}),
 		{ numRuns: 3_000, seed: 77 },
 	);

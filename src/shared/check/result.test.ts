@@ -34,6 +34,12 @@ describe("differingResults", () => {
 		);
 	});
 
+	test("tolerates a decision only where the stored search for an order was stopped", () => {
+		const undecided = (id: string, reason: string) => ({ ...result(id, false, "undecided"), reason });
+		const stopped = "the search for an order of the requests to key-1 took too long";
+		expect(differingResults([undecided("a", "no client read key-1"), undecided("b", stopped), undecided("c", stopped)], rerunResults)).toEqual(["a"]);
+	});
+
 	test("lists checks that differ, are missing or are new", () => {
 		expect(differingResults([result("a", false), result("c", true, "passed"), result("d", true)], rerunResults)).toEqual(["a", "c", "d", "b"]);
 	});

@@ -18,6 +18,7 @@ export interface StoredResult {
 	readonly ok: boolean;
 	readonly result?: unknown;
 	readonly final?: unknown;
+	readonly reason?: unknown;
 }
 
 /** Reads a stored result, falling back to `ok` for older sessions. */
@@ -28,9 +29,12 @@ export function readStoredResult({ ok, result, final }: StoredResult, hasRunEnde
 	return hasRunEnded || final === true ? "failed" : "undecided";
 }
 
+/** The reason of a linearizability check whose search ran out of steps. Another version's search may decide the same history. */
+const searchStoppedReason = /^the search for an order of the requests to .* took too long/;
+
 /**
  * Returns the ids of the checks whose results differ between a session and a rerun. Tolerates that older sessions have neither
- * undecided results nor the program errors check.
+ * undecided results nor the program errors check, and that their search for an order may have stopped earlier.
  */
 export function differingResults(
 	recorded: readonly (StoredResult & { readonly id: string })[],
@@ -40,7 +44,8 @@ export function differingResults(
 	const differing = recorded.flatMap((stored) => {
 		const result = rerunById.get(stored.id);
 		const isLegacy = stored.result === undefined;
-		const isSame = result === readStoredResult(stored, true) || (isLegacy && result === "undecided");
+		const wasStopped = stored.result === "undecided" && searchStoppedReason.test(String(stored.reason));
+		const isSame = result === readStoredResult(stored, true) || (wasStopped && result !== undefined) || (isLegacy && result === "undecided");
 		return isSame ? [] : [stored.id];
 	});
 	const knownIds = new Set([...recorded.map(({ id }) => id), programErrorsCheck.id]);
