@@ -4,6 +4,7 @@
  */
 
 import { assignmentStrings } from "./strings/assignment.ts";
+import { callHistoryStrings } from "./strings/call-history.ts";
 import { clusterStrings } from "./strings/cluster.ts";
 import { editorStrings } from "./strings/editor.ts";
 import { exploreStrings } from "./strings/explore.ts";
@@ -26,6 +27,7 @@ export const strings = {
 	...labStrings,
 	...clusterStrings,
 	...inspectionStrings,
+	...callHistoryStrings,
 	...filesStrings,
 	...parameterStrings,
 	...ownLabStrings,

@@ -18,6 +18,7 @@ import { formatThousands } from "../../shared/units.ts";
 import { buildHeading, type DrawingOptions } from "./drawings.ts";
 import type { MessageTable } from "./message-table.ts";
 import { buildMetadata, describeOmissions } from "./metadata.ts";
+import { callHistoryFigure } from "./report-call-history.ts";
 import { evidenceOf, findViolations, type PinnedNote, type ReportData, readReportData } from "./report-data.ts";
 import { chartsSection, drawingSections } from "./report-figures.ts";
 import { joinWithAnd } from "./report-history.ts";
@@ -63,7 +64,7 @@ function runDetailsList({ source, branch, atUs, filter }: ReportData): string {
 }
 
 /** @param isFinished whether the run has ended; results are provisional until then */
-function checkCard(checkResult: RecordedCheckResult, description: string, isFinished: boolean): string {
+function checkCard(checkResult: RecordedCheckResult, description: string, isFinished: boolean, position: number): string {
 	const { id, expression, observed, reason } = checkResult;
 	const result = readStoredResult(checkResult, isFinished);
 	const checkStatus = checkStatusOf({ result, final: checkResult.final === true }, isFinished);
@@ -75,11 +76,11 @@ function checkCard(checkResult: RecordedCheckResult, description: string, isFini
 	const head = `<h3><span class="mark">${resultMarks[result]} ${checkStatusLabels[checkStatus]}</span>${text(description || id)}</h3>`;
 	const list = evidence.length === 0 ? "" : `<ul>${evidence.join("")}</ul>`;
 	const rule = [description === "" ? undefined : id, expression].filter((part) => part !== undefined).join(": ");
-	return `<div class="check ${resultClasses[result]}">${head}${htmlElement("p", text(observation))}${list}<p><code>${text(rule)}</code></p></div>`;
+	return `<div class="check ${resultClasses[result]}">${head}${htmlElement("p", text(observation))}${list}${callHistoryFigure(checkResult, position)}<p><code>${text(rule)}</code></p></div>`;
 }
 
 function checksSection({ source, branch, verdicts }: ReportData): string {
-	const cards = verdicts.map((checkResult) => checkCard(checkResult, checkDescription(checkResult.id, source.plan.checks), branch.head.finished));
+	const cards = verdicts.map((checkResult, i) => checkCard(checkResult, checkDescription(checkResult.id, source.plan.checks), branch.head.finished, i));
 	return section("Checks", ...(cards.length === 0 ? [htmlElement("p", "No results.", "shows")] : cards));
 }
 

@@ -7,6 +7,7 @@ import { Scroll } from "../parts/Scroll.tsx";
 import { isAtEnd } from "../state/run-state.ts";
 import { strings } from "../strings.ts";
 import { CheckFinding } from "./CheckFinding.tsx";
+import { CheckHistory } from "./CheckHistory.tsx";
 import { checkBadge } from "./check-badge.ts";
 
 const labels = strings.checks;
@@ -34,6 +35,7 @@ export function Checks(): ReactElement {
 								</button>
 							</h3>
 							<CheckFinding check={check} status={status} />
+							<CheckHistory check={check} />
 							{first !== undefined && (
 								<button
 									type="button"

@@ -1,6 +1,7 @@
 /** Schemas for the replies and pushes that describe runs. Pure. */
 
 import { type MessageShapes, shapeDepthMax } from "../body-shape.ts";
+import { historyCallsMax } from "../check/call-history.ts";
 import { checkResults } from "../check/result.ts";
 import { errorCodes } from "../errors.ts";
 import { dropReasons, type EventKind, eventKinds } from "../event-schema.ts";
@@ -169,6 +170,17 @@ export const clockView = z.strictObject({
 	skewUs: signedUs,
 });
 
+export const callHistoryView = z.strictObject({
+	key: text(65_536),
+	fromUs: timeUs,
+	toUs: timeUs,
+	calls: list(
+		z.strictObject({ client: text(1_024), label: text(65_536), calledUs: timeUs, answeredUs: timeUs.nullable(), isConflicting: z.boolean() }),
+		historyCallsMax,
+	),
+	omittedCount: count,
+});
+
 export const checkResultView = z.strictObject({
 	id: text(1_024),
 	/** True only for `passed`. */
@@ -182,6 +194,7 @@ export const checkResultView = z.strictObject({
 	expression: text(65_536),
 	observed: text(65_536),
 	evidence: list(z.strictObject({ index, atUs: timeUs, text: text(65_536) }), 16),
+	history: callHistoryView.optional(),
 });
 
 /** All state that is displayed for one point in time. */

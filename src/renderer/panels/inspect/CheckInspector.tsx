@@ -7,6 +7,7 @@ import { Scroll } from "../../parts/Scroll.tsx";
 import { isAtEnd } from "../../state/run-state.ts";
 import { strings } from "../../strings.ts";
 import { CheckFinding } from "../CheckFinding.tsx";
+import { CheckHistory } from "../CheckHistory.tsx";
 import { checkBadge } from "../check-badge.ts";
 import { RelatedEvents } from "./RelatedEvents.tsx";
 
@@ -32,6 +33,7 @@ export function CheckInspector({ id }: { readonly id: string }): ReactElement | 
 				<p>{checkDescription(id, run.plan.checks)}</p>
 				<code className="check-expression">{check.expression}</code>
 				<CheckFinding check={check} status={status} />
+				<CheckHistory check={check} />
 				{hasFailed && first !== undefined && (
 					<div className="inspect-actions">
 						<button
@@ -49,7 +51,7 @@ export function CheckInspector({ id }: { readonly id: string }): ReactElement | 
 						</button>
 					</div>
 				)}
-				{first === undefined && hasFailed && <p className="soft">{labels.noEvent}</p>}
+				{first === undefined && hasFailed && check.history === undefined && <p className="soft">{labels.noEvent}</p>}
 				{first !== undefined && hasFailed && <RelatedEvents title={labels.failureCause} items={[first]} />}
 				{check.evidence.length > (hasFailed ? 1 : 0) && <RelatedEvents title={labels.evidence} items={hasFailed ? check.evidence.slice(1) : check.evidence} />}
 			</div>
