@@ -252,7 +252,10 @@ class DriveNode {
 
 	/** The node detects failed drives at once; the coordinator learns of them with the next heartbeat. */
 	#failedDrives(): number[] {
-		return this.#ctx.drives.flatMap(({ isDead }, drive) => (isDead ? [drive] : []));
+		const { drives } = this.#ctx;
+		const failed: number[] = [];
+		for (let drive = 0; drive < drives.length; drive++) if (drives[drive]?.isDead === true) failed.push(drive);
+		return failed;
 	}
 
 	#report(): void {

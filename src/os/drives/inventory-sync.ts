@@ -70,10 +70,7 @@ export class InventorySync {
 			const drive = fleet.driveAt(member, number);
 			if (fleet.isDead(drive)) continue;
 			fleet.kill(drive);
-			this.#listener.missing(
-				ledger.map.unitsOn((holder) => holder === drive),
-				`drive ${fleet.nameOf(drive)} failed`,
-			);
+			this.#listener.missing(ledger.map.unitsOnDrive(drive), `drive ${fleet.nameOf(drive)} failed`);
 		}
 	}
 

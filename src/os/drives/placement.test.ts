@@ -160,6 +160,7 @@ describe("the map of units", () => {
 		expect([map.lostStripes, map.isLost(0), map.missingUnit(0)]).toEqual([2, true, 0]);
 		expect(map.unitsOf(0)).toEqual([1, 2, 3, 6, 7]);
 		expect(map.unitsOn((drive) => drive < 103)).toEqual([1, 2]);
+		for (let drive = 100; drive < 110; drive++) expect(map.unitsOnDrive(drive)).toEqual(map.unitsOn((holder) => holder === drive));
 	});
 });
 

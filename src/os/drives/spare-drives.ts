@@ -41,7 +41,8 @@ export class SpareDrives {
 	callForSpares(): void {
 		const living = this.#living();
 		const fitted = living.filter((drive) => this.#isFitted(drive)).length;
-		const serving = this.#ctx.drives.slice(0, this.#driveCount).filter(({ isDead }) => !isDead).length + fitted;
+		let serving = fitted;
+		for (let drive = 0; drive < this.#driveCount; drive++) if (!this.#drive(drive).isDead) serving++;
 		const wanted = Math.min(this.#driveCount - serving, living.length - fitted) - this.#replacing;
 		for (let i = 0; i < wanted; i++) {
 			this.#replacing++;
@@ -64,7 +65,9 @@ export class SpareDrives {
 
 	/** Spares that have not failed, used or not. */
 	#living(): number[] {
-		return Array.from({ length: this.spares }, (_, index) => this.#driveCount + index).filter((drive) => !this.#drive(drive).isDead);
+		const living: number[] = [];
+		for (let drive = this.#driveCount; drive < this.#ctx.drives.length; drive++) if (!this.#drive(drive).isDead) living.push(drive);
+		return living;
 	}
 
 	#isFitted(drive: number): boolean {

@@ -81,6 +81,13 @@ export class UnitMap {
 		return units;
 	}
 
+	/** Units on one drive, in ascending order. Much faster than `unitsOn`. */
+	unitsOnDrive(drive: number): number[] {
+		const units: number[] = [];
+		for (let unit = this.#holder.indexOf(drive); unit >= 0; unit = this.#holder.indexOf(drive, unit + 1)) units.push(unit);
+		return units;
+	}
+
 	/** The units of the stripe that have a place. */
 	unitsOf(stripe: number): number[] {
 		const first = stripe * this.code.units;
