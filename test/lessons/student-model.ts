@@ -6,7 +6,7 @@
 import fc from "fast-check";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { makeAssignment } from "../../src/main/assignment/new-assignment.ts";
-import { createPlanCache, lessonsFolder, readLesson, readLessonText } from "../../src/main/run/lesson-catalog.ts";
+import { createPlanCache, type LessonText, lessonsFolder, parseWithLabs, readLessonText } from "../../src/main/run/lesson-catalog.ts";
 import { isAtEnd } from "../../src/renderer/state/lesson/lesson-state.ts";
 import { RunPlayer } from "../../src/renderer/state/lesson/run-player.ts";
 import type { AssignmentKey } from "../../src/shared/assignment/assignment.ts";
@@ -143,10 +143,35 @@ async function expectMarksToMatchPage({ acknowledged, solved }: Model, tab: Less
 	}
 }
 
+/**
+ * Text replacements that run the two largest lessons on about a tenth of their cluster. Their steps and blocks stay the same, and
+ * their tasks stay solvable. tasks.slow.test.ts and every-lesson.slow.test.ts run them at full size.
+ */
+const reductions: { readonly [lesson: string]: readonly (readonly [original: string, replacement: string])[] } = {
+	"files-on-cheap-drives": [["\nparameters: { ", "\nparameters: { machinesEach: 1, drivesEach: 110, sparesEach: 10, "]],
+	"fifty-servers": [
+		["\nvariant: no-faults", "\nvariant: no-faults\nparameters: { ratePerSecond: 850 }"],
+		["solution=50", "solution=6"],
+		["solution=47", "solution=5"],
+		["servers=40", "servers=4"],
+	],
+};
+
+function readReducedLesson(id: string): LessonText {
+	const source = readLessonText(`${lessonsFolder()}/${id}/lesson.md`);
+	let { text } = source;
+	for (const [original, replacement] of reductions[id] ?? []) {
+		expect(text).toContain(original);
+		text = text.replace(original, replacement);
+	}
+	return { ...source, text };
+}
+
 /** Runs random action sequences on a lesson, in practice mode and as an assignment. `QUORATE_SEEDS` sets the number of sequences. */
 async function checkLesson(lab: TestLab, id: string, { seed }: { readonly seed: number }): Promise<void> {
-	const solved = readLesson(id).lesson;
-	const lessons = [{ text: readLessonText(`${lessonsFolder()}/${id}/lesson.md`), isOpen: true, questions: [] }];
+	const text = readReducedLesson(id);
+	const solved = parseWithLabs(text, getPlan).lesson;
+	const lessons = [{ text, isOpen: true, questions: [] }];
 	const originalKey = await makeAssignment({ title: id, lessons, seeds: 1, points: {} }, { testSeed: async () => [], threads: 1, onProgress: () => {} });
 	// Use the seed of practice mode, so that both modes share the cached runs.
 	const parts = originalKey.assignment.parts.map(({ cases }) => ({ cases: cases.map((assignedCase) => ({ ...assignedCase, seeds: [defaultLessonSeed] })) }));
