@@ -1,9 +1,14 @@
 /** Each lesson's teacher page fits on one A4 or Letter sheet, and the window shows, prints and saves it. */
-import { readFileSync } from "node:fs";
+import { execFileSync } from "node:child_process";
+import { cpSync, readFileSync, symlinkSync } from "node:fs";
+import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { exportLessons } from "../../src/main/lesson-export/export-lessons.ts";
-import { lessonIds, readLesson } from "../../src/main/run/lesson-catalog.ts";
+import { fillLesson } from "../../src/main/lesson-export/filled-lesson.ts";
+import { moodleXml } from "../../src/main/lesson-export/moodle-xml.ts";
+import { teacherDocument } from "../../src/main/lesson-export/teacher-page.ts";
+import { createPlanCache, lessonIds, listLessons, readLesson } from "../../src/main/run/lesson-catalog.ts";
+import { rootDirectory } from "../architecture/files.ts";
 import { setUpWindow } from "./window-fixture.ts";
 
 const fixture = setUpWindow();
@@ -13,12 +18,25 @@ async function countSheets(page: Page, format: "A4" | "Letter"): Promise<number>
 	return pdf.toString("latin1").match(/\/Type\s*\/Page\b(?!s)/g)?.length ?? 0;
 }
 
-test.each(lessonIds())("the teacher page of the lesson %s fits on one A4 or Letter sheet", async (id) => {
-	const parsedLesson = readLesson(id);
+test.each(lessonIds())("the lesson %s has only true claims, questions for Moodle, and a teacher page of one A4 or Letter sheet", async (id) => {
+	// Throws if a claim is false.
+	const lesson = fillLesson(readLesson(id), createPlanCache());
+	expect(moodleXml([lesson])).toMatch(/<question type="(?!category)/);
 	const page = await fixture.browser.newPage();
-	await page.setContent(new TextDecoder().decode(exportLessons([parsedLesson], "page")));
+	await page.setContent(teacherDocument([lesson]));
 	expect([await countSheets(page, "A4"), await countSheets(page, "Letter")]).toEqual([1, 1]);
 	await page.close();
+});
+
+test("without a lesson's name, the command line exports all lessons into one file", () => {
+	// A copy of the program with only two lessons, because an export simulates each of them.
+	const lessons = listLessons("en").lessons.slice(0, 2);
+	const root = join(fixture.folder, "program");
+	for (const path of ["package.json", "out/main", "resources/labs", ...lessons.map(({ id }) => `resources/lessons/${id}`)])
+		cpSync(join(rootDirectory, path), join(root, path), { recursive: true });
+	symlinkSync(join(rootDirectory, "node_modules"), join(root, "node_modules"), "junction");
+	const xml = execFileSync(process.execPath, [join(root, "out/main/cli.js"), "lessons", "--format", "moodle"], { encoding: "utf8" });
+	expect(xml).toBe(moodleXml(lessons.map(({ id }) => fillLesson(readLesson(id), createPlanCache()))));
 });
 
 test("the window shows a lesson's teacher page, prints it without controls, and saves the questions", async () => {

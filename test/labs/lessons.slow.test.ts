@@ -5,9 +5,7 @@
 import { expect, test } from "vitest";
 import { createPlanCache, lessonIds, readLesson } from "../../src/main/run/lesson-catalog.ts";
 import { walkLesson } from "../../src/main/run/lesson-walk.ts";
-
-/** Their runs are long. `quorate lessons files-on-cheap-drives --seeds 10` tests more. */
-const longLessons: readonly string[] = ["files-on-cheap-drives", "fifty-servers"];
+import { longLessons } from "./long-lessons.ts";
 
 test.each(lessonIds().filter((id) => !longLessons.includes(id)))("the claims of %s hold with other seeds", (id) => {
 	const [parsed, planOf] = [readLesson(id), createPlanCache()];

@@ -5,8 +5,10 @@ import { createPlanCache, lessonIds, listLessons, readLesson } from "../../src/m
 import { walkLesson } from "../../src/main/run/lesson-walk.ts";
 import { containerSchemas, headSchema, leafSchemas } from "../../src/shared/lesson/directives.ts";
 import { parseLesson } from "../../src/shared/lesson/parse-lesson.ts";
+import { longLessons } from "./long-lessons.ts";
 
 const wordsMax = 340;
+const parsedLessons = new Map(lessonIds().map((id) => [id, readLesson(id)]));
 
 test("all lessons parse and have unique, ascending numbers", () => {
 	const { lessons, invalid } = listLessons("en");
@@ -19,14 +21,13 @@ test("all lessons parse and have unique, ascending numbers", () => {
 test("every lesson but the first starts with a review question from an earlier lesson", () => {
 	const { lessons } = listLessons("en");
 	const withoutReview = lessons.filter(({ id }, index) => {
-		const reviewedLesson = readLesson(id).lesson.earlier?.lesson;
+		const reviewedLesson = parsedLessons.get(id)?.lesson.earlier?.lesson;
 		return index > 0 && !lessons.slice(0, index).some((earlier) => earlier.id === reviewedLesson);
 	});
 	expect(withoutReview.map(({ id }) => id)).toEqual([]);
 });
 
-describe.each(lessonIds())("%s", (id) => {
-	const parsed = readLesson(id);
+describe.each([...parsedLessons])("%s", (id, parsed) => {
 	const { steps } = parsed.lesson;
 
 	test("has a short required part and ends with an optional step", () => {
@@ -39,7 +40,8 @@ describe.each(lessonIds())("%s", (id) => {
 		expect(parsed.claims.length).toBeGreaterThanOrEqual(questions.length);
 	});
 
-	test("has only claims that hold in its runs", () => expect(walkLesson(parsed, { seed: 42, planOf: createPlanCache() })).toEqual([]));
+	if (!longLessons.includes(id))
+		test("has only claims that hold in its runs", () => expect(walkLesson(parsed, { seed: 42, planOf: createPlanCache() })).toEqual([]));
 });
 
 describe("a false claim", () => {
