@@ -16,7 +16,7 @@ import { buildCommandActions } from "../../src/shared/lesson/student-actions.ts"
 const simulator = new LessonSimulator(createPlanCache());
 const lessonCache = new Map<string, ParsedLesson>();
 
-function readCachedLesson(id: string): ParsedLesson {
+export function readCachedLesson(id: string): ParsedLesson {
 	const parsed = lessonCache.get(id) ?? readLesson(id);
 	lessonCache.set(id, parsed);
 	return parsed;

@@ -1,14 +1,13 @@
 /** Defines the tests for one lesson's entries in `taskCases`. Used by both the fast and the slow test tier. */
 import { describe, expect, test } from "vitest";
-import { readLesson } from "../../src/main/run/lesson-catalog.ts";
 import { taskCases, waits } from "./task-cases.ts";
-import { attemptTask } from "./task-driver.ts";
+import { attemptTask, readCachedLesson } from "./task-driver.ts";
 
 /** Each wait advances the run by at least a tenth of the lab's duration, so eleven waits go past its end. */
 const waitsPastLabEnd = waits(11);
 
 export function describeTasks(lesson: string): void {
-	const blocks = readLesson(lesson).lesson.steps.flatMap((step) => step.blocks);
+	const blocks = readCachedLesson(lesson).lesson.steps.flatMap((step) => step.blocks);
 	describe.each(Object.entries(taskCases[lesson] ?? {}))(`${lesson} %s`, (task, { solutions, mistakes, lateSolutionSkipReason }) => {
 		const attemptWith = (inputs: readonly string[]): "open" | "solved" | readonly string[] => {
 			const { isSolved, findings } = attemptTask({ lesson, task, inputs });
