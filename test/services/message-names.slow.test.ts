@@ -16,6 +16,8 @@ import { labIds, labPlan, reducedParameters, runPlan, variantsOf } from "../supp
 /** The programs of `misbehaving` hang or run out of memory. */
 const safeLabs = labIds.filter((id) => id !== "misbehaving");
 const untilUs = 5_000_000;
+/** Five overloaded servers send the same kinds of message as fifty. */
+const parametersByLab: typeof reducedParameters = { ...reducedParameters, "fifty-servers": { servers: "5", ratePerSecond: "1000" } };
 
 const isList = (value: PlainValue): value is readonly PlainValue[] => Array.isArray(value);
 
@@ -40,7 +42,7 @@ test("every part of every message of every lab, and of its variants, has a name"
 	const unnamed = new Map<string, string>();
 	for (const lab of safeLabs) {
 		for (const variant of [undefined, ...variantsOf(lab).map(({ id }) => id)]) {
-			const plan = labPlan(lab, { parameters: reducedParameters[lab] ?? {}, ...(variant === undefined ? {} : { variant }) });
+			const plan = labPlan(lab, { parameters: parametersByLab[lab] ?? {}, ...(variant === undefined ? {} : { variant }) });
 			const shapes = messageShapesOf(plan);
 			const onEvent = (words: Int32Array, start: number): void => {
 				const event = decodeRecord(words, start);
