@@ -90,6 +90,8 @@ test("a copy of a live run can be uploaded, verified and continued", async () =>
 	const lastCommand = await client.call("runs.command", { run, line: "crash web-2", atUs: null });
 	await nextPush(client, "status", (status) => status.run.committedEvents === status.run.events || status.now.view.virtualUs > lastCommand.atUs + 20_000_000);
 	const bytes = new Uint8Array(readFileSync(await copySession(session)));
+	// The original would otherwise occupy a core until the end of the test.
+	await client.call("runs.pause", { run });
 	const { upload } = await client.call("uploads.begin", { name: "homework.quorate", bytes: bytes.length });
 	for (let at = 0; at < bytes.length; at += uploadPartBytesMax) await client.call("uploads.part", { upload, part: bytes.slice(at, at + uploadPartBytesMax) });
 	const { session: homework } = await client.call("uploads.end", { upload });
