@@ -17,3 +17,10 @@ test("a change affects only runs that use the changed behaviour", () => {
 	expect(kernelDiffers(2, { plan, lines: ["slow a b 100.5x"] })).toBe(true);
 	expect(kernelDiffers(engineVersion + 1, { plan, lines: [] })).toBe(true);
 });
+
+test("ask routing affects only runs that ask a node with several services", () => {
+	const mixed = tinyPlan({ nodes: { a: { services: ["shell"] }, ab: { services: ["store", "files-steward"] } } }, registryOf());
+	expect(kernelDiffers(2, { plan: mixed, lines: ['ask a "ls"', "crash ab"] })).toBe(false);
+	expect(kernelDiffers(2, { plan: mixed, lines: ['ask ab "drains"'] })).toBe(true);
+	expect(kernelDiffers(3, { plan: mixed, lines: ['ask ab "drains"'] })).toBe(false);
+});

@@ -34,6 +34,11 @@ export const kernelChanges: readonly KernelChange[] = [
 		affects: ({ lines }) =>
 			lines.some((line) => line.startsWith("slow ") && (tryParseFactorMilli(line.slice(line.lastIndexOf(" ") + 1)) ?? 0) > overloadFactorMilli),
 	},
+	{
+		version: 3,
+		description: "ask reaches every service of a node, not only the first",
+		affects: ({ plan, lines }) => plan.nodes.some(({ name, services }) => services.length > 1 && lines.some((line) => line.startsWith(`ask ${name} `))),
+	},
 ];
 
 /** Whether a run recorded by another engine version may produce different events on this one. */
