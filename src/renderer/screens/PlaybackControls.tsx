@@ -92,13 +92,15 @@ function SpeedSlider(): ReactElement {
 				aria-valuetext={labels.speedValue(speedText(speed))}
 				onChange={(event) => void run.setSpeed(positionToSpeed(Number(event.target.value)))}
 			/>
-			<output>{speedText(speed)}</output>
-			{showsPace && <span className="soft number">{labels.pace(speedText(actualSpeed))}</span>}
-			{!showsPace && isExecutorFallback && (
-				<span className="soft executor-fallback" title={strings.run.oneThreadReason}>
-					{strings.run.oneThread}
-				</span>
-			)}
+			<span className="speed-value">
+				<output>{speedText(speed)}</output>
+				{showsPace && <small className="soft number">{labels.pace(speedText(actualSpeed))}</small>}
+				{!showsPace && isExecutorFallback && (
+					<small className="soft executor-fallback" title={strings.run.oneThreadReason}>
+						{strings.run.oneThread}
+					</small>
+				)}
+			</span>
 		</label>
 	);
 }

@@ -45,7 +45,7 @@ export const labStrings = {
 			threads: "Each node runs on its own thread.",
 			groups: "The nodes run in groups, one for each core.",
 		},
-		oneThread: "on one thread",
+		oneThread: "one thread",
 		oneThreadReason: "A thread for each node is too slow on this computer, so all nodes share one. The events are the same.",
 		endedShort: "Ended",
 		endedEarly: "Ended early",
