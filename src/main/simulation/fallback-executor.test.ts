@@ -32,7 +32,7 @@ class TimedExecutor extends InlineExecutor {
 const fallback = { ...driverTask.executor, isFallback: true } as const;
 
 /** Runs two simulated seconds of about 300 windows each, in real time. */
-async function runWithFallback(windowMs: number, onSleep?: (harness: DriverHarness) => void) {
+async function runWithFallback(windowMs: number, onSleep?: (harness: DriverHarness, executorCount: number) => void) {
 	const executors: TimedExecutor[] = [];
 	const create = (harness: DriverHarness, ms: number): TimedExecutor => {
 		executors.push(new TimedExecutor(harness, ms));
@@ -41,7 +41,7 @@ async function runWithFallback(windowMs: number, onSleep?: (harness: DriverHarne
 	const result = await runDriver({
 		task: { speed: 1, executor: { ...driverTask.executor, name: "threads", fallback } },
 		createExecutor: (harness) => new FallbackExecutor(create(harness, windowMs), () => create(harness, 0.5)),
-		onSleep,
+		onSleep: (harness) => onSleep?.(harness, executors.length),
 	});
 	return { ...result, executors };
 }
@@ -59,13 +59,12 @@ test("a run that falls behind switches once, reports it, catches its pace and ke
 	expect(outcome.wallMs).toBeLessThan(5_000); // 12,000 without the switch
 });
 
-test("commands and steps before, during and after a switch give the digest of an undisturbed replay", async () => {
-	const lines = ["crash b", "restart b", "pause a", "resume a", "cut a b", "heal all", "clock a +1s", "slow b 4x"];
+test("commands and steps before and after a switch give the digest of an undisturbed replay", async () => {
+	const lines = ["crash b", "restart b", "pause a", "resume a", "cut a b", "heal all", "clock a +1s", "slow b 4x", "cut a b for 100ms", "when count messageSent >= 60 pause b for 20ms"];
 	const requests = fc.oneof(
 		fc.constantFrom(...lines).map((line): readonly ToCluster[] => [{ kind: "command", id: 1, line, atUs: 0 }]),
 		fc.constant<readonly ToCluster[]>([{ kind: "step" }, { kind: "resume" }]),
 	);
-	let cancelledCount = 0;
 	let switchCount = 0;
 	await fc.assert(
 		fc.asyncProperty(fc.array(fc.tuple(fc.integer({ min: 1, max: 60 }), requests), { minLength: 5, maxLength: 12 }), async (schedule) => {
@@ -75,12 +74,25 @@ test("commands and steps before, during and after a switch give the digest of an
 			expect(outcome.digest).toBe(referenceDigest(outcome.commands));
 			expect(executors.filter(({ isClosed }) => !isClosed)).toEqual([]);
 			switchCount += harness.of("executorChanged").length;
-			if (executors.length > 2) cancelledCount++;
 		}),
 		{ seed: 1, numRuns: 40 },
 	);
 	expect(switchCount).toBeGreaterThan(10); // some faults leave too little load
-	expect(cancelledCount).toBeGreaterThan(0);
+});
+
+test.each<readonly [string, readonly ToCluster[]]>([
+	["command", [{ kind: "command", id: 1, line: "clock a +1s", atUs: 0 }]],
+	["step", [{ kind: "step" }, { kind: "resume" }]],
+])("a %s during the replay cancels the switch, which succeeds later", async (_, requests) => {
+	let isSent = false;
+	const { harness, outcome, executors } = await runWithFallback(20, (current, executorCount) => {
+		if (executorCount !== 2 || isSent) return;
+		isSent = true;
+		for (const request of requests) current.send(request);
+	});
+	expect(executors.map(({ isClosed }) => isClosed)).toEqual([true, true, true]);
+	expect(harness.of("executorChanged")).toHaveLength(1);
+	expect(outcome.digest).toBe(referenceDigest(outcome.commands));
 });
 
 test("a paced run starts with threads and may fall back, unless the user chose the executor", () => {

@@ -11,7 +11,7 @@ import type { Plan } from "../../shared/plan.ts";
 import { sha256 } from "../session-store/seal.ts";
 import { OverloadMonitor } from "./overload-monitor.ts";
 
-const windowsPerPoll = 64;
+const windowsPerPoll = 16;
 
 interface Replay {
 	readonly kernel: Kernel;
