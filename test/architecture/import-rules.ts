@@ -178,7 +178,6 @@ export const bundledPackages = new Set([
 	"commander",
 	"csv-parse",
 	"cytoscape",
-	"cytoscape-fcose",
 	"electron",
 	"fflate",
 	"lru-cache",
