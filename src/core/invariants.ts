@@ -2,6 +2,7 @@
  * Evaluates the invariants of a run's services: decodes published facts and feeds them to each invariant's fold (its incremental
  * evaluator). A read-only log observer on the kernel's thread.
  */
+import type { CallHistory } from "../shared/check/call-history.ts";
 import { decode } from "../shared/codec.ts";
 import { bodyOf, kindId, offsetOf, readUs, recordAtWord, recordNodeWord } from "../shared/event-record.ts";
 import type { Plan } from "../shared/plan.ts";
@@ -17,6 +18,7 @@ export interface Violation {
 	readonly atUs: number;
 	/** Description of the violation. */
 	readonly description: string;
+	readonly history?: CallHistory;
 }
 
 export interface InvariantResult {
@@ -149,6 +151,8 @@ export class InvariantMonitor implements EventObserver {
 		const description = state.fold.end?.(this.#plan.untilUs) ?? null;
 		const isEarly = state.invariant.isAboutEnd === true && this.#plan.labUntilUs !== undefined;
 		state.unmetEndCondition = description !== null && isEarly ? `${description}; the lab goes on until ${formatDurationUs(this.#plan.labUntilUs ?? 0)}` : "";
-		if (description !== null && !isEarly) state.violation = { eventIndex: -1, atUs: -1, description };
+		if (description === null || isEarly) return;
+		const history = state.fold.history?.() ?? null;
+		state.violation = { eventIndex: -1, atUs: -1, description, ...(history !== null && { history }) };
 	}
 }

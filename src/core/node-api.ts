@@ -9,6 +9,7 @@
  * never a promise, so microtask order cannot affect a run. If a handler throws, its effects are discarded and the node crashes.
  */
 import type { MessageShapes } from "../shared/body-shape.ts";
+import type { CallHistory } from "../shared/check/call-history.ts";
 import type { PlainValue } from "../shared/codec.ts";
 import type { FactValue } from "../shared/fact.ts";
 import type { Setting } from "../shared/lab/settings.ts";
@@ -275,6 +276,8 @@ export interface InvariantFold {
 	 * omitted, the invariant is decided from the first fact on.
 	 */
 	undecided?(): string | null;
+	/** The calls behind the violation that `end` has just reported. The window and the report draw them. */
+	history?(): CallHistory | null;
 }
 
 /**

@@ -10,6 +10,7 @@ const { driver } = setUpWindow({
 	async prepare({ library }) {
 		await record(join(library, "votes.quorate"), ["leader-election", "--until", "700ms"]);
 		await record(join(library, "carts.quorate"), ["shopping-cart", "--variant", "in-memory", "--until", "8s"]);
+		await record(join(library, "stale.quorate"), ["leader-election", "--variant", "stale-reads", "--set", "think=20ms", "--until", "11s"]);
 	},
 });
 
@@ -74,6 +75,21 @@ test("a failed check links to its event, which is highlighted in the service vie
 	await driver.button("Charts").click();
 	await driver.page.locator(".chart-mark", { hasText: "Selected event at" }).waitFor();
 	expect(await driver.axe()).toEqual([]);
+});
+
+test("a history that is not linearizable is drawn, and stays when a click on a bar moves the time", async () => {
+	await openAtEnd("stale");
+	await driver.page.getByRole("tab", { name: "Checks" }).click();
+	await driver.button("Show all requests").click();
+	const dialog = driver.page.getByRole("dialog");
+	const conflicting = dialog.getByRole("list", { name: "Conflicting requests" }).getByRole("button");
+	expect(await conflicting.count()).toBe(3);
+	expect(await driver.axe()).toEqual([]);
+	const staleRead = await conflicting.last().innerText();
+	await dialog.locator(".history-bar", { hasText: staleRead }).click();
+	await driver.page.getByText("This check fails at the end of the run").waitFor();
+	expect(await driver.clock.innerText()).toContain(/^clients-1: read .* sent at (\d+\.\d{3})/.exec(staleRead)?.[1]);
+	expect(await driver.page.locator(".check .history-bar").count()).toBe(3);
 });
 
 test("new effects of the selected event are highlighted as the run continues", async () => {

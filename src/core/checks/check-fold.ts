@@ -3,6 +3,7 @@
  * summary, and can report its verdict (the check's result with evidence) at any time. It works the same on a live log and on one
  * read from a file.
  */
+import type { CallHistory } from "../../shared/check/call-history.ts";
 import type { Operator } from "../../shared/check/check.ts";
 import type { CheckResult } from "../../shared/check/result.ts";
 import type { CheckPlan, Plan } from "../../shared/plan.ts";
@@ -32,6 +33,8 @@ export interface CheckVerdict {
 	readonly observed: string;
 	/** The first few supporting events; empty if the verdict rests on the absence of events. */
 	readonly evidence: readonly Evidence[];
+	/** The calls that violate an invariant, if it provides them. */
+	readonly history?: CallHistory;
 }
 
 export interface CheckFold extends EventObserver {

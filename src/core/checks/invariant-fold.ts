@@ -57,7 +57,7 @@ export class InvariantCheckFold implements CheckFold {
 
 	#toVerdict({ violation, undecided }: Pick<InvariantResult, "violation" | "undecided">, hasRunEnded: boolean): CheckVerdict {
 		const evidence = violation === null || violation.eventIndex < 0 ? [] : [{ index: violation.eventIndex, atUs: violation.atUs, text: violation.description }];
-		return buildVerdict({ id: this.id, expression: this.#expression }, this.#plan, {
+		const verdict = buildVerdict({ id: this.id, expression: this.#expression }, this.#plan, {
 			endUs: this.#plan.untilUs,
 			isSatisfied: violation === null,
 			noDataReason: undecided,
@@ -65,6 +65,7 @@ export class InvariantCheckFold implements CheckFold {
 			observed: violation?.description ?? (undecided === "" ? "no violation" : undecided),
 			evidence,
 		});
+		return violation?.history === undefined ? verdict : { ...verdict, history: violation.history };
 	}
 }
 

@@ -3,8 +3,9 @@
  * like a single copy: no acknowledged write is lost, and no read returns old data (linearizability). Pure.
  */
 import type { Fact, Invariant, InvariantFold } from "../../core/node-api.ts";
+import type { CallHistory } from "../../shared/check/call-history.ts";
 import { type FactValue, isFact } from "../../shared/fact.ts";
-import { type ClientCall, conflictSentence } from "./conflict-report.ts";
+import { type ClientCall, conflictHistory, conflictSentence } from "./conflict-report.ts";
 import { answerReceived, requestSent } from "./fact-names.ts";
 import { explain } from "./linearizability.ts";
 import { type Call, isAnswered } from "./linearizability-model.ts";
@@ -65,7 +66,9 @@ function namesOf(keys: readonly string[]): string {
 function linearizable(): InvariantFold {
 	const told = new Map<string, RecordedCall>();
 	let undecided: string | null = "it is checked at the end of the run";
+	let history: CallHistory | null = null;
 	return {
+		history: () => history,
 		undecided: () => (told.size === 0 ? "no client sent a request to the store" : undecided),
 		onFact(fact: Fact): null {
 			if (isFact(fact, requestSent)) {
@@ -87,6 +90,7 @@ function linearizable(): InvariantFold {
 			for (const [key, calls] of callsByKey(told.values())) {
 				const explanation = explain(calls);
 				if (explanation.kind === "impossible") {
+					history = conflictHistory(key, explanation.conflict, calls);
 					return conflictSentence(key, explanation.conflict, calls);
 				}
 				if (explanation.kind === "undecided") tooLong.push(key);
