@@ -59,6 +59,8 @@ export interface LabOptions {
 	/** Extra scenario commands, such as `6s crash web-3`. */
 	readonly story?: readonly string[] | undefined;
 	readonly exploreRaces?: boolean | undefined;
+	readonly withoutScenario?: boolean | undefined;
+	readonly invariants?: readonly string[] | undefined;
 }
 
 export interface PreparedLab {
@@ -70,9 +72,10 @@ export interface PreparedLab {
 }
 
 /** @throws QuorateError `lab-not-found`, `lab-invalid`, `usage`, `command-invalid`, `check-invalid` */
-export function prepareLab({ lab: name, stored, variant, parameters, untilUs, story, exploreRaces }: LabOptions, registry: ServiceRegistry): PreparedLab {
+export function prepareLab(options: LabOptions, registry: ServiceRegistry): PreparedLab {
+	const { lab: name, stored, variant, parameters, untilUs, story, exploreRaces, withoutScenario, invariants } = options;
 	const lab = stored === undefined ? readLab(name) : { ...stored, fileName: `${name} of the session`, isSaved: true };
-	return { lab, ...compile(lab, registry, { variant, parameters, untilUs, story, exploreRaces }) };
+	return { lab, ...compile(lab, registry, { variant, parameters, untilUs, story, exploreRaces, withoutScenario, invariants }) };
 }
 
 /** Parses `7` or `random`. @throws QuorateError `usage` */
