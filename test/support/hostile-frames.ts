@@ -90,7 +90,16 @@ const corrupted = (request: fc.Arbitrary<PlainValue>): fc.Arbitrary<PlainValue> 
 	});
 
 /** Calls that start runs or benchmarks are too slow to make thousands of times, so they are only sent corrupted. */
-const expensiveCalls: ReadonlySet<CallName> = new Set(["runs.start", "runs.again", "runs.continue", "runs.fork", "jobs.coupling", "assignments.make"]);
+const expensiveCalls: ReadonlySet<CallName> = new Set([
+	"runs.start",
+	"runs.again",
+	"runs.continue",
+	"runs.fork",
+	"jobs.coupling",
+	"assignments.make",
+	"sweeps.start",
+	"searches.start",
+]);
 
 export interface HostileFrame {
 	readonly bytes: Uint8Array;

@@ -1,6 +1,6 @@
 /**
- * Long-running jobs: exports, verifications and the coupling benchmark. Each has its own reader thread, which cancellation
- * terminates.
+ * Long-running jobs: exports, verifications, the coupling benchmark, sweeps and searches. Each has its own threads, which
+ * cancellation terminates.
  */
 
 import { rmSync } from "node:fs";
@@ -14,10 +14,25 @@ import type { FileTransfers } from "./file-transfers.ts";
 
 export type JobView = Infer<typeof jobView>;
 
+export type BatchKind = "sweep" | "search";
+type JobResult = Partial<Pick<JobView, "verdict" | "file" | "coupling">>;
+
+export interface JobContext {
+	/** Aborted when the job is cancelled. */
+	readonly signal: AbortSignal;
+	onProgress(done: number, total: number): void;
+}
+
+interface BatchJob {
+	/** Returns early when cancelled. */
+	work(context: JobContext): Promise<void>;
+	onChange(view: JobView): void;
+}
+
 interface Job {
 	view: JobView;
-	readonly reader: ReaderClient;
-	/** Resolves once the thread has exited and any partial output is deleted. */
+	readonly controller: AbortController;
+	/** Resolves once its threads have exited and any partial output is deleted. */
 	readonly settled: Promise<void>;
 }
 
@@ -33,6 +48,7 @@ function discard(path: string): void {
 }
 
 const runningMax = 4;
+const batchProgressIntervalMs = 200;
 /** Maximum number of retained jobs; only finished ones are evicted. */
 export const retainedJobsMax = 64;
 
@@ -42,6 +58,7 @@ export class Jobs {
 	readonly #errorView: (error: unknown) => SerialisedError;
 	readonly #jobs = new Map<string, Job>();
 	#lastId = 0;
+	#isClosed = false;
 
 	constructor({
 		files,
@@ -58,22 +75,53 @@ export class Jobs {
 	}
 
 	verify(request: QueryParams<"verify">): JobView {
-		return this.#start("verify", null, async (reader, onProgress) => ({ verdict: await reader.query("verify", request, { onProgress }) }));
+		return this.#startOnReader("verify", null, async (reader, onProgress) => ({ verdict: await reader.query("verify", request, { onProgress }) }));
 	}
 
 	/** Returns the running benchmark if there is one, because two would disturb each other. */
 	coupling(): JobView {
 		const running = [...this.#jobs.values()].find(({ view }) => view.kind === "coupling" && view.state === "running");
-		return running?.view ?? this.#start("coupling", null, async (reader, onProgress) => ({ coupling: await reader.query("coupling", null, { onProgress }) }));
+		return (
+			running?.view ?? this.#startOnReader("coupling", null, async (reader, onProgress) => ({ coupling: await reader.query("coupling", null, { onProgress }) }))
+		);
 	}
 
 	export({ request, name, mediaType }: ExportRequest): JobView {
 		const path = this.#files.newPath();
-		return this.#start("export", path, async (reader, onProgress) => {
+		return this.#startOnReader("export", path, async (reader, onProgress) => {
 			await reader.query("export", { ...request, target: path }, { onProgress });
 			const { ticket, bytes, name: safeName } = this.#files.addDownload({ path, name, mediaType });
 			return { file: { ticket, name: safeName, mediaType, bytes } };
 		});
+	}
+
+	/** @throws QuorateError `too-busy` while another batch is running, because each uses all cores */
+	batch(kind: BatchKind, { work, onChange }: BatchJob): JobView {
+		const running = [...this.#jobs.values()].find(({ view }) => (view.kind === "sweep" || view.kind === "search") && view.state === "running");
+		if (running !== undefined)
+			throw new QuorateError("too-busy", `A ${running.view.kind} is already running`, { advice: "Wait until it has finished, or cancel it." });
+		const throttledWork = async ({ signal, onProgress }: JobContext): Promise<JobResult> => {
+			let latest: readonly [done: number, total: number] | null = null;
+			const flush = (): void => {
+				if (latest !== null) onProgress(...latest);
+				latest = null;
+			};
+			const timer = setInterval(flush, batchProgressIntervalMs);
+			try {
+				await work({
+					signal,
+					onProgress(done, total) {
+						latest = [done, total];
+					},
+				});
+			} finally {
+				clearInterval(timer);
+				flush();
+			}
+			if (signal.aborted) throw new QuorateError("cancelled", "Cancelled");
+			return {};
+		};
+		return this.#start(kind, throttledWork, onChange);
 	}
 
 	/** @throws QuorateError `job-not-found` */
@@ -81,43 +129,55 @@ export class Jobs {
 		const job = this.#jobs.get(id);
 		if (job === undefined) throw new QuorateError("job-not-found", `Job not found: ${id}`);
 		if (job.view.state === "running") {
-			await job.reader.close();
+			job.controller.abort();
 			await job.settled;
 		}
 		return job.view;
 	}
 
 	async closeAll(): Promise<void> {
+		this.#isClosed = true;
 		await Promise.all([...this.#jobs.keys()].map((id) => this.cancel(id)));
 	}
 
-	#start(
+	#startOnReader(
 		kind: JobView["kind"],
 		target: string | null,
-		work: (reader: ReaderClient, onProgress: (done: number, total: number) => void) => Promise<Partial<Pick<JobView, "verdict" | "file" | "coupling">>>,
+		work: (reader: ReaderClient, onProgress: JobContext["onProgress"]) => Promise<JobResult>,
 	): JobView {
+		return this.#start(kind, async ({ signal, onProgress }) => {
+			const reader = new ReaderClient();
+			signal.addEventListener("abort", () => void reader.close());
+			try {
+				return await work(reader, onProgress).finally(() => reader.close());
+			} catch (error) {
+				// The thread has exited, so nothing writes to the file any more.
+				if (target !== null) discard(target);
+				throw error;
+			}
+		});
+	}
+
+	#start(kind: JobView["kind"], work: (context: JobContext) => Promise<JobResult>, onChange?: (view: JobView) => void): JobView {
+		if (this.#isClosed) throw new QuorateError("cancelled", "Cancelled");
 		if (this.resourceCounts.running >= runningMax)
 			throw new QuorateError("too-busy", "Too many exports and verifications at once", { advice: "Wait until one of them has finished." });
 		const id = `j${++this.#lastId}`;
-		const reader = new ReaderClient();
+		const controller = new AbortController();
 		const view: JobView = { job: id, kind, state: "running", done: 0, total: 0, error: null, verdict: null, file: null, coupling: null };
 		const update = (changes: Partial<JobView>): void => {
 			const job = this.#jobs.get(id);
 			if (job === undefined) return;
 			job.view = { ...job.view, ...changes };
+			onChange?.(job.view);
 			this.#onChange(job.view);
 		};
-		const settled = work(reader, (done, total) => update({ done, total }))
-			.finally(() => reader.close())
-			.then(
-				(result) => update({ state: "done", ...result }),
-				(error: unknown) => {
-					// The thread has exited, so nothing writes to the file any more.
-					if (target !== null) discard(target);
-					update(error instanceof QuorateError && error.code === "cancelled" ? { state: "cancelled" } : { state: "failed", error: this.#errorView(error) });
-				},
-			);
-		this.#jobs.set(id, { view, reader, settled });
+		const settled = work({ signal: controller.signal, onProgress: (done, total) => update({ done, total }) }).then(
+			(result) => update({ state: "done", ...result }),
+			(error: unknown) =>
+				update(error instanceof QuorateError && error.code === "cancelled" ? { state: "cancelled" } : { state: "failed", error: this.#errorView(error) }),
+		);
+		this.#jobs.set(id, { view, controller, settled });
 		this.#evictFinished();
 		return view;
 	}

@@ -23,6 +23,7 @@ import { readTextFile } from "../run/text-file.ts";
 import type { ExecutorName } from "../simulation/cluster-protocol.ts";
 import { type AssignmentCall, assignmentCalls } from "./assignment-calls.ts";
 import { Assignments } from "./assignments.ts";
+import { batchHandlers } from "./batch-calls.ts";
 import { type CallHandlers, emptyReply } from "./call-handlers.ts";
 import { Connection, type WindowPort } from "./connection.ts";
 import { type Download, FileTransfers } from "./file-transfers.ts";
@@ -279,15 +280,23 @@ export class LabService {
 			...this.#createAssignmentHandlers(),
 			...this.#progress.handlers(),
 			...this.#editor.handlers(),
+			...batchHandlers({
+				jobs: this.#jobs,
+				runs: this.#runs,
+				files: this.files,
+				fileReader: this.#fileReader,
+				libraryFolder: library,
+				onSaveError: (error) => void this.errors.toView(error),
+			}),
 
 			"errors.report": ({ stack }) => ({ advice: this.errors.toView(windowError(stack)).advice }),
 
 			"labs.list": () => this.#fileReader.query("labs", { library }),
 			"labs.describe": ({ lab, like: sourceId }) => this.#fileReader.query("lab", { library, lab, stored: this.#resolveLabSource(sourceId) }),
 
-			"labs.remarks": async ({ lab, like: sourceId, variant, parameters, untilUs, story }) => {
-				const options = { lab, stored: this.#resolveLabSource(sourceId), variant: variant ?? undefined, parameters, untilUs: untilUs ?? undefined, story };
-				const { warnings } = await this.#fileReader.query("compile", { ...options, library });
+			"labs.remarks": async ({ lab, like: sourceId, variant, parameters, untilUs, ...others }) => {
+				const options = { lab, stored: this.#resolveLabSource(sourceId), variant: variant ?? undefined, parameters, untilUs: untilUs ?? undefined };
+				const { warnings } = await this.#fileReader.query("compile", { ...options, ...others, library });
 				return { remarks: [...warnings] };
 			},
 

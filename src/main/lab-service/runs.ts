@@ -8,14 +8,16 @@ import { availableParallelism } from "node:os";
 import type { CallReply, CallRequest } from "../../shared/contract/calls.ts";
 import { statusIntervalMs } from "../../shared/contract/pushes.ts";
 import { QuorateError } from "../../shared/errors.ts";
+import type { LabOverrides } from "../../shared/lab/compile.ts";
 import type { NoteChange } from "../../shared/session.ts";
 import { formatDurationUs, usMax } from "../../shared/units.ts";
 import type { StoredLab } from "../log-queries/labs.ts";
 import type { ReaderClient } from "../log-queries/reader-client.ts";
 import type { ErrorLog } from "../run/error-log.ts";
+import type { LabText } from "../run/lab-catalog.ts";
 import { defaultTask, type ExecutorOverrides, seedDefault } from "../run/options.ts";
 import { fingerprintOf, type LogLocation } from "../session-store/log-location.ts";
-import type { RunTask } from "../simulation/cluster-protocol.ts";
+import type { RunTask, Speed } from "../simulation/cluster-protocol.ts";
 import { FileWatch } from "./file-watch.ts";
 import type { Library } from "./library.ts";
 import { LiveRenames } from "./live-renames.ts";
@@ -55,6 +57,15 @@ export interface RunsDependencies {
 
 /** The fields of an entry that are known before the run starts. */
 type RunSetup = Omit<RunEntry, "run" | "branch" | "salvage" | "live" | "opened">;
+
+/** A run that a sweep or a search has executed. It is run unpaced up to `pauseAtUs`, or to its end. */
+interface Reproduction {
+	readonly lab: LabText;
+	readonly overrides: LabOverrides;
+	readonly seed: number;
+	readonly speed: Speed;
+	readonly pauseAtUs: number;
+}
 
 /** Limit across all windows. Each scratch run has its own threads. */
 const scratchRunsMax = 48;
@@ -155,6 +166,8 @@ export class Runs {
 			story: scenario,
 			// `undefined` keeps the lab's own setting.
 			exploreRaces: exploreRaces || undefined,
+			withoutScenario: options.withoutScenario,
+			invariants: options.invariants,
 		});
 		const { library, nowMs } = this.#dependencies;
 		library.makeFolder();
@@ -171,6 +184,17 @@ export class Runs {
 			options.session ??
 			this.#registry.uniqueSessionName(`${options.lessonTitle ?? plan.labId}${variant === null ? "" : `-${variant}`} ${localTimestamp(nowMs())}`);
 		return this.#reserveNameAndRecord(this.#withNewSessionFile(baseTask, { ...setup, session }));
+	}
+
+	async reproduce({ lab, overrides, seed, speed, pauseAtUs }: Reproduction): Promise<RunEntry> {
+		const { library, fileReader, executor, nowMs } = this.#dependencies;
+		await this.#registry.limit.ensureLiveSlot();
+		const { plan, labText, guide } = await fileReader.query("compile", { ...overrides, library: library.folder, lab: lab.fileName, stored: lab });
+		library.makeFolder();
+		// The executor is that of a run at full speed, because this run begins as one.
+		const task = { ...defaultTask({ plan, seed, executor, speed: "max" }), speed, catchUpUs: pauseAtUs, startPaused: pauseAtUs < plan.untilUs };
+		const session = this.#registry.uniqueSessionName(`${plan.labId} seed ${seed} ${localTimestamp(nowMs())}`);
+		return this.#reserveNameAndRecord(this.#withNewSessionFile(task, { session, parent: null, plan, seed, detail: "full", labText, guide }));
 	}
 
 	/** Adds a recording into a new session file to the task. */

@@ -8,6 +8,9 @@ import { pageBytesMax } from "../../shared/contract/views.ts";
 import { QuorateError, type SerialisedError, serialiseError } from "../../shared/errors.ts";
 import { questionsToAssign } from "../assignment/new-assignment.ts";
 import { extractRun } from "../assignment/save-hand-in.ts";
+import { readSavedBatch } from "../batch/saved-batch.ts";
+import { prepareSearch } from "../batch/search-setup.ts";
+import { prepareSweep } from "../batch/sweep.ts";
 import { SeriesFold } from "../export/series.ts";
 import { exportLessons } from "../lesson-export/export-lessons.ts";
 import { externalCommands } from "../run/external-commands.ts";
@@ -164,9 +167,19 @@ export class LogReader {
 			const { lab, plan, warnings } = prepareLab({ ...options, lab: name }, this.#registry);
 			return { plan, labText: lab.text, guide: lab.guide, warnings };
 		},
+		prepareSweep: ({ lab, spec }) => prepareSweep(lab, spec),
+		prepareSearch: ({ lab, spec }) => prepareSearch(lab, spec),
+		savedBatch: ({ path }) => readSavedBatch(path),
 		setup: ({ plan, labText }) => {
-			const { variant = "", parameters = {}, untilUs = null, story = [] } = recoverOverrides(plan, labText);
-			return { variant, parameters: { ...parameters }, untilUs, story: [...story] };
+			const { variant = "", parameters = {}, untilUs = null, story = [], withoutScenario, invariants } = recoverOverrides(plan, labText);
+			return {
+				variant,
+				parameters: { ...parameters },
+				untilUs,
+				story: [...story],
+				...(withoutScenario && { withoutScenario }),
+				...(invariants && { invariants }),
+			};
 		},
 		open: ({ location }) => {
 			const { session } = this.#logs.open(location);

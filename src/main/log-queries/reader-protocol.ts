@@ -2,12 +2,18 @@
  * Requests and responses of a reader thread, as plain data. Reading, checking and re-running a session file is too slow for the
  * thread that serves the window.
  */
+import type { SearchSpec } from "../../shared/batch/search-spec.ts";
+import type { SweepSpec } from "../../shared/batch/sweep-spec.ts";
 import type { CallName, CallReply, CallRequest } from "../../shared/contract/calls.ts";
 import type { CouplingReport } from "../../shared/contract/coupling.ts";
 import type { SerialisedError } from "../../shared/errors.ts";
 import type { Plan } from "../../shared/plan.ts";
 import type { NoteChange, RecordedCommand, SessionBranch, SessionHeader } from "../../shared/session.ts";
 import type { AssignedLesson, LessonQuestions } from "../assignment/new-assignment.ts";
+import type { SavedBatch } from "../batch/saved-batch.ts";
+import type { SearchSetup } from "../batch/search-setup.ts";
+import type { SweepSetup } from "../batch/sweep-job.ts";
+import type { LabText } from "../run/lab-catalog.ts";
 import type { ExecutorOverrides, LabOptions } from "../run/options.ts";
 import type { BranchOptions } from "../run/session-fork.ts";
 import type { Rerun } from "../run/session-rerun.ts";
@@ -64,6 +70,9 @@ interface OtherQueries {
 	readonly compile: { readonly params: InLibrary & LabOptions; readonly result: CompiledRequest };
 	/** Recovers the overrides with which a plan was compiled from its lab. */
 	readonly setup: { readonly params: { readonly plan: Plan; readonly labText: string }; readonly result: CallReply<"runs.setup"> };
+	readonly prepareSweep: { readonly params: { readonly lab: LabText; readonly spec: SweepSpec }; readonly result: SweepSetup };
+	readonly prepareSearch: { readonly params: { readonly lab: LabText; readonly spec: SearchSpec }; readonly result: SearchSetup };
+	readonly savedBatch: { readonly params: { readonly path: string }; readonly result: SavedBatch | null };
 	readonly "log.compare": { readonly params: { readonly location: LogLocation; readonly other: LogLocation }; readonly result: CallReply<"log.compare"> };
 	readonly open: { readonly params: { readonly location: LogLocation }; readonly result: OpenedBranch };
 	/** Summary of a file for the session library. */

@@ -18,6 +18,12 @@ export interface CombinationTally {
 	readonly measures: readonly MeasureTally[];
 }
 
+/** Never rounds a rare failure to 0%, or a rare success to 100%. */
+export function formatShare(count: number, total: number): string {
+	const percent = Math.round((count / total) * 1_000) / 10;
+	return percent === 0 && count > 0 ? "<0.1%" : percent === 100 && count < total ? ">99.9%" : `${percent}%`;
+}
+
 export class SweepSummary {
 	readonly layout: SweepLayout;
 	readonly combinations: readonly CombinationTally[];

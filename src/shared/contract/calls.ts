@@ -5,6 +5,7 @@
 
 import { exportFormats } from "../export-formats.ts";
 import { assignmentCalls } from "./assignment-calls.ts";
+import { batchCalls } from "./batch-calls.ts";
 import { editorCalls, guideCharsMax, labCharsMax } from "./editor-calls.ts";
 import { lessonCalls } from "./lesson-calls.ts";
 import { branchView, jobView, labDescription, labSummary, noteView, sessionView } from "./library-views.ts";
@@ -39,6 +40,8 @@ const commandLine = z.string().min(1).max(4_096);
 const runRequest = z.strictObject({ run: runId });
 /** A lab that is not built in: the one stored with a run, or a user's lab file. */
 const labSource = z.union([runId, ownLabId]);
+/** Options that only a search sets. A new run that is like its result keeps them. */
+const searchOverrides = { withoutScenario: z.boolean().optional(), invariants: list(text(200), 1_000).optional() };
 const runReply = z.strictObject({ run: runView });
 
 /** Stop condition of `runs.runUntil`, evaluated after each of the kernel's time windows. */
@@ -80,6 +83,7 @@ export const calls = {
 			parameters: z.record(text(63), text(1_024)),
 			untilUs: timeUs.nullable(),
 			story: list(commandLine, 1_000),
+			...searchOverrides,
 		}),
 		reply: z.strictObject({ remarks: list(text(4_096), 1_000) }),
 	},
@@ -102,6 +106,7 @@ export const calls = {
 			speed,
 			startPaused: z.boolean(),
 			exploreRaces: z.boolean(),
+			...searchOverrides,
 			/** Null: named after the lab or the lesson, the variant and the time. */
 			session: sessionId.nullable(),
 			/** The lesson that the run belongs to. */
@@ -134,6 +139,7 @@ export const calls = {
 			parameters: z.record(text(63), text(1_024)),
 			untilUs: timeUs.nullable(),
 			story: list(commandLine, 100_000),
+			...searchOverrides,
 		}),
 	},
 	/** Runs the lab, seed and commands of a saved branch into a new session, and pauses where that branch stopped. */
@@ -193,6 +199,7 @@ export const calls = {
 	...assignmentCalls,
 	...ownLabCalls,
 	...editorCalls,
+	...batchCalls,
 
 	// --- nodes
 	/**

@@ -106,9 +106,9 @@ export const noteView = z.strictObject({ id: z.int(), branch: branchNumber, even
 const jobStates = ["running", "done", "failed", "cancelled"] as const;
 export const jobView = z.strictObject({
 	job: jobId,
-	kind: z.enum(["verify", "export", "coupling"]),
+	kind: z.enum(["verify", "export", "coupling", "sweep", "search"]),
 	state: z.enum(jobStates),
-	/** Progress: events processed, out of `total`. */
+	/** Progress, such as events processed, out of `total`. */
 	done: count,
 	total: count,
 	error: errorView.nullable(),

@@ -14,6 +14,9 @@ export interface RunOptions {
 	readonly parameters: { readonly [name: string]: string };
 	/** Timed commands to add to the lab's scenario. */
 	readonly story: readonly string[];
+	readonly withoutScenario?: boolean | undefined;
+	/** Checked besides the lab's checks. */
+	readonly invariants?: readonly string[] | undefined;
 }
 
 const noOptions: RunOptions = { parameters: {}, story: [] };

@@ -1,0 +1,48 @@
+/** The file in which the window keeps a lab's latest sweep or search. It is a cache: a file that cannot be used is ignored. */
+import { readFileSync, statSync } from "node:fs";
+import {
+	type SearchProgress,
+	type SearchResult,
+	type SeedResult,
+	searchProgress,
+	searchResult,
+	searchSpec,
+	seedResult,
+} from "../../shared/batch/search-spec.ts";
+import { type SweepRow, sweepRow } from "../../shared/batch/sweep-row.ts";
+import { sweepSpec } from "../../shared/batch/sweep-spec.ts";
+import { windowLimits } from "../../shared/batch/window-limits.ts";
+import { list, text, z } from "../../shared/contract/schema.ts";
+
+const savedBytesMax = 67_108_864;
+
+const sweepState = z.strictObject({ rows: list(sweepRow, windowLimits.runs), warnings: list(text(100_000), 1_000) });
+export interface SweepState {
+	readonly rows: SweepRow[];
+	warnings: readonly string[];
+}
+
+const searchState = z.strictObject({ seeds: list(seedResult, windowLimits.seeds), progress: searchProgress, result: searchResult.nullable() });
+export interface SearchState {
+	readonly seeds: SeedResult[];
+	progress: SearchProgress;
+	result: SearchResult | null;
+}
+
+const common = { id: text(64), isDone: z.boolean() };
+const savedBatch = z.discriminatedUnion("kind", [
+	z.strictObject({ kind: z.literal("sweep"), ...common, spec: sweepSpec, state: sweepState }),
+	z.strictObject({ kind: z.literal("search"), ...common, spec: searchSpec, state: searchState }),
+]);
+export type SavedBatch = z.output<typeof savedBatch>;
+
+/** @returns null if the file is missing, unreadable or damaged */
+export function readSavedBatch(path: string): SavedBatch | null {
+	try {
+		const stats = statSync(path);
+		return stats.isFile() && stats.size <= savedBytesMax ? (savedBatch.safeParse(JSON.parse(readFileSync(path, "utf8"))).data ?? null) : null;
+	} catch (error) {
+		if (error instanceof SyntaxError || (error as NodeJS.ErrnoException).syscall !== undefined) return null;
+		throw error;
+	}
+}

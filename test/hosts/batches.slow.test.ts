@@ -1,0 +1,137 @@
+/** Sweeps and searches as jobs of the lab service. */
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { afterEach, beforeEach, expect, test } from "vitest";
+import { openSession } from "../../src/main/session-store/reader.ts";
+import { searchSpecDefault } from "../../src/shared/batch/search-spec.ts";
+import type { SweepSpec } from "../../src/shared/batch/sweep-spec.ts";
+import type { CallRequest } from "../../src/shared/contract/calls.ts";
+import type { LabClient } from "../../src/shared/contract/client.ts";
+import { quorate } from "../support/command-line.ts";
+import { nextPush, startRequest, type TestLab, testLab } from "../support/lab-window.ts";
+
+const baseSpec: SweepSpec = { variant: "", firstSeed: 1, seeds: 2, settings: [], story: [], untilUs: 500_000, exploreRaces: false, measures: [] };
+const endlessSpec: SweepSpec = { ...baseSpec, seeds: 20_000, untilUs: 30_000_000 };
+
+let lab: TestLab;
+let client: LabClient;
+
+beforeEach(() => {
+	lab = testLab();
+	client = lab.connectClient();
+});
+afterEach(() => lab.close());
+
+async function openRun(id = "ping", overrides: Partial<CallRequest<"runs.start">> = {}): Promise<string> {
+	return (await client.call("runs.start", startRequest(id, { startPaused: true, ...overrides }))).run.run;
+}
+
+async function restart(): Promise<void> {
+	await lab.service.close();
+	lab = testLab(lab.folder);
+	client = lab.connectClient();
+}
+
+/** Starts a batch and waits for the end of its job. */
+async function finish(start: () => Promise<{ readonly batch: string }>): Promise<string> {
+	const [{ batch }] = await Promise.all([start(), nextPush(client, "job", ({ job }) => job.state !== "running")]);
+	return batch;
+}
+
+const readSweep = (run: string) => client.call("sweeps.read", { run, known: null });
+
+function savedDigest(session: string): string {
+	const saved = openSession(join(lab.folder, `${session}.quorate`));
+	const { digest } = saved.head();
+	saved.close();
+	return Buffer.from(digest).toString("hex");
+}
+
+test("a sweep has the command line's CSV, and the run behind a point has the digest of its row", async () => {
+	const run = await openRun();
+	const spec = { ...baseSpec, variant: "lossy", firstSeed: 5, exploreRaces: true, story: ["200ms crash server-1"], measures: ["p99 of ping"] };
+	const batch = await finish(() => client.call("sweeps.start", { run, spec: { ...spec, settings: [{ name: "latency", values: "1ms..2ms" }] } }));
+	const out = join(lab.folder, "runs.csv");
+	const options = "--variant lossy --seed 5 --seeds 2 --until 500ms --explore-races --set latency=1ms..2ms --threads 1".split(" ");
+	await quorate(["sweep", "ping", ...options, "--at", "200ms crash server-1", "--measure", "p99 of ping", "--out", out]);
+	const { ticket } = await client.call("sweeps.export", { batch });
+	expect(readFileSync(lab.service.files.get(ticket).path, "utf8")).toBe(readFileSync(out, "utf8"));
+
+	const { rows } = await client.call("sweeps.read", { run, known: { batch, rowCount: 3 } });
+	const [{ run: opened }] = await Promise.all([
+		client.call("sweeps.open", { batch, index: 3, speed: 1 }),
+		nextPush(client, "run", (push) => push.run.finished),
+	]);
+	expect(opened.seed).toBe(6);
+	expect(rows).toMatchObject([{ digest: savedDigest(opened.session) }]);
+});
+
+test("a sweep outlives its window, is joined by a second start, and continues after a cancel and after a restart", async () => {
+	let run = await openRun();
+	const progressPast = (done: number) => nextPush(client, "job", ({ job }) => job.done > done);
+	const [first, second] = await Promise.all([1, 2].map(() => client.call("sweeps.start", { run, spec: endlessSpec })));
+	expect(second).toEqual(first);
+	expect(lab.service.resourceUsage.transient.runningJobs).toBe(1);
+	await expect(client.call("searches.start", { run, spec: searchSpecDefault })).rejects.toThrow("A sweep is already running");
+
+	client.close();
+	client = lab.connectClient();
+	await client.welcome;
+	const { job } = await progressPast(0);
+	expect((await readSweep(run)).sweep).toMatchObject({ ...first, job: { job: job.job, state: "running" } });
+	await expect(client.call("sweeps.export", { batch: first?.batch ?? "" })).rejects.toThrow("has not finished");
+	const cancelled = (await client.call("jobs.cancel", { job: job.job })).job;
+	expect(cancelled.state).toBe("cancelled");
+
+	const [resumed] = await Promise.all([progressPast(-1), client.call("sweeps.start", { run, spec: endlessSpec })]);
+	expect(resumed.job.done).toBeGreaterThanOrEqual(cancelled.done);
+	const { done } = (await progressPast(cancelled.done)).job;
+	await restart();
+	run = await openRun();
+	const { sweep, rows } = await readSweep(run);
+	expect(sweep).toMatchObject({ spec: endlessSpec, job: { state: "cancelled" } });
+	expect(sweep?.rowCount).toBeGreaterThanOrEqual(done);
+	expect(new Set(rows.map((row) => row.status === "finished" && row.digest)).size).toBe(rows.length);
+
+	await restart();
+	for (const name of readdirSync(join(lab.folder, ".batches"))) writeFileSync(join(lab.folder, ".batches", name), '{"kind":"sweep"');
+	expect((await readSweep(await openRun())).sweep).toBeNull();
+});
+
+test("an oversized or invalid batch is refused without a job, and a combination that is invalid fails the job", async () => {
+	const run = await openRun("front-door");
+	await expect(client.call("sweeps.start", { run, spec: { ...baseSpec, seeds: 20_001 } })).rejects.toThrow("20,001 runs");
+	await expect(client.call("searches.start", { run, spec: { ...searchSpecDefault, seeds: 20_001 } })).rejects.toThrow("20,001 seeds");
+	await expect(client.call("sweeps.start", { run, spec: { ...baseSpec, measures: ["p99 of nothing"] } })).rejects.toThrow('measure "p99 of nothing"');
+	expect(lab.service.resourceUsage.retained.jobs).toBe(0);
+	await finish(() => client.call("sweeps.start", { run, spec: { ...baseSpec, settings: [{ name: "servers", values: "5,4" }], story: ["1ms crash web-5"] } }));
+	expect((await readSweep(run)).sweep?.job.error?.message).toMatch(/^With servers=4/);
+});
+
+test("a lesson's own run cannot be swept, and a sweep with a hidden fault is not found from a run without one", async () => {
+	const story = ["100ms to 200ms crash one of web-*"];
+	const scratch = await openRun("front-door", { story, scratch: true });
+	await expect(client.call("sweeps.start", { run: scratch, spec: baseSpec })).rejects.toThrow("run of a lesson");
+	await expect(client.call("searches.start", { run: scratch, spec: searchSpecDefault })).rejects.toThrow("run of a lesson");
+	await expect(readSweep(scratch)).rejects.toThrow("run of a lesson");
+	const explored = await openRun("front-door", { story });
+	await finish(() => client.call("sweeps.start", { run: explored, spec: { ...baseSpec, story } }));
+	expect((await readSweep(explored)).rows).toHaveLength(2);
+	expect((await readSweep(await openRun("front-door"))).sweep).toBeNull();
+});
+
+test("a found failure survives a restart, and opens just after its violation with the digest that the search saw", async () => {
+	const spec = { ...searchSpecDefault, settings: [{ name: "tokens", value: "ignored" }], withoutScenario: true, checks: ["one-writer"] };
+	const run = await openRun("split-brain");
+	const batch = await finish(() => client.call("searches.start", { run, spec }));
+	await restart();
+	const { search } = await client.call("searches.read", { run: await openRun("split-brain") });
+	const failure = search?.result?.failure ?? expect.unreachable("no failure");
+	expect(search?.job.state).toBe("done");
+
+	const opened = (await client.call("searches.open", { batch, speed: 1 })).run;
+	await Promise.all([nextPush(client, "status", (push) => push.run.virtualUs === failure.atUs + 1), client.call("runs.watch", { run: opened.run })]);
+	await Promise.all([nextPush(client, "run", (push) => push.run.finished), client.call("runs.toEnd", { run: opened.run })]);
+	expect(savedDigest(opened.session)).toBe(failure.digest);
+	expect(await client.call("runs.setup", { run: opened.run })).toMatchObject({ withoutScenario: true });
+});
