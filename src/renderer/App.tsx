@@ -31,6 +31,8 @@ import type { AppController } from "./state/app-controller.ts";
 import { useStore } from "./state/store.ts";
 import { strings } from "./strings.ts";
 
+const SweepDialog = lazy(async () => ({ default: (await import("./dialogs/batch/SweepDialog.tsx")).SweepDialog }));
+const SearchDialog = lazy(async () => ({ default: (await import("./dialogs/batch/SearchDialog.tsx")).SearchDialog }));
 const BuildScreen = lazy(async () => ({ default: (await import("./screens/BuildScreen.tsx")).BuildScreen }));
 const EditorScreen = lazy(async () => ({ default: (await import("./editor/EditorScreen.tsx")).EditorScreen }));
 
@@ -116,6 +118,10 @@ function Dialogs(): ReactElement | null {
 			{dialog.kind === "palette" && <CommandPalette line={dialog.line} />}
 			{dialog.kind === "export" && <ExportDialog />}
 			{dialog.kind === "untilTime" && <RunUntilDialog />}
+			<Suspense fallback={null}>
+				{dialog.kind === "sweep" && <SweepDialog key={run.id} />}
+				{dialog.kind === "search" && <SearchDialog key={run.id} />}
+			</Suspense>
 		</RunContext>
 	);
 }

@@ -5,6 +5,7 @@
 
 import { assignmentStrings } from "./strings/assignment.ts";
 import { callHistoryStrings } from "./strings/call-history.ts";
+import { batchStrings } from "./strings/batch.ts";
 import { clusterStrings } from "./strings/cluster.ts";
 import { editorStrings } from "./strings/editor.ts";
 import { exploreStrings } from "./strings/explore.ts";
@@ -41,4 +42,5 @@ export const strings = {
 	...ownLabFileStrings,
 	...lessonStrings,
 	...editorStrings,
+	...batchStrings,
 } as const;

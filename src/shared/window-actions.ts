@@ -101,6 +101,8 @@ export const windowActions = [
 	{ id: "newRun", text: "New run", group: "sessions", menu: { title: "New Run…", accelerator: "CmdOrCtrl+N" } },
 	{ id: "open", text: "Open a file", group: "sessions", menu: { title: "Open…", accelerator: "CmdOrCtrl+O" } },
 	{ id: "verify", text: "Verify this session", group: "sessions", needsRun: true, menu: { title: "Verify" } },
+	{ id: "sweep", text: "Sweep seeds and parameters", group: "sessions", needsRun: true },
+	{ id: "findFailure", text: "Find a failure", group: "sessions", needsRun: true },
 	{ id: "about", text: "About Quorate", group: "sessions", menu: { title: "About Quorate" } },
 ] as const satisfies readonly WindowActionEntry[];
 

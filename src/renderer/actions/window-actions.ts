@@ -117,6 +117,8 @@ const runHandlers: { readonly [id in RunActionId]: RunHandler } = {
 		if (next !== undefined) run.setTimeBase(next);
 	},
 	export: (_, app) => app.openDialog({ kind: "export" }),
+	sweep: (_, app) => app.openDialog({ kind: "sweep" }),
+	findFailure: (_, app) => app.openDialog({ kind: "search" }),
 	verify: (run, app) => void app.jobs.verify(run.state.run.session),
 };
 

@@ -48,6 +48,8 @@ export function NewRunDialog({ lab, like, ...initial }: { readonly lab: string; 
 		parameters: changesToSend(fields),
 		untilUs: initial.untilUs ?? null,
 		story: scenario.split("\n").filter((line) => line.trim() !== ""),
+		...(initial.withoutScenario === true ? { withoutScenario: true } : {}),
+		...(initial.invariants === undefined ? {} : { invariants: initial.invariants }),
 	};
 	const optionsKey = JSON.stringify(options);
 	const warnings = validation?.optionsKey === optionsKey ? validation.remarks : [];
@@ -128,6 +130,7 @@ export function NewRunDialog({ lab, like, ...initial }: { readonly lab: string; 
 						onChange={(event) => setScenario(event.target.value)}
 					/>
 				</details>
+				{initial.withoutScenario === true && <p className="wide soft">{strings.search.scenarioLeftOut}</p>}
 				{initial.untilUs !== undefined && (
 					<p className="wide soft">
 						{labels.until} {formatDurationUs(initial.untilUs)}

@@ -13,6 +13,7 @@ function jobText({ kind, state, error, verdict, file }: JobView): string {
 		const firstMismatch = verdict.branches.find(({ same }) => !same);
 		return verdict.result === "same" ? strings.job.same : `${strings.job[verdict.result]} ${firstMismatch?.text ?? ""}`;
 	}
+	if (kind === "sweep" || kind === "search") return state === "running" ? strings[kind].running : strings[kind].finished;
 	return file?.name ?? strings.job[kind];
 }
 

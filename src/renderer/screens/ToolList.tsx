@@ -1,9 +1,11 @@
-/** Tool rail of the run screen: selects one or two main views and the side panel, and shows their shortcuts. */
+/** Tool rail of the run screen: selects one or two main views and the side panel, shows their shortcuts, and opens sweeps and searches. */
 import * as Tabs from "@radix-ui/react-tabs";
 import {
 	BookOpen,
+	Bug,
 	ChartGantt,
 	ChartLine,
+	ChartScatter,
 	GitFork,
 	List,
 	type LucideIcon,
@@ -23,6 +25,7 @@ import { type WindowActionEntry, windowActions } from "../../shared/window-actio
 import { summariseChecks } from "../panels/check-summary.ts";
 import { useApp, useRun, useRunState } from "../parts/context.ts";
 import { comparisonStages } from "../state/app-state.ts";
+import type { BatchKind } from "../state/batch/batches.ts";
 import { isAtEnd, type SidePanelTab, type StageView, sideTabs, stageViews } from "../state/run-state.ts";
 import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
@@ -74,6 +77,10 @@ export function ToolList(): ReactElement {
 							<PanelTab key={tab} tab={tab} />
 						))}
 					</Tabs.List>
+					<ul aria-label={strings.batch.heading}>
+						<BatchButton kind="sweep" Icon={ChartScatter} />
+						<BatchButton kind="search" Icon={Bug} />
+					</ul>
 				</>
 			)}
 		</nav>
@@ -108,6 +115,17 @@ function ViewButton({ view, isComparing }: { readonly view: StageView; readonly 
 					{isBelow ? <X aria-hidden="true" /> : <Plus aria-hidden="true" />}
 				</button>
 			)}
+		</li>
+	);
+}
+
+function BatchButton({ kind, Icon }: { readonly kind: BatchKind; readonly Icon: LucideIcon }): ReactElement {
+	const app = useApp();
+	return (
+		<li className="tool-row">
+			<button type="button" className="tool" aria-haspopup="dialog" onClick={() => app.openDialog({ kind })}>
+				<Icon aria-hidden="true" /> <span>{strings[kind].title}</span>
+			</button>
 		</li>
 	);
 }

@@ -9,6 +9,7 @@ import { strings } from "../strings.ts";
 import type { AppHost } from "./app-host.ts";
 import { AppScreens } from "./app-screens.ts";
 import { type AppState, type Dialog, initialAppState } from "./app-state.ts";
+import { Batches } from "./batch/batches.ts";
 import { ComparisonController } from "./comparison-controller.ts";
 import type { RunView } from "./contract-types.ts";
 import { Editors } from "./editor/editors.ts";
@@ -46,6 +47,8 @@ export class AppController implements AppHost {
 	readonly learners: Learners;
 	readonly marking: Marking;
 	readonly editors: Editors;
+	/** Sweeps and searches. */
+	readonly batches: Batches;
 	readonly storedRuns: StoredRuns;
 	readonly #initialStage: AppDependencies["initialStage"];
 	readonly #menuListeners = new Set<(action: Push<"menu">["action"]) => void>();
@@ -69,6 +72,7 @@ export class AppController implements AppHost {
 		});
 		this.lessons = new Lessons(this);
 		this.editors = new Editors(this);
+		this.batches = new Batches(this);
 		this.beside = new ComparisonController(this);
 		this.#listen();
 		client.welcome.then(

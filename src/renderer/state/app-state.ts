@@ -18,7 +18,7 @@ export type Dialog =
 	| ({ readonly kind: "newRun"; readonly lab: string; readonly like?: string } & Partial<RunOptions>)
 	| { readonly kind: "palette"; readonly line: string }
 	| { readonly kind: "keys" | "glossary" }
-	| { readonly kind: "export" }
+	| { readonly kind: "export" | "sweep" | "search" }
 	| { readonly kind: "emptyTrash"; readonly sessions: number; readonly bytes: number }
 	| { readonly kind: "makeAssignment" }
 	| { readonly kind: "correctKey" }

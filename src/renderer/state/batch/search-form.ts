@@ -1,0 +1,68 @@
+/** The search form: its initial values, and the search that it describes. Pure. */
+import { type FaultKind, faultKindInfo } from "../../../shared/batch/fault-kinds.ts";
+import { type SearchSpec, searchSpecDefault } from "../../../shared/batch/search-spec.ts";
+import { requireSearchFitsWindow } from "../../../shared/batch/window-limits.ts";
+import { QuorateError } from "../../../shared/errors.ts";
+import type { LabDescription } from "../../../shared/lab/describe.ts";
+import { strings } from "../../strings.ts";
+import {
+	type BatchForm,
+	commonArguments,
+	type FormReading,
+	formOfSpec,
+	type RunSetup,
+	readCommonSpec,
+	readForm,
+	readSettings,
+	runFields,
+} from "./batch-form.ts";
+
+export interface SearchForm extends BatchForm {
+	/** Empty for all checks. */
+	readonly check: string;
+	/** Null for the kinds that suit the check. */
+	readonly kinds: readonly FaultKind[] | null;
+	readonly withoutScenario: boolean;
+}
+
+export function initialSearchForm(setup: RunSetup): SearchForm {
+	return { ...searchFormOf(searchSpecDefault), ...runFields(setup), withoutScenario: setup.withoutScenario === true };
+}
+
+export function searchFormOf(spec: SearchSpec): SearchForm {
+	const settings = spec.settings.map(({ name, value }) => [name, value] as const);
+	return {
+		...formOfSpec(spec, settings),
+		check: spec.checks[0] ?? "",
+		kinds: spec.kinds.length === 0 ? null : spec.kinds,
+		withoutScenario: spec.withoutScenario,
+	};
+}
+
+/** Parameter values and commands are validated when the search starts. */
+export function readSearchForm(form: SearchForm, lab: LabDescription): FormReading<SearchSpec> {
+	return readForm((fill) => {
+		const { check, kinds, withoutScenario } = form;
+		if (kinds?.length === 0) throw new QuorateError("usage", strings.search.noKinds);
+		const settings = readSettings(form, lab);
+		const spec: SearchSpec = {
+			...searchSpecDefault,
+			...readCommonSpec(form),
+			settings: settings.map(([name, value]) => ({ name, value })),
+			checks: check === "" ? [] : [check],
+			kinds: kinds ?? [],
+			withoutScenario,
+		};
+		fill({
+			spec,
+			size: strings.search.size(spec.seeds),
+			commandArguments: [
+				...(check === "" ? [] : ["--check", check]),
+				...commonArguments(spec, settings),
+				...(kinds === null ? [] : ["--faults", kinds.map((kind) => faultKindInfo[kind].word).join(",")]),
+				...(withoutScenario ? ["--no-scenario"] : []),
+			],
+		});
+		requireSearchFitsWindow(spec.seeds);
+	});
+}
