@@ -1,7 +1,7 @@
 /** The summary that `quorate sweep` prints: how often each combination fails, its measures, and a command that repeats a failure. */
 import { sweepLayout } from "../../shared/batch/sweep-row.ts";
 import { combinationAt, runAt, sweepSpec } from "../../shared/batch/sweep-spec.ts";
-import type { CombinationTally, SweepSummary } from "../../shared/batch/sweep-summary.ts";
+import { type CombinationTally, formatShare, type SweepSummary } from "../../shared/batch/sweep-summary.ts";
 import { valueText } from "../../shared/check/value-text.ts";
 import { type Infer, z } from "../../shared/contract/schema.ts";
 import { joinShellWords } from "../../shared/shell-words.ts";
@@ -16,12 +16,6 @@ export type SweepDetails = Infer<typeof sweepDetails>;
 interface Column {
 	readonly heading: string;
 	cell(tally: CombinationTally, combination: number): string;
-}
-
-/** Never rounds a rare failure to 0%, or a rare success to 100%. */
-function formatShare(count: number, total: number): string {
-	const percent = Math.round((count / total) * 1_000) / 10;
-	return percent === 0 && count > 0 ? "<0.1%" : percent === 100 && count < total ? ">99.9%" : `${percent}%`;
 }
 
 const roundMean = (value: number): number => Number(value.toFixed(Math.abs(value) >= 100 ? 0 : 2));
