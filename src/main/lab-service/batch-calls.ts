@@ -3,7 +3,6 @@ import { combinationAt, runAt, runCount } from "../../shared/batch/sweep-spec.ts
 import { requireSearchFitsWindow, requireSweepFitsWindow } from "../../shared/batch/window-limits.ts";
 import { type batchCalls, sweepPageRowsMax } from "../../shared/contract/batch-calls.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { usMax } from "../../shared/units.ts";
 import type { SearchState, SweepState } from "../batch/saved-batch.ts";
 import { findFailure } from "../batch/search.ts";
 import { failureOverrides } from "../batch/search-session.ts";
@@ -89,7 +88,7 @@ function sweepHandlers({ runs, files, fileReader, ...dependencies }: BatchDepend
 				story: spec.story,
 				exploreRaces: spec.exploreRaces || undefined,
 			};
-			return { run: toRunView(await runs.reproduce({ lab, overrides, seed, speed, pauseAtUs: usMax })) };
+			return { run: toRunView(await runs.reproduce({ lab, overrides, seed, speed, pauseAtUs: null })) };
 		},
 		"sweeps.export": async ({ batch }) => {
 			const { setup, state } = sweeps.get(batch);

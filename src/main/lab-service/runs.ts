@@ -58,13 +58,14 @@ export interface RunsDependencies {
 /** The fields of an entry that are known before the run starts. */
 type RunSetup = Omit<RunEntry, "run" | "branch" | "salvage" | "live" | "opened">;
 
-/** A run that a sweep or a search has executed. It is run unpaced up to `pauseAtUs`, or to its end. */
+/** A run that a sweep or a search has executed. */
 interface Reproduction {
 	readonly lab: LabText;
 	readonly overrides: LabOverrides;
 	readonly seed: number;
 	readonly speed: Speed;
-	readonly pauseAtUs: number;
+	/** The run is repeated unpaced up to this time. Null: to its end, which may be far, so the user can pause or stop it. */
+	readonly pauseAtUs: number | null;
 }
 
 /** Limit across all windows. Each scratch run has its own threads. */
@@ -192,9 +193,12 @@ export class Runs {
 		const { plan, labText, guide } = await fileReader.query("compile", { ...overrides, library: library.folder, lab: lab.fileName, stored: lab });
 		library.makeFolder();
 		// The executor is that of a run at full speed, because this run begins as one.
-		const task = { ...defaultTask({ plan, seed, executor, speed: "max" }), speed, catchUpUs: pauseAtUs, startPaused: pauseAtUs < plan.untilUs };
+		const task = { ...defaultTask({ plan, seed, executor, speed: "max" }), speed, catchUpUs: pauseAtUs ?? 0, startPaused: true };
 		const session = this.#registry.uniqueSessionName(`${plan.labId} seed ${seed} ${localTimestamp(nowMs())}`);
-		return this.#reserveNameAndRecord(this.#withNewSessionFile(task, { session, parent: null, plan, seed, detail: "full", labText, guide }));
+		const entry = await this.#reserveNameAndRecord(this.#withNewSessionFile(task, { session, parent: null, plan, seed, detail: "full", labText, guide }));
+		// A check that is decided at the end fails only once the run has ended.
+		if ((pauseAtUs === null || pauseAtUs >= plan.untilUs) && isActive(entry)) entry.live?.control.toEnd();
+		return entry;
 	}
 
 	/** Adds a recording into a new session file to the task. */
