@@ -50,7 +50,7 @@ export const batchStrings = {
 		events: "Events",
 		allRuns: "all runs",
 		noValue: "no value",
-		failedShare: (share: string) => `${share} failed`,
+		axis: (parameters: readonly string[]) => [...parameters, "share of failed runs"].join(" · "),
 		legend: { passed: "passed", failed: "failed", other: "not decided, or stopped", box: "median, middle half" },
 		plotLabel: "Run in the plot",
 		plotHint: "Select a point to open its run. Or use the arrow keys and Enter.",

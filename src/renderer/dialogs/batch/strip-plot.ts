@@ -24,16 +24,20 @@ const fontPx = 13;
 const charPx = 7.5;
 const lineHeightPx = 20;
 const axisLinesMax = 4;
+const shareCharsMax = 6;
 
 const markOf = (result: RowResult): Mark => (result === "passed" || result === "failed" ? result : "other");
 
-function columnLines({ layout, columns }: Distribution, combination: number): readonly string[] {
-	const column = columns[combination];
+const variedNames = ({ layout }: Distribution): readonly string[] => layout.grid.axes.flatMap(({ name, values }) => (values.length > 1 ? name : []));
+
+/** The column's parameter values, and its share of failed runs. */
+function columnLines(distribution: Distribution, combination: number): readonly string[] {
+	const column = distribution.columns[combination];
 	if (column === undefined) return [];
-	const values = combinationAt(layout.grid, combination);
-	const names = layout.grid.axes.filter((axis) => axis.values.length > 1).map(({ name }) => `${name}=${values[name]}`);
+	const values = combinationAt(distribution.layout.grid, combination);
+	const names = variedNames(distribution).map((name) => values[name] ?? "");
 	const shown = names.length === 0 ? [strings.sweep.allRuns] : names.length > axisLinesMax ? [...names.slice(0, axisLinesMax - 1), "…"] : names;
-	return [...shown, column.runs === 0 ? "" : strings.sweep.failedShare(formatShare(column.failed, column.runs))];
+	return [...shown, column.runs === 0 ? "" : formatShare(column.failed, column.runs)];
 }
 
 function valueRange({ columns, values }: Distribution): uPlot.Range.MinMax {
@@ -98,7 +102,7 @@ export class StripPlot {
 		const palette = readPalette();
 		const { columns } = this.#distribution;
 		const lines = columns.map((_, combination) => columnLines(this.#distribution, combination));
-		const labelPx = charPx * Math.max(12, ...lines.flat().map(({ length }) => length));
+		const labelPx = charPx * Math.max(shareCharsMax, ...lines.flat().map(({ length }) => length));
 		const axis = { stroke: palette.soft, ticks: { stroke: palette.line, width: 1 }, font: `${fontPx}px system-ui, sans-serif` };
 		const lowest = (): number => Math.min(...this.#distribution.columns.map(({ spread }) => spread?.min ?? Number.POSITIVE_INFINITY));
 		// The padding below the points must not suggest negative counts, and counts have no fractions.
@@ -113,11 +117,14 @@ export class StripPlot {
 				{
 					...axis,
 					grid: { show: false },
+					label: strings.sweep.axis(variedNames(this.#distribution)),
+					labelFont: axis.font,
+					labelSize: lineHeightPx,
 					size: 14 + lineHeightPx * (lines[0]?.length ?? 1),
 					splits: ({ bbox }) => {
-						const step = Math.ceil(labelPx / Math.max(1e-3, bbox.width / uPlot.pxRatio / columns.length));
-						const first = Math.floor(step / 2);
-						const fitting = [...columns.keys()].filter((column) => column % step === first && column + step - first <= columns.length);
+						const labelColumns = labelPx / Math.max(1e-3, bbox.width / uPlot.pxRatio / columns.length);
+						// The first label may reach under the vertical axis, but the last one must end inside the canvas.
+						const fitting = [...columns.keys()].filter((column) => column % Math.ceil(labelColumns) === 0 && column + 0.5 + labelColumns / 2 <= columns.length);
 						return fitting.length > 0 ? fitting : [Math.floor(columns.length / 2)];
 					},
 					values: (_, splits) => splits.map((combination) => columnLines(this.#distribution, combination).join("\n")),
