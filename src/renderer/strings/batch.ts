@@ -91,7 +91,7 @@ export const batchStrings = {
 		noFaultsAdvice: "To search for other failures, select another check, or leave out the lab’s scenario.",
 		outsideModel: (kinds: string) => `The service does not promise this under these faults: ${kinds}.`,
 		open: "Open the failure",
-		opened: (check: string) => `Failed: ${check}`,
+		opened: (check: string) => `This check fails: ${check}`,
 		openedFaults: (commands: readonly string[]) => `Faults: ${commands.join("; ")}`,
 		notFound: "No failure found",
 		noProof: "This is no proof. Other seeds or faults can still make a check fail.",
