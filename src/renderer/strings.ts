@@ -4,8 +4,8 @@
  */
 
 import { assignmentStrings } from "./strings/assignment.ts";
-import { callHistoryStrings } from "./strings/call-history.ts";
 import { batchStrings } from "./strings/batch.ts";
+import { callHistoryStrings } from "./strings/call-history.ts";
 import { clusterStrings } from "./strings/cluster.ts";
 import { editorStrings } from "./strings/editor.ts";
 import { exploreStrings } from "./strings/explore.ts";
