@@ -61,3 +61,22 @@ checks:
 	expect(runPlan(labPlan("jitter", {}, advised), 1).failures).toEqual([]);
 	expect(problemsOf(text.replace("uniform 2s", "constant 2s"))).toEqual([]);
 });
+
+/** A short lab with a group for each entry of `services`, and an idle node. */
+function labOf(services: readonly string[], count = 1): string {
+	const nodes = services.map((service, index) => `  - { name: "n${index}-{n}", count: ${count}, services: [{ service: ${service} }] }\n`);
+	return `id: a\ntitle: a\nshows: a\nduration: 200ms\nnodes:\n${nodes.join("")}  - name: idle\nlinks:\n  - { between: [n*, [n*, idle]], latency: 1ms }\n`;
+}
+
+test.each([...registry.keys()])("the check warns about %s alone exactly if it would fail at boot", (service) => {
+	const { plan, problems } = checkLab({ text: labOf([service]), services: registry.values() });
+	const hasFailed = plan !== undefined && runPlan(plan, 1).failed.length > 0;
+	expect(problems.some(({ severity, message }) => severity === "warning" && message.startsWith(`${service} needs`))).toBe(hasFailed);
+});
+
+test("a missing service is named once for a group, until the lab has it", () => {
+	expect(problemsOf(labOf(["jobs"], 3))).toMatchObject([{ marked: "jobs", message: expect.stringContaining("jobs needs a node with the service store") }]);
+	expect(problemsOf(labOf(["jobs", "store"]))).toEqual([]);
+	expect(problemsOf(labOf(["pair"], 2))).toMatchObject([{ message: expect.stringContaining("pair-database") }]);
+	expect(problemsOf(labOf(["cart-server, config: { carts: memory }"]))).toEqual([]);
+});

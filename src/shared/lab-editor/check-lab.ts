@@ -8,6 +8,7 @@ import { findOverloads } from "./load-trap.ts";
 import type { LabProblem, Outline } from "./model.ts";
 import { readOutline } from "./outline.ts";
 import { asText, mapsAt } from "./raw-data.ts";
+import { findUnmetNeeds } from "./service-needs.ts";
 import { findFifoJitter, findLateCommands, type Trap, type TrapContext } from "./traps.ts";
 import { columnOf } from "./yaml-tree.ts";
 
@@ -32,7 +33,7 @@ function locateTrap(text: string, outline: Outline, { path, message }: Trap): Fi
 function findTraps(context: TrapContext): readonly Trap[] {
 	// A variant that is meant to break a check may well do so by overload or delay.
 	const isMeantToFail = context.variant?.value.breaks !== undefined;
-	return [...findLateCommands(context), ...(isMeantToFail ? [] : [...findOverloads(context), ...findFifoJitter(context)])];
+	return [...findUnmetNeeds(context), ...findLateCommands(context), ...(isMeantToFail ? [] : [...findOverloads(context), ...findFifoJitter(context)])];
 }
 
 /** Parameters have their default values, or those of the variant. */
