@@ -27,9 +27,13 @@ function toCollection(text: string): PlainValue | undefined {
 	return /^(\[.*\]|\{.*\})$/.test(text) ? (asMap(readTree(`value: ${text}`)?.data).value ?? undefined) : undefined;
 }
 
+/** Quotation marks around a whole value, as copied from a handout or a lab file. */
+const enclosingQuotes = /^["'“”„‘’‚«»]([^"'“”„‘’‚«»]+)["'“”„‘’‚«»]$/;
+
 /** @param input not blank */
 export function parseInput(input: string, { kind }: FieldType, old: PlainValue | undefined): PlainValue {
-	const text = normaliseLine(input).trim();
+	const line = normaliseLine(input).trim();
+	const text = kind === "texts" || kind === "yaml" ? line : line.replace(enclosingQuotes, "$1");
 	switch (kind) {
 		case "text":
 			return input;
