@@ -72,7 +72,13 @@ export function mountTextView(host: HTMLElement, editing: LabEditing): () => voi
 	// Deferred, because the store changes while a transaction is being applied.
 	const unsubscribeMarks = store.subscribe(() => queueMicrotask(refresh));
 	refresh();
+	// A long message below the text makes the view shorter, which would hide the line that is being typed.
+	const resizes = new ResizeObserver(() => {
+		if (view.hasFocus) view.dispatch({ effects: EditorView.scrollIntoView(view.state.selection.main.head) });
+	});
+	resizes.observe(host);
 	return () => {
+		resizes.disconnect();
 		isMounted = false;
 		unsubscribeView();
 		unsubscribeMarks();
