@@ -14,7 +14,7 @@ test("unsaved changes survive a reload, and a change by another program is offer
 	const { page, keyboard } = driver;
 	await editor.openTemplate("Web service");
 	await driver.button("Save").click();
-	await page.getByText("Lab saved in your library.").waitFor();
+	await page.getByText("Saved in your library as").waitFor();
 	await editor.field("Title").fill("Mine");
 	const drafts = async (): Promise<string> => readdirSync(join(fixture.library, ".drafts")).join();
 	await expect.poll(drafts, eventually).toMatch(/\.json$/);
@@ -98,7 +98,7 @@ test("a lab is built, corrected, run, saved and opened from its file by keyboard
 	await press("Save as scenario", "Shift+Tab");
 	await editor.field("Time and command").waitFor();
 	await keyboard.press("Control+s");
-	await page.getByText("Lab saved in your library.").waitFor();
+	await page.getByText("Saved in your library as").waitFor();
 	const file = join(fixture.library, "labs/my-lab/lab.yaml");
 	expect(readFileSync(file, "utf8")).toMatch(/healthPeriod: 300ms\n +retries: 1\n.*scenario:\n +- \S+ cut balancer web-1\n/s);
 

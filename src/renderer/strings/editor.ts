@@ -44,7 +44,7 @@ export const editorStrings = {
 		correctFirst: (errors: number) => `Correct ${plural(errors, "error")} first`,
 		withKey: (text: string, key: string) => `${text} (Ctrl ${key})`,
 		saved: "Lab saved.",
-		savedInLibrary: "Lab saved in your library.",
+		savedInLibrary: (name: string) => `Saved in your library as ${name}.`,
 		status: { unsaved: "Unsaved changes", saved: "Saved", fresh: "Not in your library yet" },
 		draftRestored: "Your unsaved changes are back.",
 		draftDiscarded: (title: string) => `Draft of “${title}” discarded.`,

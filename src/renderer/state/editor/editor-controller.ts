@@ -4,6 +4,7 @@ import { type LabDocument, labCharsMax } from "../../../shared/contract/editor-c
 import { QuorateError } from "../../../shared/errors.ts";
 import type { Catalogue } from "../../../shared/lab-editor/model.ts";
 import { outlinePlan } from "../../../shared/lab-editor/outline-plan.ts";
+import { asMap, asText } from "../../../shared/lab-editor/raw-data.ts";
 import { initialSpeed } from "../../maths/speed-scale.ts";
 import { strings } from "../../strings.ts";
 import { LatestRequest } from "../latest-request.ts";
@@ -13,6 +14,7 @@ import { type Draft, DraftKeeper } from "./draft-keeper.ts";
 import { isError, labTitle } from "./editing-state.ts";
 import type { EditorRoute, LabSource } from "./editor-route.ts";
 import { LabEditing } from "./lab-editing.ts";
+import { libraryName } from "./library-name.ts";
 
 const labels = strings.editor;
 const checkCooldownMs = 100;
@@ -83,7 +85,8 @@ export class EditorController {
 		return this.#inTurn(async () => {
 			const { document } = this.editing;
 			const sent = this.#current;
-			const newName = asCopy || sent.base === null ? this.#title : null;
+			const id = asText(asMap(this.editing.state.outline?.data).id);
+			const newName = asCopy || sent.base === null ? libraryName({ id, title: this.#title }) : null;
 			const reply = await this.#host.client.call("editor.save", { document: sent, newName });
 			if (reply.kind === "conflict") return this.store.set({ conflict: { current: reply.current } });
 			const isUntouched = document.matches(sent.text);
@@ -91,7 +94,8 @@ export class EditorController {
 			// The library may have given the lab another id.
 			if (isUntouched) document.load(reply.document.text);
 			this.#updateDraft();
-			this.#host.notify("note", newName === null ? labels.saved : labels.savedInLibrary);
+			const place = reply.document.base?.place;
+			this.#host.notify("note", newName !== null && place?.kind === "library" ? labels.savedInLibrary(place.lab) : labels.saved);
 		});
 	}
 

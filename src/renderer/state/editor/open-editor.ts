@@ -5,12 +5,13 @@ import { strings } from "../../strings.ts";
 import { newDraft } from "./draft-keeper.ts";
 import { EditorController, type EditorHost } from "./editor-controller.ts";
 import type { LabSource } from "./editor-route.ts";
+import { newLabId } from "./library-name.ts";
 
 async function readSource({ client }: EditorHost, source: LabSource): Promise<LabDocument | undefined> {
 	if (source.kind !== "template") return (await client.call("editor.read", { origin: source })).document;
 	const template = labTemplates.find(({ id }) => id === source.template);
 	if (template === undefined) return undefined;
-	return newLabDocument(template.id === "empty" ? newLabText(template.text, { id: "my-lab", title: strings.editor.newTitle }) : template.text);
+	return newLabDocument(template.id === "empty" ? newLabText(template.text, { id: newLabId, title: strings.editor.newTitle }) : template.text);
 }
 
 /** Opens the draft if it exists, else the source. @returns undefined if neither exists */
