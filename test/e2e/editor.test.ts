@@ -22,6 +22,10 @@ test("a lab is built without typing, run, given a cut link as its scenario, save
 	for (const server of ["web-1", "web-2", "web-3"]) await editor.drag("balancer", await editor.centreOf(server));
 	await editor.waitForNoErrors();
 
+	await driver.button("Keyboard shortcuts").click();
+	await driver.page.getByRole("dialog").getByText("Start a link at the node").waitFor();
+	await driver.keyboard.press("Escape");
+
 	await driver.button("Run the lab").click();
 	await driver.button("Pause").first().click();
 	await driver.button("balancer – web-2").click({ button: "right" });

@@ -1,4 +1,4 @@
-/** The keyboard shortcuts dialog, generated from the table of window actions. */
+/** The keyboard shortcuts dialog, generated from the table of window actions. In the lab editor it lists the editor's keys. */
 import type { ReactElement } from "react";
 import { type ActionGroup, actionGroups, listKeys, type WindowActionEntry, windowActions } from "../../shared/window-actions.ts";
 import { useApp } from "../parts/context.ts";
@@ -12,8 +12,8 @@ interface ShortcutRow {
 }
 
 interface ShortcutGroup {
-	readonly id: ActionGroup;
-	readonly lines: readonly ShortcutRow[];
+	readonly title: string;
+	readonly rows: readonly ShortcutRow[];
 }
 
 /** Merges actions with the same `line`, such as the views on keys 1 to 7, into one row. */
@@ -32,26 +32,30 @@ function abbreviateKeys(keys: readonly string[]): readonly string[] {
 	return keys.length > 3 && keys.every((key) => /^\d$/.test(key)) ? [`${keys[0]} … ${keys.at(-1)}`] : keys;
 }
 
-const shortcutGroups: readonly ShortcutGroup[] = actionGroups.map((id) => ({
-	id,
-	lines: buildRows([...windowActions, ...listKeys].filter(({ group }) => group === id)),
-}));
+function groupOf(id: ActionGroup): ShortcutGroup {
+	return { title: strings.keys.groups[id], rows: buildRows([...windowActions, ...listKeys].filter(({ group }) => group === id)) };
+}
 
 /** Chosen so that the columns have similar heights. */
-const columns: readonly (readonly ActionGroup[])[] = [["time"], ["selection", "sessions"], ["views", "lists"]];
+const groupsByColumn: readonly (readonly ActionGroup[])[] = [["time"], ["selection", "sessions"], ["views", "lists"]];
+
+type Columns = readonly (readonly ShortcutGroup[])[];
+
+const windowColumns: Columns = groupsByColumn.map((ids) => actionGroups.filter((id) => ids.includes(id)).map(groupOf));
+const editorColumns: Columns = strings.editor.shortcuts.map((group) => [group]);
 
 export function KeyboardShortcuts(): ReactElement {
 	const app = useApp();
+	const { page, current, lesson } = app.state;
+	const columns = page === "editor" && current === null && lesson === null ? editorColumns : windowColumns;
 	return (
 		<Dialog title={strings.keys.title} onClose={() => app.openDialog(null)}>
 			<Scroll className="keys" label={strings.keys.title}>
-				{columns.map((ids) => (
-					<div key={ids.join()} className="keys-column">
-						{shortcutGroups
-							.filter(({ id }) => ids.includes(id))
-							.map((group) => (
-								<ShortcutList key={group.id} group={group} />
-							))}
+				{columns.map((groups) => (
+					<div key={groups[0]?.title} className="keys-column">
+						{groups.map((group) => (
+							<ShortcutList key={group.title} group={group} />
+						))}
 					</div>
 				))}
 			</Scroll>
@@ -70,12 +74,12 @@ export function KeyboardShortcuts(): ReactElement {
 	);
 }
 
-function ShortcutList({ group: { id, lines } }: { readonly group: ShortcutGroup }): ReactElement {
+function ShortcutList({ group: { title, rows } }: { readonly group: ShortcutGroup }): ReactElement {
 	return (
 		<section>
-			<h3 className="label">{strings.keys.groups[id]}</h3>
+			<h3 className="label">{title}</h3>
 			<dl>
-				{lines.map(({ text, keys }) => (
+				{rows.map(({ text, keys }) => (
 					<div key={text}>
 						<dt>
 							{abbreviateKeys(keys).map((key) => (

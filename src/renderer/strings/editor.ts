@@ -80,6 +80,42 @@ export const editorStrings = {
 		linkFrom: (name: string) => `Link from ${name}: now select the other node. Esc cancels.`,
 		emptyPlan: "No nodes yet. Add one from the left.",
 		unreadable: "The text has an error. The plan shows its last readable version.",
+		shortcuts: [
+			{
+				title: "Lab editor",
+				rows: [
+					{ keys: ["Ctrl Z"], text: "Undo" },
+					{ keys: ["Ctrl Y"], text: "Redo" },
+					{ keys: ["Ctrl S"], text: "Save" },
+					{ keys: ["Ctrl Enter"], text: "Run the lab" },
+					{ keys: ["Enter"], text: "Add the part or service from the palette" },
+					{ keys: ["?"], text: "Show these shortcuts" },
+				],
+			},
+			{
+				title: "Plan",
+				rows: [
+					{ keys: ["Arrows"], text: "Select a node or link" },
+					{ keys: ["Home", "End"], text: "Select the first or the last" },
+					{ keys: ["Shift"], text: "With an arrow: move the node" },
+					{ keys: ["c"], text: "Start a link at the node" },
+					{ keys: ["Enter"], text: "End the link at the node" },
+					{ keys: ["Delete"], text: "Delete the node or link" },
+					{ keys: ["Esc"], text: "Return to Select" },
+				],
+			},
+			{
+				title: "Text",
+				rows: [
+					{ keys: ["Ctrl Space"], text: "Show suggestions" },
+					{ keys: ["Enter"], text: "Accept the suggestion" },
+					{ keys: ["Ctrl ]"], text: "Indent more" },
+					{ keys: ["Ctrl ["], text: "Indent less" },
+					{ keys: ["F8"], text: "Go to the next problem" },
+					{ keys: ["Tab"], text: "Leave the text" },
+				],
+			},
+		],
 		planKeys: "Arrows: select. Shift and arrows: move. C: connect. Delete: remove.",
 		errors: (count: number) => plural(count, "error"),
 		link: (from: string, to: string) => `Link from ${from} to ${to}`,
