@@ -148,6 +148,8 @@ export const editorStrings = {
 		/** Beside the field of `key`, the message need not name it. */
 		fieldProblem: (message: string, key: string) => {
 			const text = withoutService(message);
+			const example = /; add a unit, for example (\S+)$/.exec(text)?.[1];
+			if (example !== undefined) return `Add a unit, for example ${example}.`;
 			return text.startsWith(`${key} must `) ? `Must ${text.slice(`${key} must `.length)}` : text;
 		},
 		goToProblem: "Go to it",
