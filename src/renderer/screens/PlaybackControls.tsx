@@ -89,6 +89,7 @@ function SpeedSlider(): ReactElement {
 				min={0}
 				max={positionMax}
 				value={speedToPosition(speed)}
+				aria-label={labels.speed}
 				aria-valuetext={labels.speedValue(speedText(speed))}
 				onChange={(event) => void run.setSpeed(positionToSpeed(Number(event.target.value)))}
 			/>

@@ -21,7 +21,7 @@ const message =
 	(form: MessageForm, isDuplicate = false): PaintSymbol =>
 	(surface) =>
 		paintMessage(surface, { form, isCopy: isDuplicate }, { ...centre, sizePx: 7 }, pagePalette);
-const loadBar: PaintSymbol = (surface) => paintLoadBar(surface, { x: -10, y: -4, width: 20, height: 8 }, 0.5, pagePalette);
+const loadBar: PaintSymbol = (surface) => paintLoadBar(surface, { x: -8, y: -4, width: 16, height: 8 }, 0.5, pagePalette);
 const queue: PaintSymbol = (surface) => paintQueueBadge(surface, "3", { ...centre, sizePx: 11 }, pagePalette);
 const clock: PaintSymbol = (surface) => paintClock(surface, { ...centre, sizePx: 14 }, pagePalette);
 const boundary: PaintSymbol = (surface) => surface.lines([[-9, 0, 9, 0]], { stroke: pagePalette.bad, widthPx: 3, dash: [7, 4] });
