@@ -2,13 +2,11 @@
  * First-run latency: from launch to the start page, and from the first click to a running lab. Also the peak memory of host and
  * browser, which must fit a 4 GB computer.
  */
-import { once } from "node:events";
 import { readdirSync, readFileSync } from "node:fs";
 import { loadavg } from "node:os";
-import { openBrowser } from "../../test/support/browser.ts";
 import { withTempFolder } from "./lab-child.ts";
 import { type BenchResult, rounded } from "./result.ts";
-import { serve, startLab, viewport } from "./window.ts";
+import { startLab, withWindow } from "./window.ts";
 
 const secondsMax = 10;
 const memoryMbMax = 4_096;
@@ -33,11 +31,7 @@ export function peakMb(): number {
 export async function benchFirstRun(): Promise<BenchResult> {
 	return withTempFolder(async (folder) => {
 		const startedMs = performance.now();
-		const { host, url } = await serve(folder);
-		const browser = await openBrowser();
-		try {
-			const page = await (await browser.newContext({ viewport })).newPage();
-			await page.goto(url);
+		return withWindow(folder, async (page) => {
 			await page.locator(".to-labs").waitFor();
 			const shownMs = performance.now();
 			await startLab(page, {});
@@ -51,10 +45,6 @@ export async function benchFirstRun(): Promise<BenchResult> {
 				isTargetMet: runSeconds <= secondsMax && memoryMb < memoryMbMax,
 				note: `load average ${rounded(loadavg()[0] ?? 0)}; peak memory of host and browser ${memoryMb} MB`,
 			};
-		} finally {
-			await browser.close();
-			host.kill("SIGTERM");
-			await once(host, "exit");
-		}
+		});
 	});
 }

@@ -1,15 +1,13 @@
 /** Whether labs hold their default speed in the window, with smooth frames. Host and browser share the computer's cores. */
-import { once } from "node:events";
 import type { Page } from "playwright-core";
 import { describeLabs } from "../../src/main/run/lab-catalog.ts";
 import { initialSpeed } from "../../src/renderer/maths/speed-scale.ts";
 import type { LabDescription } from "../../src/shared/lab/describe.ts";
 import { WindowDriver } from "../../test/e2e/window-driver.ts";
-import { openBrowser } from "../../test/support/browser.ts";
 import { peakMb } from "./first-run.ts";
 import { withTempFolder } from "./lab-child.ts";
 import { type BenchResult, rounded } from "./result.ts";
-import { frameMsMax, measureFrames, serve, viewport } from "./window.ts";
+import { frameMsMax, measureFrames, withWindow } from "./window.ts";
 
 /** The labs with the most events per second. */
 export const busiestLabs = ["fifty-servers", "slowest-answer", "movie-night", "front-door"] as const;
@@ -49,11 +47,7 @@ async function measureLab(page: Page, { id, durationUs }: LabDescription): Promi
 /** @param ids the labs to measure; all by default */
 export function benchRealTime(ids?: readonly string[]): Promise<BenchResult> {
 	return withTempFolder(async (folder) => {
-		const { host, url } = await serve(folder);
-		const browser = await openBrowser();
-		try {
-			const page = await (await browser.newContext({ viewport })).newPage();
-			await page.goto(url);
+		return withWindow(folder, async (page) => {
 			const metrics: { [name: string]: number } = {};
 			const fallbacks: string[] = [];
 			let isTargetMet = true;
@@ -72,10 +66,6 @@ export function benchRealTime(ids?: readonly string[]): Promise<BenchResult> {
 				isTargetMet: isTargetMet && memoryMb < memoryMbMax,
 				note: `on one thread: ${fallbacks.join(", ") || "none"}`,
 			};
-		} finally {
-			await browser.close();
-			host.kill("SIGTERM");
-			await once(host, "exit");
-		}
+		});
 	});
 }

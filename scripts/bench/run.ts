@@ -7,6 +7,7 @@ import { dirname, join } from "node:path";
 import { parseArgs } from "node:util";
 import { benchBoot } from "./boot.ts";
 import { benchDrives } from "./drives.ts";
+import { benchEditorRun } from "./editor-run.ts";
 import { benchEvents, benchVirtualSpeed } from "./events.ts";
 import { benchExecutors } from "./executors.ts";
 import { benchFiles } from "./files.ts";
@@ -46,6 +47,7 @@ const benchmarks: { readonly [name: string]: () => Promise<BenchResult> } = {
 	window: benchWindow,
 	"real-time": () => benchRealTime(busiestLabs),
 	"real-time-all": () => benchRealTime(),
+	"editor-run": benchEditorRun,
 	"first-run": benchFirstRun,
 	"window-memory": benchWindowMemory,
 };

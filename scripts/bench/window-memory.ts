@@ -2,13 +2,11 @@
  * Checks the window for memory leaks during a ten-minute run of fifty nodes: heap after garbage collection, resident memory of the
  * renderer, DOM nodes and listeners. Runs only when named: `npm run bench -- window-memory`.
  */
-import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import type { CDPSession, Page } from "playwright-core";
-import { openBrowser } from "../../test/support/browser.ts";
 import { withTempFolder } from "./lab-child.ts";
 import { type BenchResult, rounded } from "./result.ts";
-import { serve, startLab, viewport } from "./window.ts";
+import { startLab, withWindow } from "./window.ts";
 
 const minutes = 10;
 const sampleCount = 40;
@@ -60,11 +58,7 @@ const growthRatio = (values: readonly number[]): number =>
 
 export async function benchWindowMemory(): Promise<BenchResult> {
 	return withTempFolder(async (folder) => {
-		const { host, url } = await serve(folder);
-		const browser = await openBrowser();
-		try {
-			const page = await (await browser.newContext({ viewport })).newPage();
-			await page.goto(url);
+		return withWindow(folder, async (page) => {
 			await startLab(page, { "Web servers": "48" });
 			// Slow the run down to last the whole measurement. State updates arrive at the same rate at any speed.
 			const slowDownSteps = Math.ceil(Math.log2((minutes * 60) / labSeconds)) + 1;
@@ -92,10 +86,6 @@ export async function benchWindowMemory(): Promise<BenchResult> {
 					`listeners: ${reportedSamples.map(({ listeners }) => listeners).join(", ")}`,
 				].join("; "),
 			};
-		} finally {
-			await browser.close();
-			host.kill("SIGTERM");
-			await once(host, "exit");
-		}
+		});
 	});
 }

@@ -14,7 +14,7 @@ import { type BenchResult, rounded } from "./result.ts";
 
 const root = join(import.meta.dirname, "..", "..");
 const cli = join(root, "out", "main", "cli.js");
-export const viewport = { width: 1280, height: 720 };
+const viewport = { width: 1280, height: 720 };
 const firstPaintMsMax = 2_000;
 export const frameMsMax = 33;
 const scrubMs = 8_000;
@@ -95,7 +95,7 @@ export async function measureFrames(page: Page, action: () => Promise<void>): Pr
 }
 
 /** Starts a web host on the given library folder, without a browser. */
-export async function serve(library: string): Promise<{ readonly host: ChildProcess; readonly url: string }> {
+async function serve(library: string): Promise<{ readonly host: ChildProcess; readonly url: string }> {
 	const host = spawn(process.execPath, [cli, "serve", "--no-open", "--library", library], { stdio: ["ignore", "pipe", "inherit"] });
 	let out = "";
 	host.stdout.setEncoding("utf8");
@@ -105,6 +105,21 @@ export async function serve(library: string): Promise<{ readonly host: ChildProc
 	}
 	if (out === "") throw new Error("the host exited before printing its URL");
 	return { host, url: out.trim() };
+}
+
+/** Runs `work` in a browser on a new web host, and closes both afterwards. */
+export async function withWindow<Result>(library: string, work: (page: Page) => Promise<Result>): Promise<Result> {
+	const { host, url } = await serve(library);
+	const browser = await openBrowser();
+	try {
+		const page = await (await browser.newContext({ viewport })).newPage();
+		await page.goto(url);
+		return await work(page);
+	} finally {
+		await browser.close();
+		host.kill("SIGTERM");
+		await once(host, "exit");
+	}
 }
 
 /** Time from clicking a session until its nodes, timeline and clock are drawn. */
@@ -169,11 +184,7 @@ export async function benchWindow(): Promise<BenchResult> {
 			"--save",
 			join(folder, "million.quorate"),
 		]);
-		const { host, url } = await serve(folder);
-		const browser = await openBrowser();
-		try {
-			const page = await (await browser.newContext({ viewport })).newPage();
-			await page.goto(url);
+		return withWindow(folder, async (page) => {
 			const paintMs = await measureOpenMs(page);
 			const scrubbing = await measureFrames(page, () => scrub(page, scrubMs));
 			return {
@@ -183,10 +194,6 @@ export async function benchWindow(): Promise<BenchResult> {
 				isTargetMet: paintMs < firstPaintMsMax && scrubbing.p95Ms < frameMsMax,
 				note: `load average ${loadavg().map(rounded).join(", ")}; ${recorded.events} events; ${formatFrameStats(scrubbing)}`,
 			};
-		} finally {
-			await browser.close();
-			host.kill("SIGTERM");
-			await once(host, "exit");
-		}
+		});
 	});
 }
