@@ -30,7 +30,7 @@ it("cancels queued queries, and a running one at its next yield", async () => {
 	expect(await Promise.all(results)).toEqual([...controllers.slice(0, -1).map(() => "cancelled"), 111]);
 	const aborted = new AbortController();
 	aborted.abort();
-	await expect(reader.query("labs", null, { signal: aborted.signal })).rejects.toMatchObject({ code: "cancelled" });
+	await expect(reader.query("labs", { library: folder.path }, { signal: aborted.signal })).rejects.toMatchObject({ code: "cancelled" });
 });
 
 it("defers queries about a file during exclusive access and resumes them afterwards", async () => {
@@ -42,7 +42,7 @@ it("defers queries about a file during exclusive access and resumes them afterwa
 	const exclusive = reader.withExclusiveAccess(path, async () => {
 		deferredQuery = reader.query("summary", { path }).then(() => order.push("deferred query"));
 		// The reader responds in order, so the deferred query would finish first if it had been sent.
-		await reader.query("labs", null);
+		await reader.query("labs", { library: folder.path });
 		order.push("exclusive work");
 	});
 	await Promise.all([earlierQuery, exclusive]);
