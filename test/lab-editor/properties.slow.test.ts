@@ -99,7 +99,7 @@ describe.each(labIds.map((lab, seed) => ({ lab, seed })))("$lab", ({ lab, seed }
 			for (let step = 0; step < 3; step++) {
 				const expected = structuredClone(outline.data);
 				const path = choose(pathsIn(expected).filter(({ length }) => length > 2));
-				const parent = path.slice(0, -1).reduce((value, key) => value[key], expected as never) as never[];
+				const parent = path.slice(0, -1).reduce<unknown>((value, key) => (value as Record<string, unknown>)[key], expected) as never[];
 				const [key, value] = [path.at(-1) as number, choose([...values, undefined, undefined, undefined])];
 				if (value !== undefined) parent[key] = value as never;
 				else if (Array.isArray(parent)) parent.splice(key, 1);

@@ -29,12 +29,16 @@ class RecordingContext implements CanvasContext {
 	textBaseline = "";
 	globalAlpha = 1;
 	lineWidth = 1;
+	lineCap: CanvasContext["lineCap"] = "butt";
+	lineJoin: CanvasContext["lineJoin"] = "miter";
 	font = "";
 	textAlign: CanvasContext["textAlign"] = "start";
 	#path: number[] = [];
 	#dash = "";
 	#kind = "path";
 
+	translate(): void {}
+	scale(): void {}
 	beginPath(): void {
 		this.#path = [];
 		this.#kind = "path";

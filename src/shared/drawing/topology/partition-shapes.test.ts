@@ -45,7 +45,7 @@ test("a group's letter is at the corner farthest from other groups", () => {
 		],
 		row,
 	);
-	expect(left?.letterPosition.x).toBeLessThan(0);
-	expect(right?.letterPosition.x).toBeGreaterThan(300);
+	expect(left?.letterPosition?.x).toBeLessThan(0);
+	expect(right?.letterPosition?.x).toBeGreaterThan(300);
 	for (const shape of [left, right]) expect(shape?.corners).toContain(shape?.letterPosition);
 });
