@@ -123,7 +123,7 @@ const bodies: MessageShapes = {
 
 export const commitDefinition: ServiceDefinition = {
 	name: serviceName,
-	version: 3,
+	version: 4,
 	summary: "Transactions that all nodes commit or all abort. Uses two-phase commit, three-phase commit or Paxos Commit.",
 	names: [
 		...messageNames,

@@ -170,7 +170,7 @@ class Cluster {
 
 export const coordinatorDefinition: ServiceDefinition = {
 	name: coordinatorService,
-	version: 3,
+	version: 4,
 	summary: "Places data on many drives. When a drive fails, it has the lost units restored on other drives.",
 	names: [
 		messages.describe,

@@ -185,7 +185,7 @@ class Server {
 
 export const pairDefinition: ServiceDefinition = {
 	name: pairService,
-	version: 3,
+	version: 4,
 	summary: "Two servers, one of them active. They exchange heartbeats, and a guard can prevent that both are active.",
 	names: [
 		heartbeatMessage,

@@ -46,7 +46,7 @@ class Witness {
 
 export const witnessDefinition: ServiceDefinition = {
 	name: witnessService,
-	version: 2,
+	version: 3,
 	summary: "The third voter of a pair. It can also grant a lease.",
 	names: [voteMessage, renewMessage, termMessage, leaseMessage, findOutTimer],
 	settings: witnessSettings,

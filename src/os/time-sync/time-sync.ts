@@ -159,7 +159,7 @@ const bodies: MessageShapes = { [askMessage]: { answer: { parts: answerParts } }
 
 export const timeSyncDefinition: ServiceDefinition = {
 	name: timeSyncService,
-	version: 2,
+	version: 3,
 	summary: "Synchronises clocks with a server (Cristian's algorithm or NTP), or with the mean of all clocks (Berkeley algorithm).",
 	names: [
 		askMessage,

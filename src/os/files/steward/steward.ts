@@ -298,7 +298,7 @@ function healthFact({ block, record, standing, missing, isLost }: Health): Block
 
 export const stewardDefinition: ServiceDefinition = {
 	name: stewardServiceName,
-	version: 2,
+	version: 3,
 	summary: "Makes sure that every block of every file has its copies. It has copies made, moved and removed.",
 	names: [
 		...storeClientNames,
