@@ -12,7 +12,7 @@ import { blockEvents, type EventObserver, type LogSink } from "./log-sink.ts";
 
 const blockWordsInitial = 16_384;
 
-/** Increment whenever the kernel produces different events for the same plan, seed, commands and services. */
+/** Increment whenever the same plan, seed, commands and services give different events, or the same events give different check results. */
 export const engineVersion = 3;
 
 /**

@@ -1,7 +1,8 @@
 /**
  * Changelog of the kernel, with a predicate for the runs that each change affects. Unaffected runs from older versions can still be
- * verified and continued. Add an entry whenever `engineVersion` is incremented.
+ * verified and continued. A second list has the changes to how checks are judged. Add an entry whenever `engineVersion` is incremented.
  */
+import type { Check } from "../shared/check/check.ts";
 import type { Plan } from "../shared/plan.ts";
 import { tryParseFactorMilli } from "../shared/quantities.ts";
 import { engineVersion } from "./event-log.ts";
@@ -44,4 +45,24 @@ export const kernelChanges: readonly KernelChange[] = [
 /** Whether a run recorded by another engine version may produce different events on this one. */
 export function kernelDiffers(recordedVersion: number, inputs: RunInputs): boolean {
 	return recordedVersion > engineVersion || kernelChanges.some(({ version, affects }) => version > recordedVersion && affects(inputs));
+}
+
+interface CheckChange {
+	readonly version: number;
+	readonly description: string;
+	/** Whether the change can alter this check's result for the same events. */
+	affects(check: Check): boolean;
+}
+
+const checkChanges: readonly CheckChange[] = [
+	{
+		version: 3,
+		description: "invariants follow crashes, wipes and clocks, and are undecided without evidence",
+		affects: ({ subject }) => subject.kind === "invariant",
+	},
+];
+
+/** Whether another engine version may have given this check another result for the same events. */
+export function checkRuleDiffers(recordedVersion: number, check: Check): boolean {
+	return recordedVersion > engineVersion || checkChanges.some(({ version, affects }) => version > recordedVersion && affects(check));
 }

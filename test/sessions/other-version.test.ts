@@ -9,7 +9,7 @@ import { registry } from "../../src/os/registry.ts";
 import { parseLastJson, quorate, type RunJson, TempFolder } from "../support/command-line.ts";
 import { testLab } from "../support/lab-window.ts";
 import { withChangedEchoService } from "../support/other-version.ts";
-import { recordPing } from "../support/ping-session.ts";
+import { type PingSessionOptions, recordPing } from "../support/ping-session.ts";
 
 const folder = new TempFolder();
 afterAll(() => folder.remove());
@@ -31,6 +31,23 @@ test("a session whose digest still matches is verified, and can be branched", as
 	const path = saveWithOtherVersion("same", "same");
 	expect(await verify(path)).toMatchObject({ kind: "same" });
 	expect(await fork(path)).toMatchObject({ fork: { atUs: 1_000_000 } });
+});
+
+test("another check result fails verification, unless the rule of that check has changed since the run", async () => {
+	const verifyWith = (name: string, options: PingSessionOptions): Promise<BranchVerification> => {
+		recordPing(folder.file(`${name}.quorate`), { lab: "tickets", ...options });
+		return verify(folder.file(`${name}.quorate`));
+	};
+	const [invariant, count] = ["no-ticket-twice", "goes-on"];
+	const olderEngine = { engineVersion: 2 };
+	const otherService = { serviceVersions: { "ticket-client": 1, "ticket-server": 99 } };
+	expect(await verifyWith("current", { invertedCheck: invariant })).toMatchObject({ kind: "verdicts", ids: [invariant] });
+	for (const [name, header] of Object.entries({ olderEngine, otherService })) {
+		expect(await verifyWith(`${name}-invariant`, { header, invertedCheck: invariant })).toMatchObject({ kind: "rulesChanged", ids: [invariant] });
+		expect(await verifyWith(`${name}-count`, { header, invertedCheck: count })).toMatchObject({ kind: "verdicts", ids: [count] });
+	}
+	const { code, out } = await quorate(["verify", folder.file("olderEngine-invariant.quorate")]);
+	expect([code, out]).toEqual([6, expect.stringMatching(/^PARTLY VERIFIED: .* judges these checks differently: no-ticket-twice/)]);
 });
 
 test("an outdated session cannot be branched, but runs again with its lab, seed and commands", async () => {

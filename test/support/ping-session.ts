@@ -1,4 +1,4 @@
-/** Records short sessions of the `ping` lab, optionally with a falsified header. */
+/** Records short sessions, by default of the `ping` lab, optionally with a falsified header or check result. */
 import { CheckSet } from "../../src/core/checks/check-set.ts";
 import { InlineExecutor } from "../../src/core/inline-executor.ts";
 import { Kernel, type RecordedCommand } from "../../src/core/kernel.ts";
@@ -19,13 +19,17 @@ export interface PingSessionOptions {
 	readonly stopUs?: number;
 	/** The recording ends before the first event. */
 	readonly isEmpty?: boolean;
+	/** Records this lab instead of `ping`. */
+	readonly lab?: string;
+	/** The id of a check whose stored result is inverted. */
+	readonly invertedCheck?: string;
 }
 
 export function recordPing(
 	path: string,
-	{ detail = "full", header = {}, seedOfEvents = 1, isEmpty = false, commands = [], stopUs }: PingSessionOptions = {},
+	{ detail = "full", header = {}, seedOfEvents = 1, isEmpty = false, commands = [], stopUs, lab: labId = "ping", invertedCheck }: PingSessionOptions = {},
 ): void {
-	const { plan, lab } = prepareLab({ lab: "ping", untilUs: 2_000_000 }, registry);
+	const { plan, lab } = prepareLab({ lab: labId, untilUs: 2_000_000 }, registry);
 	const session = newSession({ plan, seed: 1, labText: lab.text, detail, executor: "inline", createdMs: 0 });
 	const recorder = new DirectRecorder({ kind: "create", path, session: { ...session, header: { ...session.header, ...header } } });
 	const kernel = new Kernel({ plan, seed: seedOfEvents, commands, executor: new InlineExecutor(registry) });
@@ -35,7 +39,10 @@ export function recordPing(
 	kernel.log.observe(checks);
 	if (!isEmpty) kernel.advance({ untilUs: stopUs ?? plan.untilUs });
 	kernel.flush();
-	const verdicts = isEmpty ? [] : (checks.verdicts(plan.untilUs) as unknown as readonly RecordedCheckResult[]);
+	const results = checks
+		.verdicts(plan.untilUs)
+		.map((verdict) => (verdict.id === invertedCheck ? { ...verdict, ok: !verdict.ok, result: verdict.ok ? "failed" : "passed" } : verdict));
+	const verdicts = isEmpty ? [] : (results as unknown as readonly RecordedCheckResult[]);
 	recorder.close({ untilUs: isEmpty ? 0 : (stopUs ?? plan.untilUs), finished: !isEmpty && stopUs === undefined, verdicts });
 	if (recorder.failure !== null) throw recorder.failure;
 }

@@ -83,6 +83,10 @@ function branchLines(session: Session, verification: BranchVerification, termina
 			return [
 				`${warningLabel("PARTLY VERIFIED")}: ${pluralise(verification.events, "event")} match. Not run again, because their services have changed: ${verification.leftOut.join(", ")}`,
 			];
+		case "rulesChanged":
+			return [
+				`${warningLabel("PARTLY VERIFIED")}: ${pluralise(verification.events, "event")} match. This version of Quorate judges these checks differently: ${verification.ids.join(", ")}`,
+			];
 		case "notRun":
 			return [`${warningLabel("NOT VERIFIED")}: the file is undamaged, but it cannot be run again: ${obstacleMessages[verification.obstacle]}`];
 		case "empty":

@@ -28,6 +28,8 @@ function toBranchReport(verification: BranchVerification, events: number): Branc
 	switch (verification.kind) {
 		case "partly":
 			return inconclusive(`${verification.events} events match. Not run again, because their services have changed: ${verification.leftOut.join(", ")}`);
+		case "rulesChanged":
+			return inconclusive(`${verification.events} events match. This version of Quorate judges these checks differently: ${verification.ids.join(", ")}`);
 		case "notRun":
 			return inconclusive(`The file is undamaged, but it cannot be run again: ${obstacleMessages[verification.obstacle]}.`);
 		case "empty":

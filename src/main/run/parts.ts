@@ -3,8 +3,10 @@
  * part reproduces its events.
  */
 import { engineVersion } from "../../core/event-log.ts";
-import { kernelDiffers } from "../../core/kernel-changes.ts";
+import { checkRuleDiffers, kernelDiffers } from "../../core/kernel-changes.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
+import { programErrorsCheck } from "../../shared/check/check.ts";
+import { parseCheck } from "../../shared/check/check-grammar.ts";
 import type { Plan } from "../../shared/plan.ts";
 import type { SessionHeader } from "../../shared/session.ts";
 import type { Session } from "../session-store/reader.ts";
@@ -43,4 +45,15 @@ export function changedParts(session: RecordedSession, registry: ServiceRegistry
 export function changedPartNames(session: Session, registry: ServiceRegistry): readonly string[] {
 	const names = changedParts(session, registry).map(({ part }) => (part === kernelPart ? "the simulator" : `the service ${part}`));
 	return session.unknownFields.length > 0 ? [...names, "the lab format"] : names;
+}
+
+/** Whether the version that recorded the session may have judged this check by another rule. */
+export function hasCheckRuleChanged(session: RecordedSession, checkId: string, registry: ServiceRegistry): boolean {
+	const { header, plan } = session;
+	const expression = [...plan.checks, programErrorsCheck].find(({ id }) => id === checkId)?.expression;
+	if (expression === undefined) return false;
+	const check = parseCheck(expression, plan);
+	// Services define their invariants, and which of their errors are deliberate.
+	const dependsOnServices = check.subject.kind === "invariant" || checkId === programErrorsCheck.id;
+	return checkRuleDiffers(header.engineVersion, check) || (dependsOnServices && changedParts(session, registry).some(({ part }) => part !== kernelPart));
 }

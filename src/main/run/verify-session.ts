@@ -16,7 +16,7 @@ import { ClusterClient } from "../simulation/cluster-client.ts";
 import { type ExecutorOptions, sharesThreads } from "../simulation/cluster-protocol.ts";
 import { watchInlineHandlers, watchLimits } from "../simulation/inline-watchdog.ts";
 import { externalCommands } from "./external-commands.ts";
-import { changedParts, kernelPart } from "./parts.ts";
+import { changedParts, hasCheckRuleChanged, kernelPart } from "./parts.ts";
 
 /** A mismatch between the file (`recorded`) and the re-execution (`repeated`). Null means no event. */
 export interface EventDifference {
@@ -55,6 +55,8 @@ export type BranchVerification =
 	| { readonly kind: "same"; readonly branch: number; readonly events: number; readonly digest: string }
 	/** The nodes in `leftOut` were played back because their services have changed; all events match. */
 	| { readonly kind: "partly"; readonly branch: number; readonly events: number; readonly digest: string; readonly leftOut: readonly string[] }
+	/** All events match. The checks in `ids` have different results, but their rules have changed since the run. */
+	| { readonly kind: "rulesChanged"; readonly branch: number; readonly events: number; readonly digest: string; readonly ids: readonly string[] }
 	| { readonly kind: "notRun"; readonly branch: number; readonly events: number; readonly obstacle: Obstacle }
 	| { readonly kind: "empty"; readonly branch: number }
 	| { readonly kind: "differs"; readonly branch: number; readonly difference: EventDifference }
@@ -68,7 +70,7 @@ export type VerifyResult = "same" | "partly" | "nothing" | "differs";
 export function overallResult(results: readonly BranchVerification[]): VerifyResult {
 	if (results.some(({ kind }) => kind === "differs" || kind === "verdicts")) return "differs";
 	if (results.every(({ kind }) => kind === "same")) return "same";
-	return results.some(({ kind }) => kind === "same" || kind === "partly") ? "partly" : "nothing";
+	return results.some(({ kind }) => kind === "same" || kind === "partly" || kind === "rulesChanged") ? "partly" : "nothing";
 }
 
 /** How much can be re-executed: all nodes except `leftOut`, or nothing. */
@@ -166,13 +168,22 @@ export async function tryReproduce(session: Session, branch: number, options: Ve
 	}
 }
 
+/** The result for a branch whose events all match. */
+function compareCheckResults(session: Session, branch: number, match: Extract<Verification, { kind: "same" }>, registry: ServiceRegistry): BranchVerification {
+	const { finished, verdicts } = session.head(branch);
+	const { events, digest } = match;
+	const ids = finished ? differingResults(verdicts, match.verdicts) : [];
+	if (ids.length === 0) return { kind: "same", branch, events, digest };
+	const unexplainedIds = ids.filter((id) => !hasCheckRuleChanged(session, id, registry));
+	return unexplainedIds.length > 0 ? { kind: "verdicts", branch, ids: unexplainedIds } : { kind: "rulesChanged", branch, events, digest, ids };
+}
+
 /** @throws QuorateError if the re-execution fails */
 export async function verifyBranch(session: Session, branch: number, options: VerifyOptions): Promise<BranchVerification> {
-	const { eventCount, finished, verdicts } = session.head(branch);
+	const { eventCount } = session.head(branch);
 	if (eventCount === 0) return { kind: "empty", branch };
 	const match = changedParts(session, options.registry).length > 0 ? await tryReproduce(session, branch, options) : null;
-	if (match !== null && (!finished || differingResults(verdicts, match.verdicts).length === 0))
-		return { kind: "same", branch, events: match.events, digest: match.digest };
+	if (match !== null) return compareCheckResults(session, branch, match, options.registry);
 	const coverage = determineCoverage(session, options.registry);
 	if ("obstacle" in coverage) return { kind: "notRun", branch, events: eventCount, obstacle: coverage.obstacle };
 	const { leftOut } = coverage;
@@ -189,8 +200,7 @@ export async function verifyBranch(session: Session, branch: number, options: Ve
 			const { events, digest } = verification;
 			// Check results are not compared: a changed service may evaluate its invariants differently.
 			if (played !== undefined) return { kind: "partly", branch, events, digest, leftOut: leftOut.map((node) => session.plan.nodes[node]?.name ?? "") };
-			const ids = finished ? differingResults(verdicts, verification.verdicts) : [];
-			return ids.length > 0 ? { kind: "verdicts", branch, ids } : { kind: "same", branch, events, digest };
+			return compareCheckResults(session, branch, verification, options.registry);
 		}
 	}
 }
