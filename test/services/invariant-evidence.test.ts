@@ -1,11 +1,18 @@
 /** An invariant is undecided without evidence, and fails when its sentence is false even if no service notices. */
 import { describe, expect, test } from "vitest";
+import { ClusterTracker } from "../../src/core/cluster-tracker.ts";
 import { collectInvariants, InvariantMonitor } from "../../src/core/invariants.ts";
+import type { InvariantFold, PlainValue } from "../../src/core/node-api.ts";
+import { messageDelivered, messagePosted } from "../../src/os/broadcast/fact-names.ts";
+import { entryWanted, sectionEntered } from "../../src/os/mutual-exclusion/fact-names.ts";
+import { HashRing } from "../../src/os/quorum-store/hash-ring.ts";
 import { registry } from "../../src/os/registry.ts";
 import type { Plan } from "../../src/shared/plan.ts";
+import { DriveRun, dayUs } from "../support/drive-run.ts";
 import { fixedPlans } from "../support/fixed-plans.ts";
 import { observeRun } from "../support/lab-outcome.ts";
 import { labPlan, runPlan } from "../support/lab-run.ts";
+import { quorumStores, runQuorum } from "../support/quorum-run.ts";
 
 const second = 1_000_000;
 
@@ -95,6 +102,66 @@ describe("the check fails if", () => {
 		const { id } = plan.checks.find(({ expression }) => expression === "holds commit.votesCount") ?? { id: "" };
 		expect(observeRun({ ...plan, story: [] }, [[0, `crash ${silent}`]]).verdict(id).observed).toContain(`although ${silent} had not voted`);
 	});
+});
+
+describe("quorum.converges", () => {
+	const [owner] = new HashRing(quorumStores, 32).preference("cart-1");
+	const withoutRepair = { store: { readRepair: "off", antiEntropy: "0us", handoff: "0us" }, client: { carts: 1 }, untilUs: 2_500_000 };
+	const crash = [0, `crash ${owner}`] as const;
+
+	test("fails if a running replica has never received a key", () => {
+		const { violations } = runQuorum({ ...withoutRepair, story: [crash, [2 * second, `restart ${owner}`]] });
+		expect(violations).toEqual([expect.stringContaining(`quorum.converges: ${owner} has no copy of cart-1 at the end`)]);
+	});
+
+	test("fails if a wiped replica has not copied a key back", () => {
+		const story = ["crash", "wipe", "restart"].map((verb) => [2_450_000, `${verb} ${owner}`] as const);
+		expect(runQuorum({ ...withoutRepair, story }).violations).toEqual([expect.stringContaining(`${owner} has no copy of cart-1`)]);
+	});
+
+	test("expects no copy on a replica that is down", () => {
+		expect(runQuorum({ ...withoutRepair, story: [crash] }).violations).toEqual([]);
+	});
+});
+
+describe("with facts that a correct service does not publish,", () => {
+	function startFold(lab: string, name: string): InvariantFold & { state(node: string, fact: string, value: PlainValue): string | null } {
+		const plan = labPlan(lab);
+		const fold = collectInvariants(plan, registry)
+			.find((invariant) => invariant.name === name)!
+			.start(new ClusterTracker(plan));
+		return Object.assign(fold, { state: (node: string, fact: string, value: PlainValue) => fold.onFact({ node, name: fact, value, atUs: 0 }) });
+	}
+	const crashOf = (node: string) => ({ node, kind: "crashed", atUs: 0 }) as const;
+
+	test("a second delivery of a broadcast does not make up for a missing one", () => {
+		const fold = startFold("causal-broadcast", "broadcast.everyoneIsTold");
+		const message = { key: "0.1", sender: 0, number: 1 };
+		fold.state("a", messagePosted, { ...message, members: 3, vector: [1, 0, 0], text: "" });
+		expect(fold.state("b", messageDelivered, message)).toBeNull();
+		expect(fold.state("b", messageDelivered, message)).toMatch(/^b delivered .* twice$/);
+	});
+
+	test("two running members in the critical section fail the check, but a crashed one has left it", () => {
+		const fold = startFold("mutual-exclusion", "mutex.oneAtATime");
+		fold.state("a", sectionEntered, null);
+		fold.onNodeEvent?.(crashOf("a"));
+		expect(fold.state("b", sectionEntered, null)).toBeNull();
+		expect(fold.state("c", sectionEntered, null)).toBe("c entered while b was in the critical section");
+	});
+
+	test("a running member that never enters fails the check, but a crashed one no longer waits", () => {
+		const fold = startFold("mutual-exclusion", "mutex.everyoneEnters");
+		for (const node of ["a", "b"]) fold.state(node, entryWanted, { algorithm: "central", asks: [], request: 1 });
+		fold.onNodeEvent?.(crashOf("a"));
+		expect(fold.end?.(second)).toBe("b still waits to enter the critical section");
+	});
+});
+
+test("drives.noDataLost does not pass if data is lost while the coordinator is down", () => {
+	const story = ["crash boss", "fail drive m1 0"].map((line) => [dayUs, line] as const);
+	const run = new DriveRun({ copies: "1", story, untilUs: 2 * dayUs });
+	expect(run.verdicts).toMatchObject([{ violation: null, undecided: "boss is down and cannot report losses" }]);
 });
 
 test("the elections lab does not pass its takeover check if all other members are down", () => {

@@ -2,7 +2,7 @@
  * Runs drive nodes and their coordinator on the real kernel, and reads the actual contents of the drives. Data is stored in stripes,
  * each made of several units (replicas or erasure-coded fragments).
  */
-import type { InvariantMonitor } from "../../src/core/invariants.ts";
+import type { InvariantMonitor, InvariantResult } from "../../src/core/invariants.ts";
 import type { Kernel } from "../../src/core/kernel.ts";
 import type { PlainValue } from "../../src/core/node-api.ts";
 import { coordinatorDefinition } from "../../src/os/drives/coordinator.ts";
@@ -83,8 +83,12 @@ export class DriveRun {
 		return this.kernel.inspect(0)?.["drives-coordinator"] as { readonly [field: string]: PlainValue };
 	}
 
+	get verdicts(): readonly InvariantResult[] {
+		return this.#invariants.verdicts();
+	}
+
 	get invariantsHold(): boolean {
-		return this.#invariants.verdicts().every(({ violation }) => violation === null);
+		return this.verdicts.every(({ violation }) => violation === null);
 	}
 
 	/** The units stored on each drive, according to its synced catalogue file. */

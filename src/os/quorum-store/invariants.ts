@@ -2,10 +2,13 @@
  * The guarantees of a quorum store, checked with what nodes store and what clients receive. With some settings they do not
  * hold. Pure.
  */
-import type { Fact, Invariant, InvariantFold, NodeEvent } from "../../core/node-api.ts";
+import type { ClusterView, Fact, Invariant, InvariantFold, NodeEvent } from "../../core/node-api.ts";
 import { type FactValue, isFact } from "../../shared/fact.ts";
 import { formatCount } from "../../shared/units.ts";
+import { readQuorumConfig } from "./config.ts";
+import { quorumStoreService } from "./contract.ts";
 import { hintStored, itemAdded, itemsDropped, keysLoaded, readAnswered, readSent, versionsStored } from "./fact-names.ts";
+import { HashRing } from "./hash-ring.ts";
 import { nameOf } from "./versions.ts";
 
 class ReadsSeeWrites implements InvariantFold {
@@ -113,18 +116,28 @@ class NothingLost implements InvariantFold {
 
 class Converges implements InvariantFold {
 	readonly #kept = new Map<string, Map<string, string>>();
+	readonly #cluster: ClusterView;
 	#hasTwoCopies = false;
+
+	constructor(cluster: ClusterView) {
+		this.#cluster = cluster;
+	}
 
 	undecided(): string | null {
 		return this.#hasTwoCopies ? null : "no key has two copies";
 	}
 
 	onNodeEvent({ node, kind }: NodeEvent): null {
-		if (kind === "wiped") for (const byNode of this.#kept.values()) byNode.delete(node);
+		if (kind === "wiped") this.#forget(node);
 		return null;
 	}
 
+	#forget(node: string): void {
+		for (const byNode of this.#kept.values()) byNode.delete(node);
+	}
+
 	onFact(fact: Fact): null {
+		if (isFact(fact, keysLoaded)) this.#forget(fact.node);
 		if (!isFact(fact, versionsStored)) return null;
 		const { key, versions } = fact.value;
 		const byNode = this.#kept.get(key) ?? new Map<string, string>();
@@ -138,6 +151,21 @@ class Converges implements InvariantFold {
 			const [[firstNode, first] = ["", ""], ...others] = [...byNode];
 			const other = others.find(([, kept]) => kept !== first);
 			if (other !== undefined) return `${firstNode} and ${other[0]} have different versions of ${key} at the end`;
+		}
+		return this.#findMissingCopy();
+	}
+
+	/** Each of a key's N nodes must have it, unless the node is down. */
+	#findMissingCopy(): string | null {
+		const nodes = this.#cluster.nodesWith(quorumStoreService);
+		const { replicas, places } = readQuorumConfig(nodes[0]?.config ?? null);
+		const names = nodes.map(({ name }) => name);
+		const ring = new HashRing(names, places);
+		for (const [key, byNode] of this.#kept) {
+			const [holder] = byNode.keys();
+			const owners = ring.preference(key).slice(0, replicas);
+			const lacking = owners.find((node) => !byNode.has(node) && this.#cluster.bootOf(node) !== null);
+			if (holder !== undefined && lacking !== undefined) return `${lacking} has no copy of ${key} at the end, although ${holder} has one`;
 		}
 		return null;
 	}
@@ -158,9 +186,9 @@ export const quorumInvariants: readonly Invariant[] = [
 	},
 	{
 		name: "quorum.converges",
-		shows: "At the end of the run, all copies of a key are equal.",
-		facts: [versionsStored],
+		shows: "At the end of the run, all copies of a key are equal, and no running node lacks its copy.",
+		facts: [versionsStored, keysLoaded],
 		isAboutEnd: true,
-		start: () => new Converges(),
+		start: (cluster) => new Converges(cluster),
 	},
 ];
