@@ -75,7 +75,8 @@ export const commitSettings = [
 	{
 		key: "faults",
 		label: "Tolerated faults",
-		help: "For paxos: F, the number of acceptors that may fail. The first 2F + 1 participants are the acceptors.",
+		help: "F, the number of acceptors that may fail. The first 2F + 1 participants are the acceptors.",
+		onlyWith: { key: "protocol", choices: ["paxos"] },
 		type: { kind: "integer", from: 0, to: 100, unit: "acceptors" },
 		default: 1,
 	},

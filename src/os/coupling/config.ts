@@ -92,6 +92,7 @@ export const boxSettings = [
 		key: "atomic",
 		label: "Cost of an atomic operation",
 		help: "The additional time of an atomic operation.",
+		onlyWith: { key: "atomics", choices: ["on"] },
 		type: { kind: "duration", from: "0us", to: "1s" },
 		default: "1us",
 	},

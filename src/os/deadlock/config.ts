@@ -55,6 +55,7 @@ export const deadlockSettings = [
 		key: "patience",
 		label: "Patience",
 		help: "How long a node waits before it searches for a deadlock, and before it searches again.",
+		onlyWith: { key: "detector", choices: ["probes", "timeout"] },
 		type: { kind: "duration", from: "1ms", to: "1h" },
 		default: "200ms",
 	},

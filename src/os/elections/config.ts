@@ -31,7 +31,8 @@ export const electionSettings = [
 	{
 		key: "identities",
 		label: "Identities",
-		help: "For ring: the identities of the members.",
+		help: "The identities of the members.",
+		onlyWith: { key: "algorithm", choices: ["ring"] },
 		type: { kind: "choice", choices: ["order", "drawn"], labels: { order: "numbered as in the lab", drawn: "random" } },
 		default: "order",
 	},

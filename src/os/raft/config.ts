@@ -65,6 +65,7 @@ export const raftSettings = [
 		key: "driftBound",
 		label: "Drift bound",
 		help: "The maximum assumed drift between clocks; a lease is shorter by this ratio.",
+		onlyWith: { key: "reads", choices: ["lease"] },
 		type: { kind: "number", from: 0, to: 0.9 },
 		default: 0.1,
 	},

@@ -50,14 +50,16 @@ export const timeSettings = [
 	{
 		key: "minDelay",
 		label: "Minimum latency",
-		help: "For cristian: the minimum latency in one direction, if it is known.",
+		help: "The minimum latency in one direction, if it is known.",
+		onlyWith: { key: "algorithm", choices: ["cristian"] },
 		type: { kind: "duration", from: "0us", to: "1h" },
 		default: "0us",
 	},
 	{
 		key: "tolerance",
 		label: "Tolerance",
-		help: "For berkeley: a clock that differs more than this from the master's is left out of the mean.",
+		help: "A clock that differs more than this from the master's is left out of the mean.",
+		onlyWith: { key: "algorithm", choices: ["berkeley"] },
 		type: { kind: "duration", from: "1us", to: "1d" },
 		default: "1s",
 	},

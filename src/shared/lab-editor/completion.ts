@@ -1,5 +1,7 @@
 /** Suggests keys and values at a position in a lab's text, or in a form field. Only suggests; the compiler validates. Pure. */
+
 import type { Path } from "../lab/problems.ts";
+import { settingHelp } from "../lab/settings.ts";
 import { findCursorContext } from "./cursor-context.ts";
 import type { Catalogue, Completion, CompletionOption, Field, Outline } from "./model.ts";
 import { readOutline } from "./outline.ts";
@@ -11,7 +13,8 @@ function keyOptions(outline: Outline, path: Path, catalogue: Catalogue): readonl
 	const isVariantParameters = path.length === 3 && path[0] === "variants" && path[2] === "parameters";
 	const parameters = outline.entries.filter(({ kind }) => isVariantParameters && kind === "parameter").map(({ label }) => ({ key: label, help: "" }));
 	const present = asMap(rawAt(outline.data, path));
-	return [...settingsAt(outline, path, catalogue), ...schemaKeysAt(outline.data, path), ...parameters]
+	const settings = settingsAt(outline, path, catalogue).map((setting) => ({ key: setting.key, help: settingHelp(setting) }));
+	return [...settings, ...schemaKeysAt(outline.data, path), ...parameters]
 		.filter(({ key }) => !Object.hasOwn(present, key))
 		.map(({ key, help }) => ({ label: key, insert: `${key}: `, help, kind: "key" }));
 }

@@ -1,7 +1,7 @@
 /** Describes the forms of the lab editor. Keys, types and help come from the lab's schema and the services' settings. Pure. */
 import type { Path } from "../lab/problems.ts";
 import { headKeys, scenarioLine } from "../lab/schema.ts";
-import type { Setting } from "../lab/settings.ts";
+import { type Setting, settingHelp } from "../lab/settings.ts";
 import { formatInput } from "./field-input.ts";
 import type { Catalogue, EntryKind, Field, FieldGroup, FieldType, Outline, OutlineEntry } from "./model.ts";
 import { paletteServices } from "./palette.ts";
@@ -85,7 +85,8 @@ function schemaFields(outline: Outline, path: Path, parent?: Pick<Field, "key" |
 
 /** Keys that the service does not declare get a field too, so that they can be corrected or cleared. */
 function serviceGroup(outline: Outline, { service, path }: OutlineEntry["services"][number], catalogue: Catalogue): FieldGroup {
-	const settings: readonly Setting[] = catalogue.find(({ name }) => name === service)?.settings ?? [];
+	const declared: readonly Setting[] = catalogue.find(({ name }) => name === service)?.settings ?? [];
+	const settings = declared.map((setting) => ({ ...setting, help: settingHelp(setting) }));
 	const unknownKeys = Object.keys(asMap(rawAt(outline.data, [...path, "config"]))).filter((key) => !settings.some((setting) => setting.key === key));
 	const unknown = unknownKeys.map((key) => ({ key, label: key, help: "", type: { kind: "yaml" } as const, isBasic: true }));
 	const title = paletteServices.find((item) => item.service === service)?.label ?? labelOf(service);

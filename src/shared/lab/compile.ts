@@ -20,7 +20,7 @@ import { readLabSource } from "./lab-source.ts";
 import { overrideValues, type ParameterValue, type ParameterValues, referencePattern, resolveVariantValues, substitute } from "./parameters.ts";
 import type { LabProblem } from "./problems.ts";
 import { isMapValue, type LabHead, type LabSections, readHead, readSections, resolveScenario, toEntries } from "./sections.ts";
-import { ServiceBinder, type ServiceInfo } from "./services.ts";
+import { ServiceBinder, type ServiceInfo, type ValueOrigin } from "./services.ts";
 import { type Entry, valueAt } from "./shape.ts";
 import type { FileSource, LabSource } from "./source.ts";
 import { buildTopology, type Topology } from "./topology.ts";
@@ -76,7 +76,11 @@ export function compileLab({ text, fileName, services: catalogue, overrides = {}
 	const variant = sections.variants.entries.find(({ value }) => value.id === overrides.variant);
 	const topology = buildTopology(source, { ...sections, linkOverrides: toEntries(variant?.value.links, [...(variant?.path ?? []), "links"]) });
 	const serviceOverrides = toEntries(variant?.value.services, [...(variant?.path ?? []), "services"]);
-	const binder = new ServiceBinder(source, services, serviceOverrides, (path) => usesDefaultParameters(valueAt(source.data, path), overrides));
+	const binder = new ServiceBinder(source, services, {
+		overrides: serviceOverrides,
+		allOverrides: sections.variants.entries.flatMap(({ value }) => value.services ?? []),
+		originOf: (path) => originOf(valueAt(source.data, path), overrides),
+	});
 	const nodes = binder.bind(topology, overrides.untilUs ?? sections.head.duration);
 	const draft = buildDraftPlan({ sections, topology, nodes, names: binder.collectNames(nodes), values, overrides });
 	const scenario = topology.isComplete ? parseScenario(source, resolveScenario(sections, variant), draft) : [];
@@ -94,10 +98,11 @@ export function compileLab({ text, fileName, services: catalogue, overrides = {}
 	};
 }
 
-/** Whether a raw value refers to parameters, such as `${visitors}`, none of which the user has set. */
-function usesDefaultParameters(raw: unknown, { parameters = {} }: LabOverrides): boolean {
+/** @param raw as written in the file, such as `${visitors}` */
+function originOf(raw: unknown, { parameters = {} }: LabOverrides): ValueOrigin {
 	const names = typeof raw === "string" ? [...raw.matchAll(referencePattern)].map(([, name]) => name as string) : [];
-	return names.length > 0 && !names.some((name) => Object.hasOwn(parameters, name));
+	if (names.length === 0) return "literal";
+	return names.some((name) => Object.hasOwn(parameters, name)) ? "user" : "parameterDefault";
 }
 
 const lateWarningsMax = 5;

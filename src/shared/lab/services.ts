@@ -11,7 +11,7 @@ import { formatDurationUs, tryParseDurationUs } from "../units.ts";
 import { type LabContext, SettingError, SettingErrors } from "./lab-context.ts";
 import type { Path, Problems } from "./problems.ts";
 import type { VariantFile } from "./schema.ts";
-import { type ConfigMap, isConfigMap, type Setting } from "./settings.ts";
+import { type ConfigMap, formatCondition, isConfigMap, type Setting } from "./settings.ts";
 import { type Entry, valueAt } from "./shape.ts";
 import type { FileSource } from "./source.ts";
 import { type DraftNode, substituteNumber, type Topology } from "./topology.ts";
@@ -69,6 +69,17 @@ function unitAdvice(setting: Setting | undefined, value: PlainValue | undefined)
 	return setting?.type.kind === "duration" && /^\d+(\.\d+)?$/.test(String(value)) ? `; add a unit, for example ${value}ms` : "";
 }
 
+/** Where the value at a path comes from: the file itself, parameters with their defaults, or a parameter that the user has set. */
+export type ValueOrigin = "literal" | "parameterDefault" | "user";
+
+export interface BinderOptions {
+	/** Those of the selected variant. */
+	readonly overrides: readonly Entry<ServiceOverride>[];
+	/** Those of all variants. */
+	readonly allOverrides: readonly ServiceOverride[];
+	originOf(path: Path): ValueOrigin;
+}
+
 export class ServiceBinder {
 	/** Warnings about settings that will not take full effect, each with its node's name. */
 	readonly remarks = new Set<string>();
@@ -79,15 +90,18 @@ export class ServiceBinder {
 	readonly #overrides: readonly Entry<ServiceOverride>[];
 	readonly #appliedOverrides = new Set<Entry<ServiceOverride>>();
 	readonly #instances: ServiceInstance[] = [];
-	readonly #usesDefault: (path: Path) => boolean;
+	/** A parameter that several nodes use is reported at its first use only. */
+	readonly #parameterWarnings = new Set<string>();
+	readonly #allOverrides: BinderOptions["allOverrides"];
+	readonly #originOf: BinderOptions["originOf"];
 
-	/** @param usesDefault whether the value at a path comes from a parameter's default */
-	constructor(source: FileSource, services: Iterable<ServiceInfo>, overrides: readonly Entry<ServiceOverride>[], usesDefault: (path: Path) => boolean) {
+	constructor(source: FileSource, services: Iterable<ServiceInfo>, { overrides, allOverrides, originOf }: BinderOptions) {
 		this.#source = source;
 		this.locatedRemarks = source.warnings.createEmpty();
 		this.#services = new Map([...services].map((service) => [service.name, service]));
 		this.#overrides = overrides;
-		this.#usesDefault = usesDefault;
+		this.#allOverrides = allOverrides;
+		this.#originOf = originOf;
 	}
 
 	/** @returns the nodes with their services */
@@ -145,6 +159,7 @@ export class ServiceBinder {
 		}
 		try {
 			service.configure(config, lab);
+			for (const setting of service.settings ?? []) this.#warnIfIgnored(instance, service, setting);
 		} catch (error) {
 			for (const each of error instanceof SettingErrors ? error.errors : [error as Error]) this.#reportError(instance, service, each);
 		}
@@ -154,6 +169,25 @@ export class ServiceBinder {
 			const range = this.#source.locate([...(findDefiningLayer(instance.layers, setting.key)?.path ?? []), setting.key]);
 			this.#source.warnings.add(range.offset, `${setting.key}: ${value} means ${formatDurationUs(value)}${unitAdvice(setting, value)}`, range);
 		}
+	}
+
+	/** A lab that lets its user choose the algorithm has the settings of each. There, only a value from the user or the variant is reported. */
+	#warnIfIgnored({ plan: { config }, layers }: ServiceInstance, { name, settings }: ServiceInfo, { key, onlyWith }: Setting): void {
+		const layer = findDefiningLayer(layers, key);
+		if (onlyWith === undefined || layer === undefined || (config[key] ?? null) === null) return;
+		const choice = String(config[onlyWith.key] ?? settings?.find((setting) => setting.key === onlyWith.key)?.default);
+		if (onlyWith.choices.includes(choice)) return;
+		const isSelectable =
+			layers.some(({ path }) => this.#originOf([...path, onlyWith.key]) !== "literal") ||
+			this.#allOverrides.some((override) => this.#serviceName(override.service) === name && Object.hasOwn(override.config, onlyWith.key));
+		const path = [...layer.path, key];
+		const isFromUser = this.#originOf(path) === "user";
+		if (isSelectable && layer === layers[0] && !isFromUser) return;
+		const message = `${key} has no effect with ${onlyWith.key}: ${choice}; it needs ${formatCondition(onlyWith)}`;
+		if (isFromUser && this.#parameterWarnings.has(message)) return;
+		if (isFromUser) this.#parameterWarnings.add(message);
+		const range = this.#source.locate(path);
+		this.#source.warnings.add(range.offset, message, range);
 	}
 
 	#reportError({ plan: { config }, namePath, layers }: ServiceInstance, { name, settings }: ServiceInfo, error: Error): void {
@@ -171,7 +205,7 @@ export class ServiceBinder {
 	/** Records a remark, unless the value is a parameter default, which the lab's author chose deliberately. */
 	#remark({ node, layers }: ServiceInstance, key: string, text: string): void {
 		const layer = findDefiningLayer(layers, key);
-		if (layer === undefined || this.#usesDefault([...layer.path, key])) return;
+		if (layer === undefined || this.#originOf([...layer.path, key]) === "parameterDefault") return;
 		this.remarks.add(`${node}: ${text}`);
 		const range = this.#source.locate([...layer.path, key]);
 		this.locatedRemarks.add(range.offset, text, range);

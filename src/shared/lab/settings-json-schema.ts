@@ -1,5 +1,5 @@
 /** The JSON Schema of a service's `config`, from the declaration of its settings. Pure. */
-import type { Setting, SettingType } from "./settings.ts";
+import { type Setting, type SettingType, settingHelp } from "./settings.ts";
 
 type JsonSchema = { readonly [key: string]: unknown };
 
@@ -50,9 +50,10 @@ function alternativesOf(type: SettingType): readonly JsonSchema[] {
 
 /** No key is required, because a variant sets only some of them. */
 export function configJsonSchema(settings: readonly Setting[]): JsonSchema {
-	const properties = settings.map(({ key, label, help, type, default: usual }) => [
-		key,
-		{ title: label, description: help, ...(usual === undefined ? {} : { default: usual }), anyOf: [...alternativesOf(type), refer("substituted")] },
-	]);
+	const properties = settings.map((setting) => {
+		const { key, label, type, default: usual } = setting;
+		const anyOf = [...alternativesOf(type), refer("substituted")];
+		return [key, { title: label, description: settingHelp(setting), ...(usual === undefined ? {} : { default: usual }), anyOf }];
+	});
 	return { type: "object", properties: Object.fromEntries(properties), additionalProperties: false };
 }

@@ -1,6 +1,6 @@
 /** The Markdown tables of settings on the services' reference pages in docs/os. Pure. */
 import { formatThousands } from "../units.ts";
-import type { Setting, SettingType } from "./settings.ts";
+import { type Setting, type SettingType, settingHelp } from "./settings.ts";
 
 const code = (text: string): string => `\`${text}\``;
 const formatBound = (bound: number): string => (Number.isInteger(bound) ? formatThousands(bound) : String(bound));
@@ -39,7 +39,7 @@ function describeDefault({ default: usual, defaultText, isRequired }: Setting): 
 }
 
 function formatTable(service: string, settings: readonly Setting[]): string {
-	const rows = settings.map((setting) => [code(setting.key), setting.help, describeValues(setting.type), describeDefault(setting)]);
+	const rows = settings.map((setting) => [code(setting.key), settingHelp(setting), describeValues(setting.type), describeDefault(setting)]);
 	const header = [`key of ${code(service)}`, "meaning", "values", "default"];
 	return [header, header.map(() => "---"), ...rows].map((cells) => `| ${cells.map((cell) => cell.replace(/[|*]/g, "\\$&")).join(" | ")} |\n`).join("");
 }

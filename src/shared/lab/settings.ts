@@ -33,6 +33,23 @@ export interface Setting {
 	readonly isRequired?: boolean;
 	/** Forms show the basic settings first, and the others on request. */
 	readonly isBasic?: boolean;
+	/** The setting has an effect only if another one, such as the algorithm, has one of these choices. Otherwise the compiler warns. */
+	readonly onlyWith?: SettingCondition;
+}
+
+export interface SettingCondition {
+	readonly key: string;
+	readonly choices: readonly string[];
+}
+
+/** Such as "detector: fixed or phi". */
+export function formatCondition({ key, choices }: SettingCondition): string {
+	return `${key}: ${[choices.slice(0, -1).join(", "), choices.at(-1)].filter(Boolean).join(" or ")}`;
+}
+
+/** The text for forms, tables and the JSON schema. */
+export function settingHelp({ help, onlyWith }: Setting): string {
+	return onlyWith === undefined ? help : `${help} Only with ${formatCondition(onlyWith)}.`;
 }
 
 /** The `config` of a service. */
