@@ -193,6 +193,7 @@ export function completeCommand(prefix: string, plan: Plan): string[] {
 	const partial = words.at(-1) ?? "";
 	const textBeforePartial = prefix.slice(0, prefix.length - partial.length);
 	const completeWords = words.slice(0, -1).filter((word) => word !== "");
+	if (completeWords[0] === "at" && completeWords.length > 1) completeWords.shift();
 	if (completeWords[0] !== undefined && tryParseDurationUs(completeWords[0]) !== undefined) completeWords.shift();
 	// An opening brace may be attached to the name, as in `{web-1`.
 	const opensGroup = completeWords.includes("partition") && partial.startsWith("{");

@@ -10,16 +10,17 @@
  *     fill | free disk TARGET...   fail requests TARGET... 50%
  *
  * A TARGET is a node name, a glob such as `web-*`, `@region` or `role:web`, optionally after `leader of` or `followers of`.
- * command-rule.ts adds `for`, `every` and `when`. Pure.
+ * command-rule.ts adds `at`, `for`, `every` and `when`. Pure.
  */
 import type { Command } from "./command.ts";
-import { formatRule, parseRule, plainCommand, rejectHalt, repetitionUsage, takeRule } from "./command-rule.ts";
+import { formatRule, parseRule, plainCommand, type Rule, rejectHalt, repetitionUsage, takeRule } from "./command-rule.ts";
 import { takeDurationUs } from "./command-targets.ts";
 import { triggerUsage } from "./command-trigger.ts";
 import { verbUsage } from "./command-verbs.ts";
 import type { Plan, ScheduledCommand } from "./plan.ts";
 import { Cursor, GrammarError } from "./scanner.ts";
 import { normaliseLine } from "./typed-text.ts";
+import { formatDurationUs } from "./units.ts";
 
 export { formatCommand } from "./command-format.ts";
 export { commandVerbs } from "./command-verbs.ts";
@@ -50,6 +51,28 @@ export function stripListBullet(line: string): string {
 }
 
 /**
+ * Parses a line for a run that is under way. A leading time, as in a scenario, means `at` this time. The line is then given at once,
+ * so that the session records it, and takes effect later.
+ * @throws GrammarError `command-invalid`
+ */
+export function parseLiveLine(line: string, plan: Plan): Rule {
+	const cursor = new Cursor(stripListBullet(line), "command-invalid");
+	cursor.usage = "6s crash web-3";
+	const startUs = /^\d/.test(cursor.peek().text) ? takeDurationUs(cursor, "a time such as 6s or 250ms", 0) : null;
+	const next = cursor.peek();
+	if (startUs !== null && next.text === "to") cursor.failAt(next.at, "a hidden fault must be in the scenario before the run starts");
+	if (startUs !== null && next.text === "at") cursor.failAt(next.at, "a line can have only one time");
+	rejectHalt(cursor);
+	const rule = takeRule(cursor, plan);
+	return { ...rule, startUs: startUs ?? rule.startUs };
+}
+
+/** The scenario line with the same effect as a command that was given at `atUs`. */
+export function scenarioLine({ atUs, line }: ScheduledCommand): string {
+	return line.startsWith("at ") ? line.slice("at ".length) : `${formatDurationUs(atUs)} ${line}`;
+}
+
+/**
  * Parses a time followed by a rule, such as `6s crash web-3`. A line with `every` or `when` needs no time: it is given at its
  * first repetition, but not before `startUs`.
  * @throws GrammarError `command-invalid`
@@ -57,6 +80,7 @@ export function stripListBullet(line: string): string {
 export function parseScheduled(line: string, plan: Plan, startUs = 0): ScheduledCommand {
 	const cursor = new Cursor(stripListBullet(line), "command-invalid");
 	cursor.usage = "6s crash web-3";
+	cursor.takeWord("at");
 	const atUs = ["every", "when"].includes(cursor.peek().text) ? null : takeDurationUs(cursor, "a time such as 6s or 250ms", 0);
 	rejectHalt(cursor);
 	const rule = takeRule(cursor, plan);

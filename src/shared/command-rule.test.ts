@@ -2,9 +2,9 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { frontPlan, nodePlan } from "../../test/support/plans.ts";
 import { completeCommand } from "./command-completion.ts";
-import { canonicalLine, formatCommand, parseScheduled } from "./command-grammar.ts";
+import { canonicalLine, formatCommand, parseLiveLine, parseScheduled, scenarioLine } from "./command-grammar.ts";
 import { resolveTemplate } from "./command-resolution.ts";
-import { describeLateness, parseRule } from "./command-rule.ts";
+import { describeLateness, formatRule, parseRule } from "./command-rule.ts";
 import type { Plan } from "./plan.ts";
 
 const plan = frontPlan({ names: ["http.request", "raft.server", "visit"] });
@@ -29,6 +29,17 @@ test.each([
 	["partition {leader of web-*} {web-2}", "all these nodes are in one group"],
 ])("%s stands for %j", (line, expected) => {
 	expect(resolve(line)).toEqual(expected);
+});
+
+test("a scenario line can be typed into a live run, and returns to a scenario unchanged", () => {
+	for (const typed of ["5s crash web-1 for 1s", "- 5000 ms crash web-1 for 1s", "at 5s crash web-1 for 1s"]) {
+		const line = formatRule(parseLiveLine(typed, plan), plan);
+		expect(line).toBe("at 5s crash web-1 for 1s");
+		expect(parseScheduled(scenarioLine({ atUs: 1, line }), plan)).toEqual(parseScheduled(typed, plan));
+	}
+	expect(() => parseLiveLine("5 crash web-1", plan)).toThrow("expected a time");
+	expect(() => parseLiveLine("5s at 6s crash web-1", plan)).toThrow("only one time");
+	expect(() => parseLiveLine("5s to 6s crash one of web-*", plan)).toThrow("hidden fault");
 });
 
 test("keywords remain usable as node names", () => {

@@ -1,7 +1,7 @@
 /**
  * A rule is a whole command line without its time: a command template with an optional repetition or trigger, and duration.
  *
- *     [every 2s from 10s to 40s | every 2s [from 10s] 5 times | when CONDITION [wait 50ms] [then]] COMMAND [for 3s]
+ *     [at 5s] [every 2s from 10s to 40s | every 2s [from 10s] 5 times | when CONDITION [wait 50ms] [then]] COMMAND [for 3s]
  *
  * The kernel derives plain commands from it (core/kernel/rule-runner.ts). Pure.
  */
@@ -26,6 +26,8 @@ export interface Repetition {
 }
 
 export interface Rule {
+	/** Simulation time at which the rest of the line is given; null: at once. */
+	readonly startUs: number | null;
 	readonly timing: Repetition | Trigger | null;
 	readonly template: CommandTemplate;
 	/** The fault is reverted after this time; null: it stays. */
@@ -33,6 +35,7 @@ export interface Rule {
 }
 
 export const repetitionUsage = "every 2s from 10s to 40s pause a for 500ms, or every 2s 5 times pause a for 500ms";
+export const noEffectText = "has no effect";
 const repetitionsMax = 10_000;
 
 const revertibleKinds: ReadonlySet<Command["kind"]> = new Set([
@@ -77,6 +80,7 @@ function takeFaultDuration(cursor: Cursor, template: CommandTemplate, plan: Plan
 		const varying = nodes.find((node) => node?.clock.kind === "periodic" || node?.clock.kind === "randomWalk");
 		if (varying !== undefined) cursor.failAt(at, `the drift of ${varying.name} varies by itself, so it cannot be restored; use a second drift command`);
 	}
+	cursor.usage = "crash web-3 for 3s";
 	return takeDurationUs(cursor, "a duration such as 3s", 1);
 }
 
@@ -88,6 +92,8 @@ export function rejectHalt(cursor: Cursor): void {
 
 /** Parses the rest of the line. */
 export function takeRule(cursor: Cursor, plan: Plan): Rule {
+	const startUs = cursor.takeWord("at") ? takeDurationUs(cursor, "a time such as 6s or 250ms", 0) : null;
+	if (startUs !== null) rejectHalt(cursor);
 	const timing = cursor.takeWord("every") ? takeRepetition(cursor) : cursor.takeWord("when") ? takeTrigger(cursor, plan) : null;
 	if (timing !== null) {
 		rejectHalt(cursor);
@@ -96,7 +102,7 @@ export function takeRule(cursor: Cursor, plan: Plan): Rule {
 	const template = takeTemplate(cursor, plan);
 	const durationUs = takeFaultDuration(cursor, template, plan);
 	cursor.expectEnd();
-	return { timing, template, durationUs };
+	return { startUs, timing, template, durationUs };
 }
 
 /** @throws GrammarError `command-invalid`, with the position, the expected token and a suggestion */
@@ -110,26 +116,28 @@ function formatRepetition({ periodUs, fromUs, toUs, count }: Repetition): string
 }
 
 /** The canonical line. */
-export function formatRule({ timing, template, durationUs }: Rule, plan: Plan): string {
+export function formatRule({ startUs, timing, template, durationUs }: Rule, plan: Plan): string {
+	const start = startUs === null ? "" : `at ${formatDurationUs(startUs)} `;
 	const prefix = timing === null ? "" : `${timing.kind === "every" ? formatRepetition(timing) : formatTrigger(timing)} `;
-	return `${prefix}${formatTemplate(template, plan)}${durationUs === null ? "" : ` for ${formatDurationUs(durationUs)}`}`;
+	return `${start}${prefix}${formatTemplate(template, plan)}${durationUs === null ? "" : ` for ${formatDurationUs(durationUs)}`}`;
 }
 
 /** What the end of the run does to a canonical line, for a warning; null if the line is carried out completely. */
-export function describeLateness({ atUs, line }: ScheduledCommand, untilUs: number): string | null {
+export function describeLateness({ atUs: givenUs, line }: ScheduledCommand, untilUs: number): string | null {
 	const cursor = new Cursor(line, "command-invalid");
+	const atUs = cursor.takeWord("at") ? takeDurationUs(cursor, "a time", 0) : givenUs;
 	const { periodUs, fromUs, count } = cursor.takeWord("every") ? takeRepetition(cursor) : { periodUs: 0, fromUs: null, count: 1 };
 	const firstUs = fromUs ?? atUs;
 	const lastUs = firstUs + (count - 1) * periodUs;
-	if (Math.max(atUs, firstUs) >= untilUs) return "has no effect";
+	if (Math.max(atUs, firstUs) >= untilUs) return noEffectText;
 	if (lastUs >= untilUs) return `is repeated only ${Math.ceil((untilUs - firstUs) / periodUs)} of ${count} times`;
 	const durationUs = tryParseDurationUs(/ for (\d\S*)$/.exec(line)?.[1] ?? "");
 	return durationUs !== undefined && lastUs + durationUs >= untilUs ? "is not undone" : null;
 }
 
 /** The command, if the rule is just one command that does not depend on the state of the run; otherwise null. */
-export function plainCommand({ timing, template, durationUs }: Rule, plan: Plan): Command | null {
-	if (timing !== null || durationUs !== null || targetsOf(template).some(({ standing }) => standing !== null)) return null;
+export function plainCommand({ startUs, timing, template, durationUs }: Rule, plan: Plan): Command | null {
+	if (startUs !== null || timing !== null || durationUs !== null || targetsOf(template).some(({ standing }) => standing !== null)) return null;
 	const commands = resolveTemplate(template, plan, () => null);
 	return typeof commands !== "string" && commands.length === 1 ? (commands[0] as Command) : null;
 }

@@ -46,8 +46,8 @@ function takeStanding(cursor: Cursor, plan: Plan): Target["standing"] {
 	const index = planIndexOf(plan);
 	const isFollowedByOf = cursor.peek(1).text === "of";
 	if (index.vertexOf(standing) !== undefined && (!isFollowedByOf || index.vertexOf("of") !== undefined)) return null;
-	if (!isFollowedByOf) cursor.fail(cursor.peek(1), `of and the candidates, such as ${standing} of server-*`);
 	if (!hasLeaders(plan)) cursor.failAt(token.at, "no service of this lab has a leader");
+	if (!isFollowedByOf) cursor.fail(cursor.peek(1), `of and the candidates, such as ${standing} of server-*`);
 	cursor.next();
 	cursor.next();
 	return standing;

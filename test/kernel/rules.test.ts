@@ -42,6 +42,27 @@ function run(lines: readonly string[], lab = trio, untilUs = lab.untilUs) {
 	return { kernel, list, commands, derived };
 }
 
+test("a line with at takes effect at that time, unless it has passed", () => {
+	const lines = [
+		"1s at 5s crash a for 1s",
+		"2s at 2s pause c",
+		"3s at 1s crash b",
+		"1s at 8s every 1s 2 times clock b +1s",
+		"1s at 7s when crashes of * >= 1 resume c",
+	];
+	expect(run([...lines, "12s crash b"]).derived).toEqual([
+		"2s pause c",
+		"3s at 1s crash b (its time has passed)",
+		"5s crash a",
+		"6s restart a",
+		"7s when crashes of * >= 1 then resume c",
+		"8s every 1s 2 times clock b +1s",
+		"8s clock b +1s",
+		"9s clock b +1s",
+		"12.001s resume c",
+	]);
+});
+
 describe("a duration", () => {
 	test.each([
 		["crash a b", "restart a b"],

@@ -30,7 +30,7 @@ test("pending repetitions, triggers and endings survive continuing, branching an
 	const paused = nextPush(client, "paused", ({ reason }) => reason === "until");
 	await client.call("runs.runUntil", { run, untilUs: 1_200_000, waitFor: null });
 	await paused;
-	const lines = ["when facts raft.leader >= 1 then pause leader of server-* for 100ms", "crash leader of role:server for 1s"];
+	const lines = ["when facts raft.leader >= 1 then pause leader of server-* for 100ms", "crash leader of role:server for 1s", "at 2.9s fill disk server-1"];
 	for (const line of lines) expect(await client.call("runs.command", { run, line, atUs: null })).toMatchObject({ line, refusal: "" });
 	const stopped = untilEnded();
 	await client.call("runs.stop", { run });
@@ -41,8 +41,8 @@ test("pending repetitions, triggers and endings survive continuing, branching an
 	const continued = (await finished).run;
 	expect(await commandsOf(continued.run, "user: ")).toEqual(lines.map((line) => `1200000 ${line}`));
 	const derived = await commandsOf(continued.run, "rule: ");
-	expect(derived.filter((line) => !line.includes("clients-1")).map((line) => line.split(" ")[1])).toEqual(["crash", "pause", "resume", "restart"]);
-	expect(derived).toHaveLength(4 + 2 * 2 * 5);
+	expect(derived.filter((line) => !line.includes("clients-1")).map((line) => line.split(" ")[1])).toEqual(["crash", "pause", "resume", "restart", "fill"]);
+	expect(derived).toHaveLength(5 + 2 * 2 * 5);
 
 	const forkEnded = untilEnded();
 	await client.call("runs.fork", { run: continued.run, atUs: 1_200_001, commands: [], untilUs: null, separate: false, speed: "max", startPaused: false });

@@ -1,6 +1,6 @@
 /**
  * Executes command lines. A plain command is applied as it is. From any other rule the runner derives plain commands: for the
- * current leader, for each matching link, for each repetition, after a trigger, and at the end of a duration. They are logged with the
+ * current leader, for each matching link, for a later time, for each repetition, after a trigger, and at the end of a duration. They are logged with the
  * origin `rule`. They follow from the plan, the seed and the given lines, so a replay derives them again.
  */
 import type { Command } from "../../shared/command.ts";
@@ -55,6 +55,18 @@ export class RuleRunner {
 	/** Executes a line from the scenario or a user. Call at a window boundary. */
 	run(given: GivenLine): void {
 		const rule = parseRule(given.line, this.#plan);
+		if (rule.startUs === null) this.#start(rule, given);
+		else this.#postpone({ ...rule, startUs: null }, rule.startUs, given);
+	}
+
+	#postpone(rule: Rule, atUs: number, given: GivenLine): void {
+		this.log(given, atUs < given.atUs ? "its time has passed" : null);
+		const run = (): void => (rule.timing === null ? this.#fire(rule, atUs) : this.#start(rule, { atUs, line: formatRule(rule, this.#plan), origin: "rule" }));
+		if (atUs === given.atUs) run();
+		else if (atUs > given.atUs) this.#control.add({ kind: "firing", atUs, run });
+	}
+
+	#start(rule: Rule, given: GivenLine): void {
 		const { timing } = rule;
 		if (timing === null) this.#runNow(rule, given);
 		else if (timing.kind === "every") this.#startRepeating(rule, timing, given);

@@ -1,6 +1,7 @@
 /** Turns the commands that users gave during a run into scenario lines. Runs on a reader thread. */
+
+import { scenarioLine } from "../../shared/command-grammar.ts";
 import { kindId, offsetOf } from "../../shared/event-record.ts";
-import { formatDurationUs } from "../../shared/units.ts";
 import { kindOf } from "../session-store/log-location.ts";
 import { type ScanContext, scanInSlices } from "./sliced-scan.ts";
 
@@ -19,5 +20,5 @@ export async function manualCommandLines(context: ScanContext): Promise<readonly
 			if (kindOf(event) === refusedKindId) refused.add(event.words[event.start + sequenceWord]);
 			return false;
 		});
-	return commands.filter(({ sequence }) => !refused.has(sequence)).map(({ atUs, line }) => `${formatDurationUs(atUs)} ${line}`);
+	return commands.filter(({ sequence }) => !refused.has(sequence)).map(scenarioLine);
 }

@@ -79,7 +79,7 @@ function collectCommandMarks(session: Session, branch: number): Pick<Thumbnail, 
 		if (origin === "lab" && isFromHiddenFault({ atUs, line }, session.plan)) continue;
 		if (origin === "rule" && session.plan.hiddenFaults !== undefined) continue;
 		// The commands that follow from these lines have their own marks.
-		if (/^(every|when) /.test(line)) continue;
+		if (/^(at|every|when) /.test(line)) continue;
 		if (marks.length < thumbnailMarksMax) marks.push({ atUs, verb: (line.split(" ", 1)[0] ?? "").slice(0, verbCharsMax) });
 		else if (++omittedCount >= marksCountedMax) break;
 	}

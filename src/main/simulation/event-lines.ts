@@ -27,7 +27,7 @@ const reportedKinds = eventKinds.filter((kind) => eventSchema[kind].class === "c
 
 /** Whether no other event shows the command at once. */
 function hasNoEffectEvent(line: unknown): boolean {
-	return typeof line === "string" && /^(drop|delay|every|when) /.test(line);
+	return typeof line === "string" && /^(drop|delay|at|every|when) /.test(line);
 }
 
 /** @returns undefined if another event covers this one or it is not worth a line */

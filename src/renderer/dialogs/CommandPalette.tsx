@@ -1,17 +1,18 @@
 /** The command palette: cluster commands with completion and live validation, and window actions. */
 import { type KeyboardEvent, type ReactElement, type ReactNode, useState } from "react";
 import { completeCommand } from "../../shared/command-completion.ts";
-import { commandUsage } from "../../shared/command-grammar.ts";
-import { parseRule, plainCommand, type Rule } from "../../shared/command-rule.ts";
+import { commandUsage, parseLiveLine, stripListBullet } from "../../shared/command-grammar.ts";
+import { formatRule, plainCommand, type Rule } from "../../shared/command-rule.ts";
 import { isUnloggedBug, QuorateError } from "../../shared/errors.ts";
 import type { Plan } from "../../shared/plan.ts";
 import type { NodeView } from "../../shared/projection/snapshot.ts";
-import { normaliseLine } from "../../shared/typed-text.ts";
 import type { WindowActionId } from "../../shared/window-actions.ts";
 import { commandDisabledReason } from "../actions/disabled-reason.ts";
 import { findWindowActions, runWindowAction } from "../actions/window-actions.ts";
 import { useApp, useRun, useRunState } from "../parts/context.ts";
 import { Dialog } from "../parts/Dialog.tsx";
+import { findTimeProblem } from "../state/command-time.ts";
+import { shownUs } from "../state/run-state.ts";
 import { sentence } from "../strings/words.ts";
 import { strings } from "../strings.ts";
 
@@ -29,7 +30,7 @@ interface PaletteOption {
 /** Returns the error of an invalid line. Bugs are thrown. */
 function parseLine(line: string, plan: Plan): Rule | QuorateError {
 	try {
-		return parseRule(normaliseLine(line).trim(), plan);
+		return parseLiveLine(line.trim(), plan);
 	} catch (error) {
 		if (error instanceof QuorateError && !isUnloggedBug(error)) return error;
 		throw error;
@@ -40,17 +41,22 @@ export function CommandPalette({ line: initial }: { readonly line: string }): Re
 	const app = useApp();
 	const run = useRun();
 	const isViewingPast = useRunState((state) => state.cursorUs !== null);
+	const nowUs = useRunState(shownUs);
+	const untilUs = useRunState((state) => state.run.untilUs);
 	const [line, setLine] = useState(initial);
 	const [activeIndex, setActiveIndex] = useState(0);
 	const [errorText, setErrorText] = useState("");
 	const nodes = useRunState((state) => state.listed?.view.nodes ?? noNodes);
 	/** Why a complete command is not possible in the current state; empty if it is, or if it does not parse. */
 	const findDisabledReason = (text: string): string => {
-		const parsed = parseLine(text, run.plan);
-		const command = parsed instanceof QuorateError ? null : plainCommand(parsed, run.plan);
+		const rule = parseLine(text, run.plan);
+		const command = rule instanceof QuorateError ? null : plainCommand(rule, run.plan);
 		return command === null ? "" : (commandDisabledReason(command, { plan: run.plan, nodes }) ?? "");
 	};
-	const warning = findDisabledReason(line);
+	const parsed = parseLine(line, run.plan);
+	const timeProblem = parsed instanceof QuorateError ? null : findTimeProblem(parsed, run.plan, { nowUs, untilUs });
+	const disabledReason = findDisabledReason(line);
+	const warning = timeProblem?.text ?? (disabledReason === "" ? "" : sentence(disabledReason));
 	const options: readonly PaletteOption[] = [
 		...completeCommand(line.trimStart(), run.plan)
 			.slice(0, completionsMax)
@@ -70,12 +76,11 @@ export function CommandPalette({ line: initial }: { readonly line: string }): Re
 		}
 	};
 	const submit = async (): Promise<void> => {
-		const parsed = parseLine(line, run.plan);
-		if (parsed instanceof QuorateError) {
-			setErrorText(parsed.message);
+		if (parsed instanceof QuorateError || timeProblem?.isRefused) {
+			setErrorText(parsed instanceof QuorateError ? parsed.message : warning);
 			return;
 		}
-		const { rejection } = await run.commands.submit(line.trim());
+		const { rejection } = await run.commands.submit(parsed.startUs === null ? stripListBullet(line).trim() : formatRule(parsed, run.plan));
 		// Show the rejection in the palette, unless the command switched to a new branch.
 		if (rejection !== "" && app.state.current === run) {
 			setErrorText(rejection);
@@ -84,7 +89,6 @@ export function CommandPalette({ line: initial }: { readonly line: string }): Re
 		if (app.state.current === run) app.openDialog(null);
 		if (rejection !== "") app.showRejection(rejection);
 	};
-	const isComplete = (): boolean => !(parseLine(line, run.plan) instanceof QuorateError);
 	const onKeyDown = (event: KeyboardEvent): void => {
 		const option = options[activeIndex];
 		if (event.key === "ArrowDown") setActiveIndex(Math.min(options.length - 1, activeIndex + 1));
@@ -93,7 +97,7 @@ export function CommandPalette({ line: initial }: { readonly line: string }): Re
 		else if (event.key === "Enter") {
 			// After a trailing space, Enter submits the line instead of accepting the first completion.
 			const isChoosing = activeIndex > 0 || /\S$/.test(line);
-			if (isComplete() || option === undefined || !isChoosing) void submit();
+			if (!(parsed instanceof QuorateError) || option === undefined || !isChoosing) void submit();
 			else accept(option);
 		} else return;
 		event.preventDefault();
@@ -121,7 +125,7 @@ export function CommandPalette({ line: initial }: { readonly line: string }): Re
 				onKeyDown={onKeyDown}
 			/>
 			<p className={errorText === "" ? "palette-note" : "palette-note bad"} role="status">
-				{errorText !== "" ? errorText : warning !== "" ? sentence(warning) : isViewingPast ? labels.hintPast : labels.hint}
+				{errorText !== "" ? errorText : warning !== "" ? warning : isViewingPast ? labels.hintPast : labels.hint}
 			</p>
 			<div className="palette-list" id="palette-list" role="listbox" aria-label={labels.title}>
 				{options.map((option, index) => (

@@ -122,6 +122,8 @@ export const labStrings = {
 		placeholder: "crash web-3",
 		hint: "Type a command, or an action of the window. Tab completes it, Enter runs it.",
 		hintPast: "This command will create a new branch.",
+		timePassed: (time: string) => `${time} has passed. Go back to an earlier time first, or leave out the time.`,
+		late: (lateness: string, end: string) => `This command ${lateness}: the run ends at ${end}.`,
 		none: "No matching command",
 		window: "Window",
 	},
