@@ -103,7 +103,7 @@ export const inspectionStrings = {
 		fifo: "preserved",
 		noFifo: "not preserved",
 		unlimited: "unlimited",
-		nothingLost: "nothing",
+		nothingLost: "none",
 		bothWays: "Both directions",
 		oneWay: (a: string, b: string) => `${a} → ${b}`,
 		goToTime: "Go to this time",

@@ -97,6 +97,15 @@ describe("links in the projection", () => {
 		).toEqual(["up", "up"]);
 	});
 
+	test("count a message that finds no path on the link between its nodes", () => {
+		const { a, b } = plan.links[0] as (typeof plan.links)[number];
+		const { links } = project((log) => {
+			log.add("messageDropped", { atUs: 1, node: b }, { to: a, link: -1, reason: "noRoute" });
+			log.add("messageDropped", { atUs: 2, node: b }, { to: a, link: -1, reason: "nodeDown" });
+		});
+		expect(links.map(({ dropped }) => dropped)).toEqual(plan.links.map((_, link) => (link === 0 ? 1 : 0)));
+	});
+
 	test("track changes and drops; a partition lasts until it is healed", () => {
 		const build = (log: LogBuilder): void => {
 			log.add("linkChanged", { atUs: 1 }, { link: 1 }, { property: "lossRatio", value: 0.1 });

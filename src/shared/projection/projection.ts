@@ -7,6 +7,7 @@ import { decodeRecord, offsetOf, readUs, recordAtWord, recordKindWord, recordNod
 import { directions, dropReasons, type EventKind, eventSchema, logLevels } from "../event-schema.ts";
 import { faultChangeOf, type NodeFaults, noNodeFaults } from "../node-faults.ts";
 import type { Plan } from "../plan.ts";
+import { planIndexOf } from "../plan-index.ts";
 import { usPerSecond } from "../units.ts";
 import { eventText } from "./event-text.ts";
 import { decodeOrNull, oneLine } from "./preview.ts";
@@ -27,6 +28,7 @@ const offsets = {
 	startedUs: offsetOf("computeFinished", "startedUs"),
 	dropReason: offsetOf("messageDropped", "reason"),
 	dropLink: offsetOf("messageDropped", "link"),
+	dropTo: offsetOf("messageDropped", "to"),
 	logLevel: offsetOf("logLine", "level"),
 };
 /** These offsets are the same in all link events. */
@@ -185,7 +187,7 @@ export class Projection {
 				this.#applyCompute(words, start, node, atUs);
 				return;
 			case kindIds.messageDropped:
-				this.#applyDrop(words, start);
+				this.#applyDrop(words, start, node);
 				return;
 			case kindIds.messageDuplicated:
 				this.#duplicatedCount++;
@@ -272,9 +274,11 @@ export class Projection {
 		this.#jobCounts.add(node, 1);
 	}
 
-	#applyDrop(words: Int32Array, start: number): void {
+	#applyDrop(words: Int32Array, start: number, from: number): void {
 		const reason = words[start + offsets.dropReason] as number;
-		const link = words[start + offsets.dropLink] as number;
+		const to = words[start + offsets.dropTo] as number;
+		// A message never enters a link that is already cut, so its event names no link.
+		const link = dropReasons[reason] === "noRoute" ? (planIndexOf(this.#plan).linkBetween(from, to) ?? -1) : (words[start + offsets.dropLink] as number);
 		this.#droppedByReason[reason] = (this.#droppedByReason[reason] as number) + 1;
 		if (link >= 0) this.#linkDropped[link] = (this.#linkDropped[link] as number) + 1;
 	}
