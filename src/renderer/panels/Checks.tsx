@@ -12,11 +12,16 @@ import { checkBadge } from "./check-badge.ts";
 
 const labels = strings.checks;
 
+function scrollIntoView(item: HTMLLIElement | null): void {
+	item?.scrollIntoView({ block: "nearest" });
+}
+
 export function Checks(): ReactElement {
 	const run = useRun();
 	const checks = useRunState((state) => state.listed?.checks);
 	const hasEnded = useRunState(isAtEnd);
 	if (checks === undefined || checks.length === 0) return <p className="empty">{labels.none}</p>;
+	const firstFailed = checks.find((check) => checkBadge(check, hasEnded).status === "failed");
 	return (
 		<Scroll label={labels.label}>
 			<ul className="panel-body">
@@ -25,7 +30,7 @@ export function Checks(): ReactElement {
 					const [first, ...others] = check.evidence;
 					const inspect = (): void => run.inspect({ kind: "check", id: check.id });
 					return (
-						<li key={check.id} className={`check ${tone}`}>
+						<li key={check.id} ref={check === firstFailed ? scrollIntoView : undefined} className={`check ${tone}`}>
 							<span className={`state tone-${tone}`}>
 								<Icon size={17} aria-hidden="true" /> {text}
 							</span>
