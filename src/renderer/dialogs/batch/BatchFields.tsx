@@ -108,7 +108,7 @@ function ValueListField({ field, text, onChange }: { readonly field: ResolvedPar
 				)}
 			</span>
 			<small id={`${id}-note`} className="soft">
-				{"min" in parameter ? strings.parameters.range(parameter.min, parameter.max) : choices?.join(", ")}
+				{parameter.name}: {"min" in parameter ? strings.parameters.range(parameter.min, parameter.max) : choices?.join(", ")}
 			</small>
 		</div>
 	);
