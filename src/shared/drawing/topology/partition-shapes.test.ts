@@ -33,6 +33,13 @@ test("if a group's outline would enclose a foreign node, each of its nodes gets 
 	}
 });
 
+test("a group's outline does not cover a node that is in no group, but may cover a switch", () => {
+	const groups = [[0, 2], [3]];
+	expect(groupOutlines(groups, row)).toHaveLength(3);
+	expect(groupOutlines(groups, row.with(1, circle(100, 30)))).toHaveLength(3);
+	expect(groupOutlines(groups, [circle(0, 0), { ...circle(100, 0), item: { kind: "switch" } }, ...row.slice(2)])).toHaveLength(2);
+});
+
 test("a group without drawn nodes has no outline", () => {
 	expect(groupOutlines([[7], []], row)).toEqual([]);
 });

@@ -1,6 +1,6 @@
 /**
- * Outlines of the groups of a network partition: one convex hull around a group's nodes and labels or, if that would enclose a node
- * of another group, one hull per node. Pure.
+ * Outlines of the groups of a network partition: one convex hull around a group's nodes and labels or, if that would cover a node
+ * outside the group, one hull per node. Pure.
  */
 import { inflate } from "../boxes.ts";
 import { convexHull } from "../hull.ts";
@@ -60,6 +60,11 @@ export function isInPolygon(corners: readonly Point[], { x, y }: Point): boolean
 	return isInside;
 }
 
+/** Whether the polygon contains the node's centre or reaches well into its symbol. */
+function covers(corners: readonly Point[], { x, y, radius }: Vertex): boolean {
+	return [{ x: 0, y: 0 }, ...octagon].some((offset) => isInPolygon(corners, { x: x + (offset.x * radius) / 2, y: y + (offset.y * radius) / 2 }));
+}
+
 /** @param vertices undefined for hidden ones */
 export function groupOutlines(groups: readonly (readonly number[])[], vertices: readonly (Vertex | undefined)[]): readonly GroupOutline[] {
 	const placedGroups = groups.map((nodes) => nodes.flatMap((node) => vertices[node] ?? []));
@@ -72,7 +77,9 @@ export function groupOutlines(groups: readonly (readonly number[])[], vertices: 
 			return { groupIndex, corners, letterPosition: isCell ? undefined : farthestCorner(corners, others) };
 		};
 		const whole = outlineOf(members);
-		return others.some((other) => isInPolygon(whole.corners, other)) ? members.map((member) => outlineOf([member])) : [whole];
+		// Nodes in no group reach all others, so they must not look like members either.
+		const outsiders = vertices.flatMap((vertex) => (vertex === undefined || vertex.item.kind === "switch" || members.includes(vertex) ? [] : [vertex]));
+		return outsiders.some((outsider) => covers(whole.corners, outsider)) ? members.map((member) => outlineOf([member])) : [whole];
 	});
 }
 
