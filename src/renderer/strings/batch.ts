@@ -16,7 +16,7 @@ export const batchStrings = {
 		command: "Command line",
 		copyCommand: "Copy command",
 		commandCopied: "Command copied.",
-		ownFile: (file: string) => `Save this lab as ${file} first.`,
+		ownFile: (file: string) => `Replace ${file} with your lab’s file, or its name in the library.`,
 		notWhole: (field: string, min: number) => `${field} must be a whole number, ${min} or more.`,
 		notDuration: "Until must be a time, such as 30s.",
 		changed: "These results are for earlier settings.",
