@@ -105,7 +105,9 @@ test("long names and states in the node table, and the rows of branches, fit eve
 		expect.soft(await findClipped(driver.page), name).toEqual([]);
 		const overflowsPx = await driver.page
 			.locator(".workspace .scroll, .branch-words")
-			.evaluateAll((elements) => (elements as unknown as { scrollWidth: number; clientWidth: number }[]).map(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth));
+			.evaluateAll((elements) =>
+				(elements as unknown as { scrollWidth: number; clientWidth: number }[]).map(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth),
+			);
 		expect.soft(overflowsPx, name).toEqual([0, 0, 0]);
 	}
 	await driver.page.setViewportSize(viewportSizes["a laptop"]);
