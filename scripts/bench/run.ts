@@ -22,7 +22,7 @@ import { type BenchResult, type BenchSummary, summarise } from "./result.ts";
 import { benchRing } from "./ring.ts";
 import { benchService } from "./service.ts";
 import { benchSimulators } from "./simulators.ts";
-import { benchSweep } from "./sweep.ts";
+import { benchSweep, benchSweepMemory } from "./sweep.ts";
 import { benchTracing } from "./tracing.ts";
 import { benchWindow } from "./window.ts";
 import { benchWindowMemory } from "./window-memory.ts";
@@ -41,7 +41,8 @@ const benchmarks: { readonly [name: string]: () => Promise<BenchResult> } = {
 	drives: benchDrives,
 	files: benchFiles,
 	marking: benchMarking,
-	sweep: () => benchSweep(),
+	sweep: benchSweep,
+	"sweep-memory": benchSweepMemory,
 	service: benchService,
 	"many-runs": benchManyRuns,
 	window: benchWindow,

@@ -3,17 +3,17 @@
  * to see whether memory grows. Needs Linux with two cores.
  */
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
-import { availableParallelism, tmpdir } from "node:os";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { runProgram } from "./lab-child.ts";
+import { runProgram, withTempFolder } from "./lab-child.ts";
 import { type BenchResult, rounded } from "./result.ts";
 
 const cli = join(import.meta.dirname, "..", "..", "out", "main", "cli.js");
 const lab = "split-brain";
+const runCount = 1_000;
 const targets = { overLoop: 20, overOneCore: 1.7, growthMax: 1.15 };
 /** Each process of the loop does the same work, so a sample predicts the whole loop, which would take minutes. */
-const loopSampleMax = 20;
+const loopRunCount = 10;
 
 interface SweepCost {
 	readonly seconds: number;
@@ -38,38 +38,43 @@ function timeLoop(runs: number): { readonly seconds: number; readonly digests: r
 	return { seconds: (performance.now() - startMs) / 1_000, digests: lines.map((line) => (JSON.parse(line) as { digest: string }).digest) };
 }
 
-export async function benchSweep(runs = 1_000): Promise<BenchResult> {
-	const folder = mkdtempSync(join(tmpdir(), "quorate-sweep-"));
-	try {
+export function benchSweep(): Promise<BenchResult> {
+	return withTempFolder(async (folder) => {
 		const out = join(folder, "runs.csv");
-		const sample = Math.min(runs, loopSampleMax);
-		const loop = timeLoop(sample);
-		const oneCore = await timeSweep(out, { runs, cores: 1 });
-		const twoCores = await timeSweep(out, { runs, cores: 2 });
-		const large = await timeSweep(out, { runs: runs * 10, cores: 2 });
-		if (![oneCore, twoCores].every(({ table }) => large.table.startsWith(table))) throw new Error("the tables of the sweeps differ");
-		if (loop.digests.length !== sample || !loop.digests.every((digest) => large.table.includes(digest))) throw new Error("the loop has other digests");
-		const [oneSeconds, twoSeconds] = [oneCore.seconds, twoCores.seconds];
-		const loopSeconds = (loop.seconds / sample) * runs;
-		const { peakBytes } = twoCores;
-		const [overLoop, overOneCore, growth] = [loopSeconds / twoSeconds, oneSeconds / twoSeconds, large.peakBytes / peakBytes];
+		const loop = timeLoop(loopRunCount);
+		const oneCore = await timeSweep(out, { runs: runCount, cores: 1 });
+		const twoCores = await timeSweep(out, { runs: runCount, cores: 2 });
+		if (oneCore.table !== twoCores.table) throw new Error("the tables of the sweeps differ");
+		if (loop.digests.length !== loopRunCount || !loop.digests.every((digest) => twoCores.table.includes(digest))) throw new Error("the loop has other digests");
+		const loopSeconds = (loop.seconds / loopRunCount) * runCount;
+		const metrics = {
+			speedOverShellLoop: rounded(loopSeconds / twoCores.seconds),
+			speedOverOneCore: rounded(oneCore.seconds / twoCores.seconds),
+			seconds: rounded(twoCores.seconds),
+		};
 		return {
 			name: "sweep",
-			metrics: {
-				"speed over a shell loop": rounded(overLoop),
-				"speed on two cores over one": rounded(overOneCore),
-				[`memory for ${runs * 10} over ${runs} runs`]: rounded(growth),
-			},
-			target: `at least ${targets.overLoop} times a shell loop, ${targets.overOneCore} times one core, and flat memory (at most ${targets.growthMax})`,
-			isTargetMet: overLoop >= targets.overLoop && overOneCore >= targets.overOneCore && growth <= targets.growthMax,
-			note: [
-				`${runs} runs of ${lab}: ${rounded(twoSeconds)} s and ${Math.round(peakBytes / 1e6)} MB with two threads on ${availableParallelism()} cores`,
-				`${rounded(oneSeconds)} s pinned to one core`,
-				`the loop ${Math.round(loopSeconds)} s, extrapolated from ${sample} runs`,
-				`${runs * 10} runs: ${rounded(large.seconds)} s, ${Math.round(large.peakBytes / 1e6)} MB`,
-			].join("; "),
+			metrics,
+			target: `at least ${targets.overLoop} times a shell loop and ${targets.overOneCore} times one core`,
+			isTargetMet: metrics.speedOverShellLoop >= targets.overLoop && metrics.speedOverOneCore >= targets.overOneCore,
+			note: `${runCount} runs of ${lab}; the loop would take ${Math.round(loopSeconds)} s, extrapolated from ${loopRunCount} runs`,
 		};
-	} finally {
-		rmSync(folder, { recursive: true, force: true });
-	}
+	});
+}
+
+export function benchSweepMemory(): Promise<BenchResult> {
+	return withTempFolder(async (folder) => {
+		const out = join(folder, "runs.csv");
+		const small = await timeSweep(out, { runs: runCount, cores: 2 });
+		const large = await timeSweep(out, { runs: runCount * 10, cores: 2 });
+		if (!large.table.startsWith(small.table)) throw new Error("the tables of the sweeps differ");
+		const growth = rounded(large.peakBytes / small.peakBytes);
+		return {
+			name: "sweep-memory",
+			metrics: { memoryTenfoldRuns: growth, peakMb: Math.round(large.peakBytes / 1e6) },
+			target: `memory for ${runCount * 10} runs at most ${targets.growthMax} times that for ${runCount}`,
+			isTargetMet: growth <= targets.growthMax,
+			note: `${runCount * 10} runs took ${rounded(large.seconds)} s`,
+		};
+	});
 }
