@@ -20,7 +20,7 @@ const readFirstCodeBlock = (page: string, language: string): string => read(page
 function findExamples(page: string): readonly string[] {
 	const text = read(page).replaceAll(/\\\n\s*/g, "");
 	const examples = [...text.matchAll(/(^[ \t]*|`)(?:\$ |npx |parallel |npm run (?:-s )?)?quorate (?:-- )?([^`\n]+)/gm)].flatMap(([, start, line = ""]) => {
-		const isBareCommandName = start === "`" && /^(assignment \w+|[a-z]+|--)$/.test(line);
+		const isBareCommandName = start === "`" && /^((assignment|lab) \w+|[a-z]+|--)$/.test(line);
 		return isBareCommandName || /\b[A-Z]+\b|\.\.\./.test(line.replaceAll(/"[^"]*"|#.*/g, "")) ? [] : [line.replace(/\s+#.*/, "")];
 	});
 	// Run a GNU parallel example as a single part.
