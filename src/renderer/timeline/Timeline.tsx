@@ -38,7 +38,7 @@ export function Timeline(): ReactElement {
 		if (element === null) return;
 		const newDiagram = new Diagram(run, element);
 		newDiagram.onChange = () => setVersion((version) => version + 1);
-		const unsubscribe = run.store.subscribe(newDiagram.invalidate);
+		const unsubscribe = run.store.subscribe(newDiagram.onRunState);
 		const resizeObserver = new ResizeObserver(() => newDiagram.resize());
 		resizeObserver.observe(element);
 		const onWheel = (event: WheelEvent): void => {

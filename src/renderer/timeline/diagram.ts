@@ -41,6 +41,7 @@ export class Diagram implements Drawing {
 	readonly model: TimelineModel;
 	readonly #unregisterViewport: () => void;
 	readonly #unregisterDrawing: () => void;
+	#lastSelection: unknown = null;
 	#isDirty = true;
 	/** The user changed the viewport, so paint in the next frame. */
 	#isUserDriven = false;
@@ -230,6 +231,13 @@ export class Diagram implements Drawing {
 
 	invalidate = (): void => {
 		this.#isDirty = true;
+	};
+
+	/** A jumping view shows an earlier time, so the run's progress does not change it. Its data is refetched, and repainted, at each commit. */
+	onRunState = (): void => {
+		const { selection } = this.#run.state;
+		if (!this.isJumping || selection !== this.#lastSelection) this.#isDirty = true;
+		this.#lastSelection = selection;
 	};
 
 	resize(): void {
