@@ -60,7 +60,18 @@ test("a run that falls behind switches once, reports it, catches its pace and ke
 });
 
 test("commands and steps before and after a switch give the digest of an undisturbed replay", async () => {
-	const lines = ["crash b", "restart b", "pause a", "resume a", "cut a b", "heal all", "clock a +1s", "slow b 4x", "cut a b for 100ms", "when count messageSent >= 60 pause b for 20ms"];
+	const lines = [
+		"crash b",
+		"restart b",
+		"pause a",
+		"resume a",
+		"cut a b",
+		"heal all",
+		"clock a +1s",
+		"slow b 4x",
+		"cut a b for 100ms",
+		"when count messageSent >= 60 pause b for 20ms",
+	];
 	const requests = fc.oneof(
 		fc.constantFrom(...lines).map((line): readonly ToCluster[] => [{ kind: "command", id: 1, line, atUs: 0 }]),
 		fc.constant<readonly ToCluster[]>([{ kind: "step" }, { kind: "resume" }]),

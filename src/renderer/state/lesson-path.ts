@@ -5,7 +5,9 @@ type OrderedLesson = Pick<LessonSummary, "number"> & { readonly isOwn?: true | u
 
 /** Lessons from the library come last, so that the shipped ones keep their numbers. */
 export function lessonPath<Listed extends OrderedLesson>(lessons: readonly Listed[]): readonly Listed[] {
-	return [...lessons].sort((a, b) => Number(a.isOwn ?? false) - Number(b.isOwn ?? false) || (a.number ?? Number.MAX_SAFE_INTEGER) - (b.number ?? Number.MAX_SAFE_INTEGER));
+	return [...lessons].sort(
+		(a, b) => Number(a.isOwn ?? false) - Number(b.isOwn ?? false) || (a.number ?? Number.MAX_SAFE_INTEGER) - (b.number ?? Number.MAX_SAFE_INTEGER),
+	);
 }
 
 /** The displayed lesson number: its position on the path, from 1, without gaps. 0 if it is not on the path. */
