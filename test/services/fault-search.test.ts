@@ -1,19 +1,26 @@
 import { afterEach, expect, test, vi } from "vitest";
-import { labPlan, runPlan } from "../../../test/support/lab-run.ts";
-import type * as Rules from "../../os/elections/restart-rules.ts";
-import { excludedFaults } from "../../os/fault-models.ts";
-import { registry } from "../../os/registry.ts";
-import { faultKinds } from "../../shared/batch/fault-kinds.ts";
-import { type SearchFailure, type SearchResult, type SearchSpec, type SeedResult, searchResult, searchSpecDefault } from "../../shared/batch/search-spec.ts";
-import { readLab } from "../run/lab-catalog.ts";
-import { batchTasks } from "./batch-tasks.ts";
-import { findFailure, type SearchOptions } from "./search.ts";
-import { failureOverrides } from "./search-session.ts";
-import { prepareSearch, type SearchSetup } from "./search-setup.ts";
+import { batchTasks } from "../../src/main/batch/batch-tasks.ts";
+import { findFailure, type SearchOptions } from "../../src/main/batch/search.ts";
+import { failureOverrides } from "../../src/main/batch/search-session.ts";
+import { prepareSearch, type SearchSetup } from "../../src/main/batch/search-setup.ts";
+import { readLab } from "../../src/main/run/lab-catalog.ts";
+import type * as Rules from "../../src/os/elections/restart-rules.ts";
+import { excludedFaults } from "../../src/os/fault-models.ts";
+import { registry } from "../../src/os/registry.ts";
+import { faultKinds } from "../../src/shared/batch/fault-kinds.ts";
+import {
+	type SearchFailure,
+	type SearchResult,
+	type SearchSpec,
+	type SeedResult,
+	searchResult,
+	searchSpecDefault,
+} from "../../src/shared/batch/search-spec.ts";
+import { labPlan, runPlan } from "../support/lab-run.ts";
 
 const mutation = vi.hoisted(() => ({ joinsAtOnce: false }));
 
-vi.mock("../../os/elections/restart-rules.ts", async (load) => {
+vi.mock("../../src/os/elections/restart-rules.ts", async (load) => {
 	const real = await load<typeof Rules>();
 	return { ...real, joinsRoundsWhileAsking: (incarnation: number) => mutation.joinsAtOnce || real.joinsRoundsWhileAsking(incarnation) };
 });
