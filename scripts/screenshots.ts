@@ -39,17 +39,18 @@ async function setScene(driver: WindowDriver, { lab, seed, until, clock, stage, 
 async function setLessonScene(driver: WindowDriver, { lesson, step, answer }: LessonScene): Promise<void> {
 	const { page } = driver;
 	const [nextButton, heading] = [page.locator(".lesson-foot .go"), page.locator(".lesson-words h2")];
+	const skip = driver.button("Skip to the result");
 	await driver.openLesson(lesson);
 	await page.locator(".lesson-foot").waitFor();
 	while ((await heading.first().innerText()) !== step) {
 		const buttonLabel = (await nextButton.innerText()).trim();
-		const skip = page.getByRole("button", { name: "Skip to the result" });
 		if ((await nextButton.getAttribute("aria-busy")) === "true" && !/…$/.test(buttonLabel)) continue;
 		if (buttonLabel === "Change your answer") await driver.button("Show the answer").click();
 		else if (buttonLabel === "Choose an answer") await page.getByRole("radio").nth(answer).check();
 		else if (buttonLabel === "Write an answer") await page.locator(".lesson-words textarea").fill("They see errors.");
 		else if (!/…$/.test(buttonLabel)) await nextButton.click();
-		else if ((await skip.count()) > 0) await skip.click();
+		// A click would wait in vain if the run ended, and the button disappeared, after it was found.
+		else if ((await skip.count()) > 0) await skip.evaluateAll(([button]) => (button as unknown as { click(): void } | undefined)?.click());
 		else await page.waitForTimeout(100);
 	}
 	await page.locator(".stage-view").first().waitFor();
