@@ -30,6 +30,9 @@ function installedBinary(folder) {
 	return program !== null && existsSync(program) ? program : null;
 }
 
+/** The conventional exit code after SIGINT. */
+export const exitInterrupted = 130;
+
 /** Set by the first termination signal; nothing new is started afterwards. */
 let isInterrupted = false;
 
@@ -54,6 +57,10 @@ function runChild(program, args, options, requestQuit = (child, signal) => void 
 		requestQuit(child, signal);
 	};
 	for (const signal of signals) process.on(signal, forwardSignal);
+	// Ctrl-C reaches the whole process group, and the child's exit can be reported before this process sees the signal itself.
+	child.on("exit", (code, signal) => {
+		if (signal === "SIGINT" || code === exitInterrupted) isInterrupted = true;
+	});
 	return new Promise((resolve) => {
 		/** @param {number | null} code */
 		const finish = (code) => {

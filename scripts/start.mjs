@@ -6,12 +6,11 @@ import "./needed-node.mjs";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { outDirectory } from "./build-state.mjs";
-import { electronBinary, hasDisplay, runDesktop, wasInterrupted } from "./electron.mjs";
+import { electronBinary, exitInterrupted, hasDisplay, runDesktop, wasInterrupted } from "./electron.mjs";
 import { ensureBuilt } from "./ensure-built.mjs";
 import { exitWithNpm, restoreWorkingDirectory } from "./under-npm.mjs";
 
 const exitInternal = 70;
-const exitInterrupted = 130;
 
 restoreWorkingDirectory();
 exitWithNpm();

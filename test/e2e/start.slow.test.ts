@@ -153,13 +153,21 @@ const startCommand = [process.execPath, join(rootDirectory, "scripts/start.mjs")
 describe("with Electron installed", () => {
 	test("Electron receives the application path and the file arguments, and Ctrl-C ends all its processes", async () => {
 		// The shell would miss a signal that arrives during exec.
-		const exitOnSigint = "trap 'kill $!; exit' INT\nsleep 1000 &";
+		const exitOnSigint = "trap 'kill $!; exit 130' INT\nsleep 1000 &";
 		writeStub("electron/electron", "wait", `[ -z "$ELECTRON_RUN_AS_NODE" ] || exit 1\n${exitOnSigint}`);
 		const { group, ended, errors } = spawnInGroup([...startCommand, "--a-switch", "monday.quorate"], { INIT_CWD: folder, ELECTRON_RUN_AS_NODE: "1" });
 		expect(await waitForStubArgs("electron/electron")).toEqual([expect.stringMatching(/[\\/]$/), "--a-switch", join(folder, "monday.quorate")]);
 		killGroup(group, "SIGINT");
 		await ended;
 		await expectAllExited("electron/electron");
+		expect(errors()).toBe("");
+	});
+
+	test.each(["exit 130", "kill -INT $$"])("no browser opens if Electron is interrupted before the launcher: %s", async (body) => {
+		writeStub("electron/electron", body, "");
+		writeStub("bin/chromium", "exit 0", "");
+		const { ended, errors } = spawnInGroup(startCommand);
+		await ended;
 		expect(errors()).toBe("");
 	});
 
