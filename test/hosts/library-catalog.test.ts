@@ -82,7 +82,7 @@ test("the command line finds the library's labs and lessons by name", async () =
 	expect(parseLastJson(checked)).toMatchObject({ steps: 2, findings: [] });
 });
 
-test("windows are told of files that another program has put into the library", async () => {
+test("windows are notified of files that another program adds to the library", async () => {
 	expect(await announced).toEqual({});
 });
 
