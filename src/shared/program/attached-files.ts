@@ -1,0 +1,33 @@
+/**
+ * A lab's text carries the source files of its programs, so that sessions, batches, lessons and assignments need nothing but that text.
+ * The files follow as a second YAML document, which leaves every position in the lab itself unchanged. Pure.
+ */
+import { QuorateError } from "../errors.ts";
+
+/** Source text by path. Paths are relative to the lab's folder, with forward slashes and no leading `./`. */
+export type SourceFiles = ReadonlyMap<string, string>;
+
+const separator = "\n--- # program files\n";
+
+function parseFiles(json: string): SourceFiles {
+	try {
+		const entries = Object.entries(JSON.parse(json) as { readonly [path: string]: unknown });
+		if (entries.every(([, source]) => typeof source === "string")) return new Map(entries as [string, string][]);
+	} catch {
+		// Reported below, like a value of the wrong type.
+	}
+	throw new QuorateError("lab-invalid", "The program files at the end of this lab are damaged");
+}
+
+/** @throws QuorateError `lab-invalid` */
+export function detachFiles(text: string): { readonly text: string; readonly files: SourceFiles } {
+	const index = text.lastIndexOf(separator);
+	return index < 0 ? { text, files: new Map() } : { text: text.slice(0, index), files: parseFiles(text.slice(index + separator.length)) };
+}
+
+/** Adds files to a lab's text, replacing attached files with the same paths. */
+export function attachFiles(labText: string, added: SourceFiles): string {
+	const { text, files } = detachFiles(labText);
+	const entries = [...new Map([...files, ...added])].sort(([a], [b]) => (a < b ? -1 : 1));
+	return entries.length === 0 ? text : `${text}${separator}${JSON.stringify(Object.fromEntries(entries))}\n`;
+}

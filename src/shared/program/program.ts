@@ -1,0 +1,30 @@
+/** A user's program as the lab compiler stores it in the plan. Property names are part of the session format. */
+
+export interface ProgramModule {
+	/** Relative to the lab's folder, with forward slashes and no leading `./`: `lib/clock.ts`. */
+	readonly path: string;
+	/** A CommonJS function body. Each line corresponds to the same line of the source file. */
+	readonly code: string;
+	/** The path of the module that each relative specifier resolves to. */
+	readonly imports: { readonly [specifier: string]: string };
+}
+
+export interface Program {
+	/** The path of the module that the lab names. */
+	readonly entry: string;
+	/** The entry and its transitive imports, sorted by path. */
+	readonly modules: readonly ProgramModule[];
+}
+
+/** The built-in service that runs every program. */
+export const programService = "program";
+
+/** The config of `programService` on one node. */
+export interface ProgramConfig {
+	/** The `entry` of one of the plan's programs. */
+	readonly entry: string;
+	/** The lab's `config`, which the program reads as `node.config`. */
+	readonly config: { readonly [key: string]: unknown };
+	/** Only a judge may decide the invariant `program.judge`. */
+	readonly isJudge: boolean;
+}
