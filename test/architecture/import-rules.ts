@@ -19,13 +19,13 @@ interface Layer {
 }
 
 const mainLevels = [
-	["threads"],
+	["threads", "processes"],
 	["session-store"],
 	["simulation"],
 	["run"],
 	["export", "progress"],
 	["batch"],
-	["assignment", "lesson-export"],
+	["assignment", "lesson-export", "maelstrom"],
 	["log-queries", "marking"],
 	["lab-service"],
 	["web"],
@@ -42,11 +42,12 @@ const rendererLevels = [
 	["actions"],
 	["timeline", "topology"],
 	["export", "panels"],
+	["workbench"],
 	["dialogs", "editor", "lesson", "screens"],
 ];
 
 /** Packages that do pure computation: no clock, no I/O, no runtime code generation. */
-const purePackages = ["mdast-util-directive", "mdast-util-from-markdown", "micromark-extension-directive", "msgpackr", "@noble/hashes", "yaml", "zod"];
+const purePackages = ["mdast-util-directive", "mdast-util-from-markdown", "micromark-extension-directive", "msgpackr", "@noble/hashes", "sucrase", "yaml", "zod"];
 
 /** The first matching layer applies. `*` matches one folder name. */
 const layers: readonly Layer[] = [
@@ -161,6 +162,7 @@ export const entryPoints = [
 export const bundledPackages = new Set([
 	"@codemirror/autocomplete",
 	"@codemirror/commands",
+	"@codemirror/lang-javascript",
 	"@codemirror/lang-yaml",
 	"@codemirror/language",
 	"@codemirror/lint",
@@ -189,6 +191,7 @@ export const bundledPackages = new Set([
 	"msgpackr",
 	"react",
 	"react-dom",
+	"sucrase",
 	"uplot",
 	"workerpool",
 	"ws",
