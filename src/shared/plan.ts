@@ -7,6 +7,7 @@
  * `nodes.length + i` is `switches[i]`.
  */
 import type { PlainValue } from "./codec.ts";
+import { type Program, type ProgramConfig, programService } from "./program/program.ts";
 
 /** How a clock deviates from simulation time. `offsetUs` is the initial offset of the wall clock. */
 export type ClockModel = { readonly offsetUs: number } & (
@@ -154,6 +155,8 @@ export interface Plan {
 	readonly checks: readonly CheckPlan[];
 	/** String table of the message, timer, span, measurement and fact names that services may use. Sorted; events refer to it by index. */
 	readonly names: readonly string[];
+	/** The users' programs that nodes run, sorted by entry. Absent if there are none. */
+	readonly programs?: readonly Program[];
 }
 
 /** The information that every node has about each node, including itself. */
@@ -163,6 +166,8 @@ export interface PeerPlan {
 	/** Index into `regions`, or -1. */
 	readonly region: number;
 	readonly services: readonly { readonly service: string }[];
+	/** The entry of the user's program that the node runs, if any. */
+	readonly program?: string;
 }
 
 /** The part of a plan that is visible to programs. Saves copying the whole plan to each of hundreds of node threads. */
@@ -171,15 +176,22 @@ export interface ProgramPlan {
 	readonly regions: readonly string[];
 	readonly names: readonly string[];
 	readonly nodes: readonly PeerPlan[];
+	readonly programs?: readonly Program[];
 }
 
-export function toProgramPlan({ exploreRaces, regions, names, nodes }: Plan): ProgramPlan {
-	return {
-		exploreRaces,
-		regions,
-		names,
-		nodes: nodes.map(({ name, role, region, services }) => ({ name, role, region, services: services.map(({ service }) => ({ service })) })),
-	};
+/** The entry of the user's program that a node runs. A node runs at most one. */
+export function findProgramEntry({ services }: Pick<NodePlan, "services">): string | undefined {
+	return (services.find(({ service }) => service === programService)?.config as Partial<ProgramConfig> | undefined)?.entry;
+}
+
+function toPeerPlan(node: NodePlan): PeerPlan {
+	const { name, role, region, services } = node;
+	const program = findProgramEntry(node);
+	return { name, role, region, services: services.map(({ service }) => ({ service })), ...(program === undefined ? {} : { program }) };
+}
+
+export function toProgramPlan({ exploreRaces, regions, names, nodes, programs }: Plan): ProgramPlan {
+	return { exploreRaces, regions, names, nodes: nodes.map(toPeerPlan), ...(programs === undefined ? {} : { programs }) };
 }
 
 export const messageBytesMax = 1_048_576;

@@ -14,7 +14,7 @@ import type { CheckPlan, HiddenFault, NodePlan, Plan, ScheduledCommand } from ".
 import { GrammarError } from "../scanner.ts";
 import { contentLines } from "../typed-text.ts";
 import { formatDurationUs } from "../units.ts";
-import { describeSections, type LabDescription } from "./describe.ts";
+import { describeSections, type LabDescription, type LabSearch } from "./describe.ts";
 import { findInvariantProblem, invariantCheck } from "./invariant-names.ts";
 import { readLabSource } from "./lab-source.ts";
 import { overrideValues, type ParameterValue, type ParameterValues, referencePattern, resolveVariantValues, substitute } from "./parameters.ts";
@@ -55,6 +55,8 @@ export interface LabInput {
 export interface CompiledLab {
 	readonly plan: Plan;
 	readonly description: LabDescription;
+	/** Empty if the lab has no `search` section. */
+	readonly search: LabSearch;
 	/** Warnings to show before the run, about commands or settings that will have no effect. */
 	readonly warnings: readonly string[];
 	/** The warnings about settings and checks, with their positions in the file. */
@@ -90,9 +92,11 @@ export function compileLab({ text, fileName, services: catalogue, overrides = {}
 	const addedChecks = [...new Set(overrides.invariants)].map((name) => invariantCheck(name, draft, services));
 	const plan = { ...draft, ...splitScenario([...(overrides.withoutScenario === true ? [] : scenario), ...addedCommands]), checks: [...checks, ...addedChecks] };
 	const fileWarnings = source.warnings.list();
+	const description = buildDescription(source, sections, head);
 	return {
 		plan,
-		description: buildDescription(source, sections, head),
+		description,
+		search: description.search ?? {},
 		warnings: [...lateCommandWarnings(plan), ...binder.remarks, ...fileWarnings.map((warning) => source.warnings.format(warning))],
 		locatedWarnings: [...binder.locatedRemarks.list(), ...fileWarnings],
 	};

@@ -1,4 +1,5 @@
 /** The description of a lab for menus and `labs --json`. Needs neither services nor compilation. Pure. */
+import type { SearchSpec } from "../batch/search-spec.ts";
 import type { ParameterFile, VariantFile } from "./schema.ts";
 import type { LabSections } from "./sections.ts";
 import type { Entry } from "./shape.ts";
@@ -6,6 +7,9 @@ import type { LabTopic } from "./topics.ts";
 import type { VariantValues } from "./variant-values.ts";
 
 export type ParameterDescription = ParameterFile;
+
+/** The lab's defaults for a search. Only the fields that the lab sets are present. */
+export type LabSearch = Partial<Pick<SearchSpec, "seeds" | "kinds" | "nodes" | "faultsMax" | "faultDurationUsMax">>;
 
 export interface LabDescription {
 	readonly id: string;
@@ -19,6 +23,8 @@ export interface LabDescription {
 	readonly parameters: readonly ParameterDescription[];
 	readonly checks: readonly { readonly id: string; readonly expression: string; readonly shows: string }[];
 	readonly variants: readonly VariantDescription[];
+	/** Absent if the lab has no `search` section. */
+	readonly search?: LabSearch;
 }
 
 export interface VariantDescription extends VariantValues {
