@@ -13,9 +13,12 @@ import type { CallHistory } from "../shared/check/call-history.ts";
 import type { PlainValue } from "../shared/codec.ts";
 import type { FactValue } from "../shared/fact.ts";
 import type { Setting } from "../shared/lab/settings.ts";
+import type { Program } from "../shared/program/program.ts";
 import type { LocalUs } from "../shared/units.ts";
+import type { Sandbox, SandboxScript } from "./sandbox/sandbox-api.ts";
 
 export type { PlainValue } from "../shared/codec.ts";
+export type { Sandbox, SandboxResult, SandboxScript, SandboxStop } from "./sandbox/sandbox-api.ts";
 
 /** An opaque value that a task yields in order to suspend. Only the context's methods create one. */
 export interface Wait {
@@ -90,6 +93,8 @@ export interface PeerInfo {
 	readonly region: string;
 	/** Names of the services that the node runs. */
 	readonly services: readonly string[];
+	/** The entry of the user's program that the node runs, if any. */
+	readonly program?: string;
 }
 
 /** Seeded random numbers: one deterministic stream per node, which continues across restarts. */
@@ -217,6 +222,16 @@ export interface NodeContext {
 	measure(name: string, value: number): void;
 	/** Publishes a fact for invariants, checks and views. Other nodes cannot see it. */
 	fact<Name extends string>(name: Name, value: FactValue<Name>): void;
+
+	/** The users' programs of the plan. */
+	readonly programs: readonly Program[];
+	/**
+	 * Creates a sandbox in which `scripts` have run. They run once per thread, and later sandboxes start from a copy of the memory. If
+	 * they fail, the first call returns the stop. The sandbox is released when the node stops.
+	 */
+	openSandbox(scripts: readonly SandboxScript[]): Sandbox;
+	/** Crashes the node. Unlike `throw`, it keeps the handler's effects so far, and up to 8,000 characters of `detail`. */
+	crash(detail: string): never;
 }
 
 /** A snapshot of a service's state for the inspector. Not part of the digest. */

@@ -17,7 +17,7 @@ import { usMax } from "../shared/units.ts";
 import { DeliveryQueue } from "./delivery-queue.ts";
 import type { BootInput, Delivery, NodeControl, NodeFailure, NodeInspection, WindowResult } from "./executor.ts";
 import { routeAsk } from "./node/ask-routing.ts";
-import { type ContextDependencies, ProgramContext } from "./node/context.ts";
+import { type ContextDependencies, ProgramContext, RequestedCrash } from "./node/context.ts";
 import { handlerDurationUs } from "./node/cpu.ts";
 import { FailingRequests } from "./node/failing-requests.ts";
 import { CallbackTarget, eventRanks, type LocalEvent } from "./node/local-events.ts";
@@ -39,6 +39,8 @@ export interface NodeRuntimeOptions {
 const inspectedTimersMax = 1_000;
 /** Maximum length of a recorded exception message. */
 const failureTextLengthMax = 500;
+/** Maximum length of the text of `NodeContext.crash`. */
+const crashTextLengthMax = 8_000;
 
 type MessageHandler = (message: Message<never>) => Handled;
 
@@ -252,6 +254,10 @@ export class NodeRuntime {
 			tasks.drain();
 			for (const gate of this.#gates) gate.sync();
 		} catch (error) {
+			if (error instanceof RequestedCrash) {
+				this.#fail({ reason: "exception", atUs: nowUs, step, detail: error.message.slice(0, crashTextLengthMax) });
+				return;
+			}
 			this.out.length = checkpoint.length;
 			recorder.lamport = checkpoint.lamport;
 			const detail = error instanceof Error ? `${error.name}: ${error.message}` : String(error);

@@ -6,9 +6,11 @@ import { ByteArena, type ByteRange, emptyRange, lengthOf } from "../../shared/by
 import { decode, encode, encodeTransient, type PlainValue } from "../../shared/codec.ts";
 import { assert, fail } from "../../shared/errors.ts";
 import { messageBytesMax } from "../../shared/plan.ts";
+import type { Program } from "../../shared/program/program.ts";
 import type { LocalUs } from "../../shared/units.ts";
 import type { Delivery } from "../executor.ts";
 import type { Alarm, Call, CallOptions, Drive, Handled, Message, NodeContext, PeerInfo, Random, Signal, Span, Task, Timer } from "../node-api.ts";
+import type { Sandbox, SandboxScript } from "../sandbox/sandbox-api.ts";
 import { CallbackTarget, eventRanks } from "./local-events.ts";
 import type { Machine } from "./machine.ts";
 import { OneShotSignal } from "./one-shot-signal.ts";
@@ -24,6 +26,9 @@ import { OneShotTimer, RepeatingTimer, ResettableAlarm } from "./timers.ts";
 
 /** Latency of a message that a node sends to itself, which bypasses the network. */
 const loopbackUs = 1;
+
+/** Thrown by `NodeContext.crash`, and caught by the node runtime. */
+export class RequestedCrash extends Error {}
 
 /** `gate` belongs to one service; the rest is shared by all contexts of a node. */
 export interface ContextDependencies {
@@ -160,6 +165,20 @@ export class ProgramContext implements NodeContext {
 			const snapshot = decode(encode(value));
 			this.#gate.hold(() => recorder.factStated(index, snapshot));
 		} else recorder.factStated(index, value);
+	}
+
+	// --- users' programs
+
+	get programs(): readonly Program[] {
+		return this.#machine.plan.programs ?? [];
+	}
+
+	openSandbox(_scripts: readonly SandboxScript[]): Sandbox {
+		return fail("this thread has no sandbox engine");
+	}
+
+	crash(detail: string): never {
+		throw new RequestedCrash(detail);
 	}
 
 	/** Returns the message's sequence number, or 0 if it is too large. */

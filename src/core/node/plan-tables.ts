@@ -24,6 +24,7 @@ export function planTables(plan: ProgramPlan): PlanTables {
 }
 
 function peerInfo(plan: ProgramPlan, index: number): PeerInfo {
-	const node = plan.nodes[index] as PeerPlan;
-	return { name: node.name, role: node.role, region: plan.regions[node.region] ?? "", services: node.services.map(({ service }) => service) };
+	const { name, role, region, services, program } = plan.nodes[index] as PeerPlan;
+	const info = { name, role, region: plan.regions[region] ?? "", services: services.map(({ service }) => service) };
+	return program === undefined ? info : { ...info, program };
 }
