@@ -34,6 +34,7 @@ import { bmcDefinition, powerSupplyDefinition, powerSwitchDefinition } from "./p
 import { pairDefinition } from "./pair/server.ts";
 import { witnessDefinition } from "./pair/witness.ts";
 import { echoDefinition, pingDefinition } from "./ping/ping.ts";
+import { programDefinition } from "./program/program.ts";
 import { quorumClientDefinition } from "./quorum-store/client.ts";
 import { quorumStoreDefinition } from "./quorum-store/quorum-store.ts";
 import { searchDefinition, searchServerDefinition } from "./search/search.ts";
@@ -82,6 +83,7 @@ const definitions: readonly ServiceDefinition[] = [
 	powerSwitchDefinition,
 	witnessDefinition,
 	pingDefinition,
+	programDefinition,
 	quorumClientDefinition,
 	quorumStoreDefinition,
 	searchDefinition,

@@ -1,0 +1,25 @@
+/** The invariant that judge programs decide. Any judge can fail a run, and every judge must pass it. */
+import type { Invariant } from "../../core/node-api.ts";
+import { isFact } from "../../shared/fact.ts";
+import { programService } from "../../shared/program/program.ts";
+import { judgeFailedFact, judgePassedFact } from "./fact-names.ts";
+
+export const judgeInvariant: Invariant = {
+	name: "program.judge",
+	shows: "Every judge of the lab passes the run, and none fails it.",
+	facts: [judgeFailedFact, judgePassedFact],
+	isAboutEnd: true,
+	start(cluster) {
+		const judges = cluster.nodesWith(programService).filter(({ config }) => (config as { readonly isJudge?: unknown } | null)?.isJudge === true);
+		const waiting = new Set(judges.map(({ name }) => name));
+		return {
+			onFact(fact) {
+				if (isFact(fact, judgeFailedFact)) return fact.value;
+				waiting.delete(fact.node);
+				return null;
+			},
+			end: () => (waiting.size === 0 ? null : `the run ended before the judge on ${[...waiting].join(" and ")} saw enough progress`),
+			undecided: () => (judges.length === 0 ? "no program of this lab has judge: true" : null),
+		};
+	},
+};

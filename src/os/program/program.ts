@@ -1,0 +1,26 @@
+/** The service that runs a user's program in the sandbox. A lab names the program's file, and the compiler supplies this service's config. */
+import type { PlainValue, ServiceDefinition } from "../../core/node-api.ts";
+import { isConfigMap } from "../../shared/lab/settings.ts";
+import { programMessageName } from "../../shared/program/message.ts";
+import { type ProgramConfig, programService } from "../../shared/program/program.ts";
+import { judgeFailedFact, judgePassedFact } from "./fact-names.ts";
+import { judgeInvariant } from "./judge.ts";
+
+function readProgramConfig(given: PlainValue): ProgramConfig {
+	const { entry, config = {}, isJudge = false } = isConfigMap(given) ? given : ({} as { readonly [key: string]: PlainValue });
+	if (typeof entry !== "string" || !isConfigMap(config) || typeof isJudge !== "boolean")
+		throw new Error("program: name the program's file as the service, such as service: ./lock.ts");
+	return { entry, config, isJudge };
+}
+
+export const programDefinition: ServiceDefinition = {
+	name: programService,
+	version: 1,
+	// Output commit would hide a forgotten `sync`, which is a mistake that students should be able to make.
+	outputCommit: false,
+	summary: "Runs a JavaScript or TypeScript program in a sandbox.",
+	names: [programMessageName, "program.timer", "program.timeout", judgeFailedFact, judgePassedFact, judgeInvariant.name],
+	invariants: [judgeInvariant],
+	configure: readProgramConfig,
+	start: () => ({}),
+};
