@@ -31,7 +31,8 @@ export interface HeadlessRun {
 /** Windows between two checks of the event limit. */
 const windowsPerSlice = 64;
 
-type RunEnd = { readonly digest: string; readonly events: number } | null;
+/** Null if the run has more than `eventsMax` events. */
+export type RunEnd = { readonly digest: string; readonly events: number } | null;
 
 function runOn(executor: Executor, { plan, seed, observers, limits, drive }: HeadlessRun): RunEnd {
 	try {
@@ -46,13 +47,13 @@ function runOn(executor: Executor, { plan, seed, observers, limits, drive }: Hea
 	}
 }
 
-/**
- * Runs to `plan.untilUs`. Labs whose programs may hang or exhaust memory get a thread for each node, so that only that node stops.
- * @returns null if the run has more than `eventsMax` events
- */
+/** Runs to `plan.untilUs` on the calling thread, where nothing stops a service with `needsOwnThread` that hangs. */
+export const runInline = (run: HeadlessRun): RunEnd => runOn(new InlineExecutor(registry), run);
+
+/** Runs to `plan.untilUs`. Labs whose programs may hang or exhaust memory get a thread for each node, so that only that node stops. */
 export async function runHeadless(run: HeadlessRun): Promise<RunEnd> {
 	const { name, watchdogMs, heapMb } = defaultTask(run).executor;
-	if (name !== "threads") return runOn(new InlineExecutor(registry), run);
+	if (name !== "threads") return runInline(run);
 	const executor = new ThreadsExecutor({ files: nodeThreadFiles(), handlerMsMax: run.limits.watchdogMs ?? watchdogMs, heapMbMax: heapMb });
 	try {
 		return runOn(executor, run);
@@ -60,4 +61,19 @@ export async function runHeadless(run: HeadlessRun): Promise<RunEnd> {
 		// Otherwise the threads of finished runs would pile up.
 		await executor.closed;
 	}
+}
+
+/** Work that yields each run that it needs, so that it can be executed with or without node threads. */
+export type RunSequence<Result> = Generator<HeadlessRun, Result, RunEnd>;
+
+export async function executeHeadless<Result>(sequence: RunSequence<Result>): Promise<Result> {
+	let step = sequence.next();
+	while (step.done !== true) step = sequence.next(await runHeadless(step.value));
+	return step.value;
+}
+
+export function executeInline<Result>(sequence: RunSequence<Result>): Result {
+	let step = sequence.next();
+	while (step.done !== true) step = sequence.next(runInline(step.value));
+	return step.value;
 }

@@ -5,14 +5,13 @@ import { CheckSet, createCheckFold } from "../../core/checks/check-set.ts";
 import { type PlannedRun, replayOf, runsOfSeed } from "../../core/fault-search/seed-runs.ts";
 import { registry } from "../../os/registry.ts";
 import { type Fault, scheduledFaultLine } from "../../shared/batch/fault-kinds.ts";
-import type { SeedResult } from "../../shared/batch/search-spec.ts";
-import { sumByKind } from "../../shared/batch/search-tally.ts";
+import { isTest, type SeedResult } from "../../shared/batch/search-spec.ts";
+import { eventLimitReason, sumByKind } from "../../shared/batch/search-tally.ts";
 import { parseScheduled } from "../../shared/command-grammar.ts";
 import type { Plan } from "../../shared/plan.ts";
-import { formatThousands } from "../../shared/units.ts";
 import { compile } from "../run/lab-catalog.ts";
 import { toQuorateError } from "../session-store/unknown-error.ts";
-import { runHeadless } from "./headless-run.ts";
+import { executeHeadless, type RunSequence } from "./headless-run.ts";
 import { labOverridesOf, type SearchSetup } from "./search-setup.ts";
 
 const plans = new LRUCache<string, Plan>({ max: 4 });
@@ -31,13 +30,13 @@ export interface CheckedRun {
 }
 
 /** Known faults become part of the scenario, as with `quorate run --at`. @returns null if the run has too many events */
-async function execute(setup: SearchSetup, seed: number, { given, drive }: PlannedRun): Promise<CheckedRun | null> {
+export function* checkedRun(setup: SearchSetup, seed: number, { given, drive }: PlannedRun): RunSequence<CheckedRun | null> {
 	const base = cachedPlan(setup);
 	const story = [...base.story, ...given.map((fault) => parseScheduled(scheduledFaultLine(fault), base))].sort((a, b) => a.atUs - b.atUs);
 	const plan = { ...base, story };
 	const folds = setup.checks.map((check) => createCheckFold(check, plan, registry));
 	const checks = new CheckSet(plan, registry, folds);
-	const end = await runHeadless({ plan, seed, observers: [checks], limits: setup.limits, drive });
+	const end = yield { plan, seed, observers: [checks], limits: setup.limits, drive };
 	return end === null ? null : { digest: end.digest, untilUs: plan.untilUs, verdicts: checks.verdicts(plan.untilUs) };
 }
 
@@ -50,21 +49,25 @@ export interface Replays {
 }
 
 export function replayFaults({ search, seed, candidates }: Replays, index: number): Promise<CheckedRun | null> {
-	return execute(search, seed, replayOf(candidates[index] ?? []));
+	return executeHeadless(checkedRun(search, seed, replayOf(candidates[index] ?? [])));
 }
 
-async function runSeed(setup: SearchSetup, seed: number): Promise<SeedResult> {
+export const overEventLimit = ({ limits }: SearchSetup): SeedResult => ({ status: "overLimit", reason: eventLimitReason(limits.eventsMax) });
+
+export function* runSeed(setup: SearchSetup, seed: number): RunSequence<SeedResult> {
+	// A test does not require the invariants of parts that the lab never uses.
+	const requiredIds = setup.checks.filter(({ isAdded }) => !isAdded || !isTest(setup.spec)).map(({ id }) => id);
 	const faults: Fault[] = [];
 	const undecidedByRun: (readonly string[])[] = [];
 	let failure: { check: string; faults: Fault[] } | null = null;
 	for (const planned of runsOfSeed({ ...setup.space, plan: cachedPlan(setup) }, seed)) {
-		let run = await execute(setup, seed, planned);
+		let run = yield* checkedRun(setup, seed, planned);
 		// Only a failure that its recorded commands repeat is of use.
-		if (failedVerdicts(run).length > 0 && planned.faults().length > planned.given.length) run = await execute(setup, seed, replayOf(planned.faults()));
-		if (run === null) return { status: "overLimit", reason: `It has more than ${formatThousands(setup.limits.eventsMax)} events` };
+		if (failedVerdicts(run).length > 0 && planned.faults().length > planned.given.length) run = yield* checkedRun(setup, seed, replayOf(planned.faults()));
+		if (run === null) return overEventLimit(setup);
 		const [failed] = failedVerdicts(run);
 		faults.push(...planned.faults());
-		undecidedByRun.push(run.verdicts.flatMap(({ id, result }) => (result === "undecided" ? [id] : [])));
+		undecidedByRun.push(run.verdicts.flatMap(({ id, result }) => (result === "undecided" && requiredIds.includes(id) ? [id] : [])));
 		if (failed === undefined) continue;
 		failure = { check: failed.id, faults: [...planned.faults()] };
 		break;
@@ -74,12 +77,12 @@ async function runSeed(setup: SearchSetup, seed: number): Promise<SeedResult> {
 		runs: undecidedByRun.length,
 		faults: sumByKind(faults.map(({ kind }) => ({ kind, count: 1 }))),
 		undecidedRuns: undecidedByRun.slice(0, failure === null ? undefined : -1).filter((ids) => ids.length > 0).length,
-		undecided: setup.checks.map(({ id }) => id).filter((id) => undecidedByRun.every((ids) => ids.includes(id))),
+		undecided: requiredIds.filter((id) => undecidedByRun.every((ids) => ids.includes(id))),
 		failure,
 	};
 }
 
 export function searchSeed(setup: SearchSetup, index: number): Promise<SeedResult> {
 	// One seed that hits a bug must not end the search.
-	return runSeed(setup, setup.spec.firstSeed + index).catch((error: unknown) => ({ status: "error", reason: toQuorateError(error).message }));
+	return executeHeadless(runSeed(setup, setup.spec.firstSeed + index)).catch((error: unknown) => ({ status: "error", reason: toQuorateError(error).message }));
 }

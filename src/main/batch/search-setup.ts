@@ -5,7 +5,8 @@ import { collectInvariants } from "../../core/invariants.ts";
 import { faultsExcludedFor } from "../../os/fault-models.ts";
 import { registry } from "../../os/registry.ts";
 import type { FaultKind } from "../../shared/batch/fault-kinds.ts";
-import type { SearchSpec } from "../../shared/batch/search-spec.ts";
+import { isTest, type SearchSpec } from "../../shared/batch/search-spec.ts";
+import { programErrorsCheck } from "../../shared/check/check.ts";
 import { parseCheck } from "../../shared/check/check-grammar.ts";
 import { takeTargets, verticesOf } from "../../shared/command-targets.ts";
 import { QuorateError } from "../../shared/errors.ts";
@@ -68,6 +69,10 @@ function selectChecks(plan: Plan, names: readonly string[]): readonly WatchedChe
 	return names.length === 0 ? all : all.filter((check) => selected.includes(check));
 }
 
+/** The first failed check is reported, and a program's error explains the failures that follow from it. */
+const withProgramErrorsFirst = (checks: readonly WatchedCheck[]): readonly WatchedCheck[] =>
+	checks.toSorted((a, b) => Number(b.id === programErrorsCheck.id) - Number(a.id === programErrorsCheck.id));
+
 function selectKinds(checks: readonly WatchedCheck[]): readonly FaultKind[] {
 	const excluded = checks.flatMap(({ invariant }) => (invariant === null ? [] : faultsExcludedFor(invariant)));
 	const kinds = usualKinds.filter((kind) => !excluded.includes(kind));
@@ -98,7 +103,7 @@ export function prepareSearch(lab: LabText, spec: SearchSpec, limits: RunLimits 
 	if (spec.firstSeed > Number.MAX_SAFE_INTEGER - (spec.seeds - 1)) throw new QuorateError("usage", `The last seed is above ${Number.MAX_SAFE_INTEGER}`);
 	const overrides = labOverridesOf(spec);
 	const { plan, warnings } = compile(lab, registry, overrides);
-	const checks = selectChecks(plan, spec.checks);
+	const checks = isTest(spec) ? withProgramErrorsFirst(selectChecks(plan, spec.checks)) : selectChecks(plan, spec.checks);
 	const nodes = selectNodes(plan, spec.nodes);
 	const space: SearchSetup["space"] = {
 		nodes,
@@ -111,5 +116,6 @@ export function prepareSearch(lab: LabText, spec: SearchSpec, limits: RunLimits 
 		healUs: Math.ceil((plan.untilUs * 2) / 3),
 		faultDurationUsMax: Math.max(1, spec.faultDurationUsMax ?? Math.ceil(plan.untilUs / 8)),
 	};
-	return { id: hashJson([lab.text, overrides]), lab, spec, checks, space, limits, warnings };
+	const eventsMax = Math.min(limits.eventsMax, spec.testEventsMax ?? limits.eventsMax);
+	return { id: hashJson([lab.text, overrides]), lab, spec, checks, space, limits: { ...limits, eventsMax }, warnings };
 }

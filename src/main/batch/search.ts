@@ -1,15 +1,15 @@
 /** Searches a lab for a failure on a pool, and shrinks it. Shared by the command line and the window. Thread: main. */
 import { shrinkFaults } from "../../core/fault-search/shrink.ts";
-import { faultsExcludedFor } from "../../os/fault-models.ts";
-import { type Fault, scheduledFaultLine } from "../../shared/batch/fault-kinds.ts";
+import type { Fault } from "../../shared/batch/fault-kinds.ts";
 import { indexInBatch, type Part, partSize, wholeBatch } from "../../shared/batch/part.ts";
-import { hasFailure, type SearchFailure, type SearchProgress, type SearchResult, type SearchTried, type SeedResult } from "../../shared/batch/search-spec.ts";
+import { endsSearch, isTest, type SearchFailure, type SearchProgress, type SearchResult, type SearchTried, type SeedResult } from "../../shared/batch/search-spec.ts";
 import { addSeed, nothingTried } from "../../shared/batch/search-tally.ts";
 import { assert, QuorateError } from "../../shared/errors.ts";
 import type { BatchPool } from "./batch-pool.ts";
 import { runBatch } from "./runner.ts";
+import { type Candidate, describeFailure } from "./search-failure.ts";
 import { type CheckedRun, failedVerdicts } from "./search-job.ts";
-import type { SearchSetup, WatchedCheck } from "./search-setup.ts";
+import type { SearchSetup } from "./search-setup.ts";
 
 /** Lets a search continue. */
 export interface SeedStore {
@@ -28,12 +28,6 @@ export interface SearchOptions {
 	openStore?(): SeedStore;
 	/** Tries only these seeds, and does not shrink. */
 	readonly part?: Part | null;
-}
-
-interface Candidate {
-	readonly seed: number;
-	readonly check: WatchedCheck;
-	readonly faults: readonly Fault[];
 }
 
 interface Replayed {
@@ -61,28 +55,6 @@ async function replayUntilFailure(search: SearchSetup, seed: number, lists: read
 		},
 	});
 	return status === "cancelled" ? null : { index: status === "stopped" ? delivered - 1 : -1, run };
-}
-
-function describeFailure({ seed, check, faults }: Candidate, run: CheckedRun | null, drawnFaults: number): SearchFailure {
-	const verdict = failedVerdicts(run).find(({ id }) => id === check.id);
-	if (run === null || verdict === undefined)
-		throw new QuorateError("usage", `Seed ${seed} failed, but not when it was repeated`, { advice: "Raise the time limit, and search again." });
-	const [evidence] = verdict.evidence;
-	const excluded = new Set(check.invariant === null ? [] : faultsExcludedFor(check.invariant));
-	return {
-		seed,
-		check: check.id,
-		isAddedInvariant: check.isAdded,
-		shows: check.shows,
-		expression: check.expression,
-		observed: verdict.observed,
-		atUs: evidence?.atUs ?? run.untilUs,
-		eventIndex: evidence?.index ?? null,
-		commands: faults.map(scheduledFaultLine),
-		drawnFaults,
-		outsideModel: [...excluded].filter((kind) => faults.some((fault) => fault.kind === kind)),
-		digest: run.digest,
-	};
 }
 
 /** @returns null if cancelled */
@@ -123,8 +95,12 @@ async function trySeeds(setup: SearchSetup, { pool, signal, onProgress, openStor
 		outcome = { ...outcome, found: { seed, check, faults } };
 	};
 	const store = openStore?.();
-	for (const result of store?.saved ?? []) if (outcome.found === null) add(result);
-	if (outcome.found !== null) return outcome;
+	let hasEnded = false;
+	for (const result of store?.saved ?? []) {
+		if (!hasEnded) add(result);
+		hasEnded ||= endsSearch(setup.spec, result);
+	}
+	if (hasEnded) return outcome;
 	const { status } = await runBatch<SeedResult>({
 		count: partSize(setup.spec.seeds, part),
 		resumeAt: outcome.tried.seeds,
@@ -132,7 +108,7 @@ async function trySeeds(setup: SearchSetup, { pool, signal, onProgress, openStor
 		signal,
 		runChunk: (positions) => pool.run("searchSeeds", { setup, indices: positions.map((position) => indexInBatch(position, part)) }),
 		overLimit: ({ message }) => ({ status: "overLimit", reason: message }),
-		isLast: hasFailure,
+		isLast: (result) => endsSearch(setup.spec, result),
 		onResult(result) {
 			store?.append?.(result);
 			add(result);
@@ -151,7 +127,8 @@ export async function findFailure(prepared: SearchSetup, options: SearchOptions)
 	const seed = spec.firstSeed;
 	const baseline = await replayUntilFailure(prepared, seed, [[]], options);
 	const failedIds = failedVerdicts(baseline?.run ?? null).map(({ id }) => id);
-	const alreadyViolated = prepared.checks.filter(({ id, isAdded }) => isAdded && spec.checks.length === 0 && failedIds.includes(id)).map(({ id }) => id);
+	const mayLeaveOut = spec.checks.length === 0 && !isTest(spec);
+	const alreadyViolated = prepared.checks.filter(({ id, isAdded }) => isAdded && mayLeaveOut && failedIds.includes(id)).map(({ id }) => id);
 	const setup = { ...prepared, checks: prepared.checks.filter(({ id }) => !alreadyViolated.includes(id)) };
 	const checks = setup.checks.map(({ id }) => id);
 	const empty = { failure: null, checks, alreadyViolated, kinds: [...space.kinds], nodes: [...space.nodes], tried: nothingTried };

@@ -27,8 +27,12 @@ export const searchSpec = z.strictObject({
 	faultsMax: z.int().min(1).max(searchLimits.faults),
 	/** Null: an eighth of the run. */
 	faultDurationUsMax: timeUs.nullable(),
+	/** Makes the search a test (`test-spec.ts`), which ends at the first seed that does not finish within this many events per run. */
+	testEventsMax: z.int().min(1).optional(),
 });
 export type SearchSpec = Infer<typeof searchSpec>;
+
+export const isTest = (spec: SearchSpec): boolean => spec.testEventsMax !== undefined;
 
 export const searchSpecDefault: SearchSpec = {
 	variant: "",
@@ -66,6 +70,9 @@ export type SeedResult = Infer<typeof seedResult>;
 
 export const hasFailure = (result: SeedResult): boolean => result.status === "finished" && result.failure !== null;
 
+/** A search skips a seed that does not finish, whereas a test has failed by then. */
+export const endsSearch = (spec: SearchSpec, result: SeedResult): boolean => hasFailure(result) || (isTest(spec) && result.status !== "finished");
+
 /** Counts the seeds up to the first failure, and neither the run without faults nor those of the shrinker. */
 const searchTried = z.strictObject({
 	seeds: count,
@@ -94,6 +101,8 @@ const searchFailure = z.strictObject({
 	shows: text(100_000),
 	expression: text(100_000),
 	observed: text(100_000),
+	/** The first event of the evidence, if it says more than `observed`. */
+	evidence: text(100_000).optional(),
 	/** The time of the first evidence, or else the end of the run. */
 	atUs: timeUs,
 	eventIndex: count.nullable(),

@@ -1,8 +1,11 @@
 /** Adds up what a search has tried. Pure. */
+import { formatThousands } from "../units.ts";
 import { type FaultKind, faultKinds } from "./fault-kinds.ts";
 import type { SearchTried, SeedResult } from "./search-spec.ts";
 
 export const nothingTried: SearchTried = { seeds: 0, runs: 0, faults: [], undecidedRuns: 0, neverDecided: [], overLimit: 0, errors: 0, firstProblem: "" };
+
+export const eventLimitReason = (eventsMax: number): string => `It has more than ${formatThousands(eventsMax)} events`;
 
 /** Sums the counts of each kind, in the order of `faultKinds`. */
 export function sumByKind(counts: readonly { readonly kind: FaultKind | null; readonly count: number }[]): SearchTried["faults"] {
