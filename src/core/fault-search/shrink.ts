@@ -16,14 +16,17 @@ const roundingStepsUs = [1_000_000, 100_000, 10_000, 1_000];
 /** Rounding costs up to eight runs for each fault, and helps little in a long list. */
 const roundedFaultsMax = 12;
 
-/** The result is 1-minimal: without any one of its faults, the run does not fail. */
-export function* shrinkFaults(drawn: Faults): Shrinking {
+/**
+ * The result is 1-minimal: without any one of its faults, the run does not fail.
+ * @param healUs rounding lets no fault end after this time, where it could fail a check about recovery for a new reason
+ */
+export function* shrinkFaults(drawn: Faults, healUs = Number.POSITIVE_INFINITY): Shrinking {
 	if (drawn.length === 0 || (yield [[]]) === 0) return [];
 	let faults = sortedByTime(drawn);
 	for (let size = Math.ceil(faults.length / 2); size > 1; size = Math.ceil(size / 2)) faults = yield* removeChunks(faults, size);
 	faults = yield* removeSingleFaults(faults);
 	if (faults.length > roundedFaultsMax) return faults;
-	const rounded = yield* roundTimes(faults);
+	const rounded = yield* roundTimes(faults, healUs);
 	// A moved fault can make another one unnecessary.
 	return sortedByTime(rounded === faults ? faults : yield* removeSingleFaults(rounded));
 }
@@ -53,13 +56,13 @@ function* removeSingleFaults(faults: Faults): Shrinking {
 	}
 }
 
-function* roundTimes(faults: Faults): Shrinking {
+function* roundTimes(faults: Faults, healUs: number): Shrinking {
 	let current = faults;
 	for (let index = 0; index < faults.length; index++) {
 		for (const field of ["atUs", "durationUs"] as const) {
 			const fault = current[index] as Fault;
 			const values = new Set(roundingStepsUs.map((stepUs) => Math.round(fault[field] / stepUs) * stepUs));
-			const rounder = [...values].filter((value) => value > 0 && value !== fault[field]);
+			const rounder = [...values].filter((value) => value > 0 && value !== fault[field] && fault.atUs + fault.durationUs - fault[field] + value <= healUs);
 			const candidates = rounder.map((value) => current.map((other) => (other === fault ? { ...fault, [field]: value } : other)));
 			if (candidates.length > 0) current = candidates[yield candidates] ?? current;
 		}
@@ -68,8 +71,8 @@ function* roundTimes(faults: Faults): Shrinking {
 }
 
 /** Shrinks on this thread. */
-export function shrinkWith(faults: Faults, stillFails: (candidate: Faults) => boolean): Faults {
-	const shrinking = shrinkFaults(faults);
+export function shrinkWith(faults: Faults, stillFails: (candidate: Faults) => boolean, healUs?: number): Faults {
+	const shrinking = shrinkFaults(faults, healUs);
 	let step = shrinking.next();
 	while (step.done !== true) step = shrinking.next(step.value.findIndex(stillFails));
 	return step.value;

@@ -21,7 +21,7 @@ const replay = (setup: SearchSetup, seed: number, faults: readonly Fault[]): Che
 
 function shrinkFailure(setup: SearchSetup, found: Candidate): SearchFailure {
 	const run = (faults: readonly Fault[]): CheckedRun | null => replay({ ...setup, checks: [found.check] }, found.seed, faults);
-	const faults = shrinkWith(found.faults, (candidate) => failedVerdicts(run(candidate)).length > 0);
+	const faults = shrinkWith(found.faults, (candidate) => failedVerdicts(run(candidate)).length > 0, setup.space.healUs);
 	return describeFailure({ ...found, faults }, run(faults), found.faults.length);
 }
 

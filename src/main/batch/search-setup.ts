@@ -112,8 +112,8 @@ export function prepareSearch(lab: LabText, spec: SearchSpec, limits: RunLimits 
 		faultsMax: spec.faultsMax,
 		wipesMax: 1,
 		fromUs: 0,
-		// The last third is left for recovery, which checks about the end need.
-		healUs: Math.ceil((plan.untilUs * 2) / 3),
+		// By default the last third is left for recovery, which checks about the end need.
+		healUs: Math.max(1, Math.min(plan.untilUs, spec.faultsUntilUs ?? Math.ceil((plan.untilUs * 2) / 3))),
 		faultDurationUsMax: Math.max(1, spec.faultDurationUsMax ?? Math.ceil(plan.untilUs / 8)),
 	};
 	const eventsMax = Math.min(limits.eventsMax, spec.testEventsMax ?? limits.eventsMax);

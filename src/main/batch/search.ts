@@ -62,7 +62,7 @@ async function shrinkFailure(setup: SearchSetup, found: Candidate, options: Sear
 	const search = { ...setup, checks: [found.check] };
 	const total = found.faults.length;
 	options.onProgress?.({ phase: "shrinking", done: 0, total });
-	const shrinking = shrinkFaults(found.faults);
+	const shrinking = shrinkFaults(found.faults, isTest(setup.spec) ? setup.space.healUs : undefined);
 	let step = shrinking.next();
 	while (step.done !== true) {
 		const replayed = await replayUntilFailure(search, found.seed, step.value, options);

@@ -20,7 +20,7 @@ export interface TestVerdict {
 const withFullStop = (text: string): string => (/[.!?]$/.test(text) ? text : `${text}.`);
 
 function failureVerdict({ seed, commands, check, shows, expression, observed, evidence }: SearchFailure): TestVerdict {
-	const when = `Seed ${seed} fails ${commands.length === 0 ? "without any fault" : `with ${formatCount(commands.length, "fault")}`}`;
+	const when = `Seed ${seed} fails ${commands.length === 0 ? "without any added fault" : `with ${formatCount(commands.length, "fault")}`}`;
 	const failed = { status: "failed", seed, commands } as const;
 	if (check === programErrorsCheck.id) return { ...failed, summary: `${when}: the program has an error.`, explanation: withFullStop(evidence ?? observed) };
 	// An invariant describes its own violation. Other checks observe only a value.
