@@ -9,6 +9,7 @@ import { suggestionHint } from "../../shared/nearest.ts";
 import { guideFile } from "../../shared/session.ts";
 import { normaliseText } from "../../shared/typed-text.ts";
 import { type CatalogFolders, folderNameProblem, foldersWith, type InvalidFile, listEntries, mayBeFile, takenNameProblem } from "./catalog-folders.ts";
+import { attachProgramFiles } from "./program-files.ts";
 import { readTextFile } from "./text-file.ts";
 
 export const labFile = "lab.yaml";
@@ -17,6 +18,7 @@ const guideBytesMax = 1_048_576;
 const labIdPattern = /^[a-z0-9][a-z0-9-]{0,62}$/;
 
 export interface LabText {
+	/** With the files of its programs attached. */
 	readonly text: string;
 	/** Shown in error messages. */
 	readonly fileName: string;
@@ -66,7 +68,8 @@ export function takenLabNameWarnings(name: string, library: string): readonly st
 
 /** @param fileName shown in error messages */
 export function readLabFile(path: string, fileName: string): LabText {
-	return { text: readTextFile(path, { fileName, bytesMax: labBytesMax }), fileName, guide: readGuide(join(dirname(path), guideFile)) };
+	const text = attachProgramFiles(readTextFile(path, { fileName, bytesMax: labBytesMax }), path, fileName);
+	return { text, fileName, guide: readGuide(join(dirname(path), guideFile)) };
 }
 
 function readGuide(path: string): string {

@@ -4,6 +4,7 @@ import { type LabProblem as CompilerProblem, LabProblemsError } from "../lab/pro
 import { entriesMax } from "../lab/schema.ts";
 import type { ServiceInfo } from "../lab/services.ts";
 import type { Plan } from "../plan.ts";
+import { detachFiles } from "../program/attached-files.ts";
 import { findOverloads } from "./load-trap.ts";
 import type { LabProblem, Outline } from "./model.ts";
 import { readOutline } from "./outline.ts";
@@ -36,9 +37,10 @@ function findTraps(context: TrapContext): readonly Trap[] {
 	return [...findUnmetNeeds(context), ...findLateCommands(context), ...(isMeantToFail ? [] : [...findOverloads(context), ...findFifoJitter(context)])];
 }
 
-/** Parameters have their default values, or those of the variant. */
-export function checkLab({ text, services: catalogue }: { readonly text: string; readonly services: Iterable<ServiceInfo> }): LabCheck {
+/** Parameters have their default values, or those of the variant. @param input.text with the files of its programs attached */
+export function checkLab({ text: labText, services: catalogue }: { readonly text: string; readonly services: Iterable<ServiceInfo> }): LabCheck {
 	const services = [...catalogue];
+	const { text } = detachFiles(labText);
 	const outline = readOutline(text);
 	const variants = mapsAt(outline?.data ?? null, ["variants"]).slice(0, entriesMax.variants);
 	const problems: LabProblem[] = [];
@@ -47,7 +49,7 @@ export function checkLab({ text, services: catalogue }: { readonly text: string;
 		const id = asText(variant?.value.id);
 		let findings: readonly Finding[];
 		try {
-			const { plan, locatedWarnings } = compileLab({ text, fileName: "", services, isSaved: false, overrides: { variant: id } });
+			const { plan, locatedWarnings } = compileLab({ text: labText, fileName: "", services, isSaved: false, overrides: { variant: id } });
 			if (variant === undefined) basePlan = plan;
 			const traps = outline === undefined ? [] : findTraps({ outline, plan, variant, services }).map((trap) => locateTrap(text, outline, trap));
 			findings = [...locatedWarnings.map((warning) => toFinding("warning", warning)), ...traps];

@@ -11,14 +11,17 @@ import { QuorateError } from "../errors.ts";
 import { formatHiddenFault, isHiddenFault, parseHiddenFault } from "../hidden-fault.ts";
 import { suggestionHint } from "../nearest.ts";
 import type { CheckPlan, HiddenFault, NodePlan, Plan, ScheduledCommand } from "../plan.ts";
+import type { Program } from "../program/program.ts";
 import { GrammarError } from "../scanner.ts";
 import { contentLines } from "../typed-text.ts";
 import { formatDurationUs } from "../units.ts";
-import { describeSections, type LabDescription, type LabSearch } from "./describe.ts";
+import { describeSections, type LabDescription } from "./describe.ts";
 import { findInvariantProblem, invariantCheck } from "./invariant-names.ts";
 import { readLabSource } from "./lab-source.ts";
 import { overrideValues, type ParameterValue, type ParameterValues, referencePattern, resolveVariantValues, substitute } from "./parameters.ts";
 import type { LabProblem } from "./problems.ts";
+import { LabPrograms } from "./programs.ts";
+import { type LabSearch, validateSearch } from "./search-section.ts";
 import { isMapValue, type LabHead, type LabSections, readHead, readSections, resolveScenario, toEntries } from "./sections.ts";
 import { ServiceBinder, type ServiceInfo, type ValueOrigin } from "./services.ts";
 import { type Entry, valueAt } from "./shape.ts";
@@ -43,6 +46,7 @@ export interface LabOverrides {
 }
 
 export interface LabInput {
+	/** With the files of its programs attached. */
 	readonly text: string;
 	/** For messages only. */
 	readonly fileName: string;
@@ -78,15 +82,21 @@ export function compileLab({ text, fileName, services: catalogue, overrides = {}
 	const variant = sections.variants.entries.find(({ value }) => value.id === overrides.variant);
 	const topology = buildTopology(source, { ...sections, linkOverrides: toEntries(variant?.value.links, [...(variant?.path ?? []), "links"]) });
 	const serviceOverrides = toEntries(variant?.value.services, [...(variant?.path ?? []), "services"]);
+	const programs = new LabPrograms(source, source.files);
 	const binder = new ServiceBinder(source, services, {
+		programs,
 		overrides: serviceOverrides,
 		allOverrides: sections.variants.entries.flatMap(({ value }) => value.services ?? []),
 		originOf: (path) => originOf(valueAt(source.data, path), overrides),
 	});
 	const nodes = binder.bind(topology, overrides.untilUs ?? sections.head.duration);
-	const draft = buildDraftPlan({ sections, topology, nodes, names: binder.collectNames(nodes), values, overrides });
+	const draft = buildDraftPlan({ sections, topology, nodes, names: binder.collectNames(nodes), programs: programs.list(), values, overrides });
 	const scenario = topology.isComplete ? parseScenario(source, resolveScenario(sections, variant), draft) : [];
 	const checks = topology.isComplete ? readChecks(source, sections, { plan: draft, services, isSaved }) : [];
+	if (sections.search !== undefined && topology.isComplete && sections.checks.isComplete) {
+		const invariants = services.flatMap((service) => (service.invariants ?? []).map(({ name }) => name)).filter((name) => draft.names.includes(name));
+		validateSearch(source, sections.search, { plan: draft, checkNames: [...checks.map(({ id }) => id), ...invariants] });
+	}
 	source.problems.throwIfAny();
 	const addedCommands = (overrides.story ?? []).flatMap(contentLines).map((line) => parseAddedLine(line, draft));
 	const addedChecks = [...new Set(overrides.invariants)].map((name) => invariantCheck(name, draft, services));
@@ -190,12 +200,13 @@ interface DraftInput {
 	readonly topology: Topology;
 	readonly nodes: readonly NodePlan[];
 	readonly names: readonly string[];
+	readonly programs: readonly Program[];
 	readonly values: ReadonlyMap<string, ParameterValue>;
 	readonly overrides: LabOverrides;
 }
 
 /** The plan without its scenario and checks, which are parsed against it. */
-function buildDraftPlan({ sections: { head }, topology, nodes, names, values, overrides }: DraftInput): Plan {
+function buildDraftPlan({ sections: { head }, topology, nodes, names, programs, values, overrides }: DraftInput): Plan {
 	return {
 		labId: head.id,
 		labVersion: head.version ?? 1,
@@ -212,6 +223,7 @@ function buildDraftPlan({ sections: { head }, topology, nodes, names, values, ov
 		story: [],
 		checks: [],
 		names,
+		...(programs.length === 0 ? {} : { programs }),
 	};
 }
 

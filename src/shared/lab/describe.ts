@@ -1,15 +1,13 @@
 /** The description of a lab for menus and `labs --json`. Needs neither services nor compilation. Pure. */
-import type { SearchSpec } from "../batch/search-spec.ts";
 import type { ParameterFile, VariantFile } from "./schema.ts";
+import type { LabSearch } from "./search-section.ts";
 import type { LabSections } from "./sections.ts";
 import type { Entry } from "./shape.ts";
 import type { LabTopic } from "./topics.ts";
 import type { VariantValues } from "./variant-values.ts";
 
+export type { LabSearch };
 export type ParameterDescription = ParameterFile;
-
-/** The lab's defaults for a search. Only the fields that the lab sets are present. */
-export type LabSearch = Partial<Pick<SearchSpec, "seeds" | "kinds" | "nodes" | "faultsMax" | "faultDurationUsMax">>;
 
 export interface LabDescription {
 	readonly id: string;
@@ -35,7 +33,7 @@ export interface VariantDescription extends VariantValues {
 }
 
 export function describeSections(
-	{ head, checks, variants }: LabSections,
+	{ head, checks, variants, search }: LabSections,
 	parameters: readonly Entry<ParameterFile>[],
 	resolveVariantValues: (variant: Entry<VariantFile>) => VariantValues,
 ): LabDescription {
@@ -52,5 +50,6 @@ export function describeSections(
 			const { id, title, breaks = "" } = variant.value;
 			return { id, title, breaks, ...resolveVariantValues(variant) };
 		}),
+		...(search === undefined ? {} : { search }),
 	};
 }

@@ -1,6 +1,7 @@
 /** Parses the text of a lab, with the slips in its syntax and the case of its keys repaired. Pure. */
 import { z } from "zod";
 import type { PlainValue } from "../codec.ts";
+import { detachFiles, type SourceFiles } from "../program/attached-files.ts";
 import { labSchema } from "./schema.ts";
 import { isConfigMap } from "./settings.ts";
 import { type FileSource, readSource } from "./source.ts";
@@ -24,8 +25,13 @@ function withLabKeys(value: PlainValue): PlainValue {
 	return Object.fromEntries(Object.entries(repairKeys(value, labKeys)).map(([key, item]) => [key, hasOwnKeys(key, item) ? item : withLabKeys(item)]));
 }
 
-/** @param fileName for messages only */
-export function readLabSource(text: string, fileName: string): FileSource {
+/**
+ * @param labText with or without attached program files
+ * @param fileName for messages only
+ * @throws QuorateError `lab-invalid` if the attached files are damaged
+ */
+export function readLabSource(labText: string, fileName: string): FileSource & { readonly files: SourceFiles } {
+	const { text, files } = detachFiles(labText);
 	const source = readSource(text, fileName, repairLabText);
-	return { ...source, data: withLabKeys(source.data) };
+	return { ...source, data: withLabKeys(source.data), files };
 }

@@ -26,6 +26,8 @@ export interface LabProblem extends SourceRange, SourceLocation {
 	readonly message: string;
 	readonly endLine: number;
 	readonly endColumn: number;
+	/** The message begins with a position in a program file. The range is that of the lab's reference to the program. */
+	readonly isInProgram?: true;
 }
 
 /** `lab-invalid`, with the problems that its message lists. */
@@ -40,7 +42,7 @@ export class LabProblemsError extends QuorateError {
 }
 
 export class Problems {
-	readonly #problems = new Map<string, SourceRange & { readonly message: string }>();
+	readonly #problems = new Map<string, SourceRange & Pick<LabProblem, "message" | "isInProgram">>();
 	readonly #fileName: string;
 	readonly #locate: (offset: number) => SourceLocation;
 
@@ -63,16 +65,22 @@ export class Problems {
 		this.#problems.set(`${offset} ${message}`, { offset, endOffset, path, message });
 	}
 
+	/** @param message begins with the program file's path, line and column */
+	addInProgram(range: SourceRange, message: string): void {
+		this.#problems.set(message, { ...range, message, isInProgram: true });
+	}
+
 	/** The first problems of the file. */
 	list(): readonly LabProblem[] {
 		const sorted = [...this.#problems.values()].sort((a, b) => a.offset - b.offset);
-		return sorted.slice(0, listedProblemsMax).map(({ offset, endOffset, path, message }) => {
+		return sorted.slice(0, listedProblemsMax).map(({ offset, endOffset, ...problem }) => {
 			const end = this.#locate(Math.max(offset, endOffset));
-			return { message, path, ...this.#locate(offset), endOffset: end.offset, endLine: end.line, endColumn: end.column };
+			return { ...problem, ...this.#locate(offset), endOffset: end.offset, endLine: end.line, endColumn: end.column };
 		});
 	}
 
-	format({ line, column, message }: LabProblem): string {
+	format({ line, column, message, isInProgram }: LabProblem): string {
+		if (isInProgram) return this.#fileName.replace(/[^\\/]*$/, "") + message;
 		return `${this.#fileName}:${line}:${column}: ${message}`;
 	}
 

@@ -5,6 +5,7 @@
 import { z } from "zod";
 import { drivesMax, nodesMax } from "../plan.ts";
 import { normaliseQuantity } from "../typed-text.ts";
+import { searchSchema } from "./search-section.ts";
 import { labTopics } from "./topics.ts";
 import {
 	bitsPerSecond,
@@ -126,7 +127,12 @@ const coordinate = z
 	.max(1, { error: "expected a number from 0 to 1" });
 const point = z.tuple([coordinate, coordinate], { error: "expected a point such as [0.5, 0.2]" });
 
-const serviceEntry = fields({ service: z.string({ error: "expected the name of a service" }), config: config.optional() });
+const serviceName = z.string({ error: "expected the name of a service" }).describe("A built-in service, or a program file such as ./lock.ts.");
+const serviceEntry = fields({
+	service: serviceName,
+	config: config.optional(),
+	judge: z.boolean({ error: "expected true or false" }).optional().describe("Only for a program: it may decide the invariant program.judge."),
+});
 
 export const nodeSchema = fields({
 	name: nodeName.describe("With count, {n} stands for 1, 2, 3, ..."),
@@ -218,7 +224,7 @@ export const variantSchema = fields({
 	breaks: id.optional().describe("The id of the check that fails in this variant; left out if none does."),
 	parameters: z.record(z.string(), parameterValue).optional().describe("Other values for parameters."),
 	services: z
-		.array(fields({ nodes: target, service: z.string({ error: "expected the name of a service" }), config }))
+		.array(fields({ nodes: target, service: serviceName, config }))
 		.max(100, tooManyEntriesError(100))
 		.optional()
 		.describe("Other options for services; null removes an option."),
@@ -263,6 +269,7 @@ const sectionShape = {
 	story: scenario.optional().describe("The same as scenario. Use only one of the two."),
 	checks: section(checkSchema, "checks").optional(),
 	variants: section(variantSchema, "variants").optional(),
+	search: searchSchema.optional(),
 };
 
 export const headKeys: readonly string[] = Object.keys(headShape);

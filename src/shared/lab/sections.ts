@@ -25,6 +25,7 @@ import {
 	type VariantFile,
 	variantSchema,
 } from "./schema.ts";
+import { type LabSearch, readSearch } from "./search-section.ts";
 import { type Entries, type Entry, readEntries, readShape } from "./shape.ts";
 import type { LabSource } from "./source.ts";
 
@@ -51,6 +52,7 @@ export interface LabSections {
 	readonly variants: EntriesOf<typeof variantSchema>;
 	/** The scenario lines, unparsed. */
 	readonly story: readonly Entry<string>[];
+	readonly search: LabSearch | undefined;
 }
 
 export function isMapValue(value: PlainValue | undefined): value is RawMap & PlainValue {
@@ -121,6 +123,7 @@ export function readSections(source: LabSource, data: PlainValue): LabSections {
 		checks: read(checkSchema, "checks"),
 		variants: read(variantSchema, "variants"),
 		story: readEntries(source, scenarioLine, fields[scenarioKey], [scenarioKey], scenarioLinesMax).entries,
+		search: readSearch(source, fields.search),
 	};
 	if (fields.nodes === undefined || (Array.isArray(fields.nodes) && fields.nodes.length === 0))
 		source.report(["nodes"], '"nodes" is missing; expected at least one node');

@@ -6,11 +6,14 @@ import type { PlainValue } from "../codec.ts";
 import { findIgnoringCase, suggestionHint } from "../nearest.ts";
 import type { NodePlan, ServicePlan } from "../plan.ts";
 import { globMatches } from "../plan-index.ts";
+import { type ProgramConfig, programService } from "../program/program.ts";
 import { normaliseDashes } from "../typed-text.ts";
 import { formatDurationUs, tryParseDurationUs } from "../units.ts";
 import { type LabContext, SettingError, SettingErrors } from "./lab-context.ts";
 import type { Path, Problems } from "./problems.ts";
-import type { VariantFile } from "./schema.ts";
+import { isProgramReference, parseProgramReference } from "./program-references.ts";
+import type { LabPrograms } from "./programs.ts";
+import type { NodeFile, VariantFile } from "./schema.ts";
 import { type ConfigMap, formatCondition, isConfigMap, type Setting } from "./settings.ts";
 import { type Entry, valueAt } from "./shape.ts";
 import type { FileSource } from "./source.ts";
@@ -72,7 +75,11 @@ function unitAdvice(setting: Setting | undefined, value: PlainValue | undefined)
 /** Where the value at a path comes from: the file itself, parameters with their defaults, or a parameter that the user has set. */
 export type ValueOrigin = "literal" | "parameterDefault" | "user";
 
+type ServiceEntry = Exclude<NodeFile["services"], undefined>[number];
+
 export interface BinderOptions {
+	/** Receives the programs that nodes run. */
+	readonly programs: LabPrograms;
 	/** Those of the selected variant. */
 	readonly overrides: readonly Entry<ServiceOverride>[];
 	/** Those of all variants. */
@@ -94,14 +101,16 @@ export class ServiceBinder {
 	readonly #parameterWarnings = new Set<string>();
 	readonly #allOverrides: BinderOptions["allOverrides"];
 	readonly #originOf: BinderOptions["originOf"];
+	readonly #programs: LabPrograms;
 
-	constructor(source: FileSource, services: Iterable<ServiceInfo>, { overrides, allOverrides, originOf }: BinderOptions) {
+	constructor(source: FileSource, services: Iterable<ServiceInfo>, { programs, overrides, allOverrides, originOf }: BinderOptions) {
 		this.#source = source;
 		this.locatedRemarks = source.warnings.createEmpty();
 		this.#services = new Map([...services].map((service) => [service.name, service]));
 		this.#overrides = overrides;
 		this.#allOverrides = allOverrides;
 		this.#originOf = originOf;
+		this.#programs = programs;
 	}
 
 	/** @returns the nodes with their services */
@@ -126,7 +135,6 @@ export class ServiceBinder {
 		for (const [index, declared] of (entry.value.services ?? []).entries()) {
 			const path = [...entry.path, "services", index];
 			const service = this.#serviceName(declared.service);
-			if (services.some((other) => other.service === service)) this.#source.report([...path, "service"], `the node has the service ${service} twice`);
 			const settings = this.#services.get(service)?.settings ?? [];
 			const readLayer = (config: unknown, configPath: Path): ServiceInstance["layers"][number] => ({
 				config: repairConfig(substituteNumber(config as ConfigMap, number) as ConfigMap, settings, valueAt(this.#source.data, configPath) as PlainValue),
@@ -139,22 +147,46 @@ export class ServiceBinder {
 				layers.push(readLayer(override.value.config, [...override.path, "config"]));
 			}
 			const config = layers.slice(1).reduce((base, layer) => mergeConfigs(base, layer.config), (layers[0] as (typeof layers)[0]).config);
-			services.push({ service, config });
-			this.#instances.push({ node: plan.name, plan: { service, config }, namePath: [...path, "service"], layers });
+			const bound = this.#toServicePlan({ value: declared, path }, config);
+			if (bound === undefined) continue;
+			if (services.some((other) => other.service === bound.service))
+				this.#source.report([...path, "service"], bound.service === programService ? "a node can run only one program" : `the node has the service ${service} twice`);
+			services.push(bound);
+			this.#instances.push({ node: plan.name, plan: bound, namePath: [...path, "service"], layers });
 		}
 		return { ...plan, services };
 	}
 
-	/** The registered name that `written` spells, possibly in another case or with a long dash. */
+	/** @returns undefined for an invalid reference to a program */
+	#toServicePlan({ value: { service: written, judge }, path }: Entry<ServiceEntry>, config: ConfigMap): ServiceInstance["plan"] | undefined {
+		if (this.#isProgram(written)) {
+			const entry = this.#programs.add(written, [...path, "service"]);
+			return entry === undefined ? undefined : { service: programService, config: { entry, config, isJudge: judge === true } satisfies ProgramConfig };
+		}
+		const service = this.#serviceName(written);
+		if (judge !== undefined) this.#source.reportKey(path, "judge", "only a program such as ./judge.js can be a judge");
+		if (service !== programService) return { service, config };
+		this.#source.report([...path, "service"], "expected the program's file, such as ./lock.ts");
+		return undefined;
+	}
+
+	#isProgram(written: string): boolean {
+		return !this.#services.has(written) && isProgramReference(written);
+	}
+
+	/** The registered name that `written` spells, possibly in another case or with a long dash. For a program, its entry. */
 	#serviceName(written: string): string {
-		return this.#services.has(written) ? written : (findIgnoringCase(normaliseDashes(written), [...this.#services.keys()]) ?? written);
+		if (this.#services.has(written)) return written;
+		const reference = isProgramReference(written) ? parseProgramReference(written) : undefined;
+		if (reference !== undefined && "entry" in reference) return reference.entry;
+		return findIgnoringCase(normaliseDashes(written), [...this.#services.keys()]) ?? written;
 	}
 
 	#validate(instance: ServiceInstance, lab: LabContext | undefined): void {
 		const { service: name, config } = instance.plan;
 		const service = this.#services.get(name);
 		if (service === undefined) {
-			this.#source.report(instance.namePath, `unknown service: "${name}"${suggestionHint(name, [...this.#services.keys()])}`);
+			this.#source.report(instance.namePath, `unknown service: "${name}"${suggestionHint(name, [...this.#services.keys()].filter((known) => known !== programService))}`);
 			return;
 		}
 		try {

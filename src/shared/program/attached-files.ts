@@ -3,16 +3,20 @@
  * The files follow as a second YAML document, which leaves every position in the lab itself unchanged. Pure.
  */
 import { QuorateError } from "../errors.ts";
+import { findPathProblem } from "./source-path.ts";
 
 /** Source text by path. Paths are relative to the lab's folder, with forward slashes and no leading `./`. */
 export type SourceFiles = ReadonlyMap<string, string>;
+
+/** For a lab's text together with its files, in which JSON escapes take up room. */
+export const attachedLabCharsMax = 2_500_000;
 
 const separator = "\n--- # program files\n";
 
 function parseFiles(json: string): SourceFiles {
 	try {
 		const entries = Object.entries(JSON.parse(json) as { readonly [path: string]: unknown });
-		if (entries.every(([, source]) => typeof source === "string")) return new Map(entries as [string, string][]);
+		if (entries.every(([path, source]) => typeof source === "string" && findPathProblem(path) === undefined)) return new Map(entries as [string, string][]);
 	} catch {
 		// Reported below, like a value of the wrong type.
 	}
@@ -22,6 +26,7 @@ function parseFiles(json: string): SourceFiles {
 /** @throws QuorateError `lab-invalid` */
 export function detachFiles(text: string): { readonly text: string; readonly files: SourceFiles } {
 	const index = text.lastIndexOf(separator);
+	if (index >= 0 && text.length > attachedLabCharsMax) throw new QuorateError("lab-invalid", `This lab and its programs have more than ${attachedLabCharsMax} characters`);
 	return index < 0 ? { text, files: new Map() } : { text: text.slice(0, index), files: parseFiles(text.slice(index + separator.length)) };
 }
 

@@ -7,6 +7,8 @@ export interface ProgramModule {
 	readonly code: string;
 	/** The path of the module that each relative specifier resolves to. */
 	readonly imports: { readonly [specifier: string]: string };
+	/** Set if the code has a top-level `await`, so that it is the body of an async function. Only an entry can have one. */
+	readonly isAsync?: true;
 }
 
 export interface Program {

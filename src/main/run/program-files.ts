@@ -1,0 +1,158 @@
+/**
+ * Reads the source files of programs from disk. A lab may come from a stranger and its session may go back to one, so only imported
+ * files are read, and only regular files that really are inside the program's folder.
+ */
+import { readdirSync, realpathSync, statSync } from "node:fs";
+import { homedir, tmpdir } from "node:os";
+import { basename, dirname, join, relative, sep } from "node:path";
+import { QuorateError } from "../../shared/errors.ts";
+import { findProgramEntries, parseProgramReference } from "../../shared/lab/program-references.ts";
+import { attachFiles, type SourceFiles } from "../../shared/program/attached-files.ts";
+import { bundleProgram, findExceededLimit, formatProgramProblem } from "../../shared/program/bundle.ts";
+import { caseRefusal, type FindSource, type Refusal } from "../../shared/program/resolve-import.ts";
+import { findPathProblem, folderOf, isJsonPath, isTypeScriptPath, programLimits } from "../../shared/program/source-path.ts";
+import { stripTypes } from "../../shared/program/transform-module.ts";
+import { readTextFile } from "./text-file.ts";
+
+/** UTF-16 takes two bytes for a character. */
+export const sourceBytesMax = 2 * programLimits.chars + 2;
+
+function tryRealPath(path: string): string | undefined {
+	try {
+		return realpathSync.native(path);
+	} catch {
+		return undefined;
+	}
+}
+
+/** True for a folder that collects unrelated files, among which JSON files often hold credentials. */
+function isSharedFolder(realFolder: string): boolean {
+	if (/^(downloads?|desktop|documents)$/i.test(basename(realFolder)) || dirname(realFolder) === realFolder) return true;
+	return [homedir(), tmpdir()].some((folder) => tryRealPath(folder) === realFolder);
+}
+
+/** Finds a file by listing its folders, because Windows and macOS would also open it by a name in another case. */
+function locateFile(root: string, path: string, listFolder: (folder: string) => readonly string[]): string | Refusal | undefined {
+	const actual: string[] = [];
+	for (const segment of path.split("/")) {
+		const names = listFolder(join(root, ...actual));
+		const name = names.find((each) => each.normalize("NFC") === segment) ?? names.find((each) => each.normalize("NFC").toLowerCase() === segment.toLowerCase());
+		if (name === undefined) return undefined;
+		actual.push(name);
+	}
+	return actual.join("/").normalize("NFC") === path ? join(root, ...actual) : caseRefusal(actual.join("/"));
+}
+
+function readSource(root: string, file: string, { path, programFolder }: { readonly path: string; readonly programFolder: string }): ReturnType<FindSource> {
+	const realFile = tryRealPath(file);
+	if (realFile === undefined) return { refusal: "it is a link to a missing file" };
+	const target = relative(root, realFile).split(sep).join("/").normalize("NFC");
+	const isInside = target.startsWith(programFolder) && !target.startsWith("../") && join(root, target).normalize("NFC") === realFile.normalize("NFC");
+	if (!isInside) return { refusal: "it is a link that leaves the program's folder" };
+	if (findPathProblem(target) !== undefined || isJsonPath(target) !== isJsonPath(path)) return { refusal: "it is a link to another kind of file" };
+	const stat = statSync(realFile, { throwIfNoEntry: false });
+	if (stat === undefined || stat.isDirectory()) return undefined;
+	if (!stat.isFile()) return { refusal: "it is not a regular file" };
+	if (isJsonPath(path) && isSharedFolder(root))
+		return { refusal: `JSON files in ${basename(root)} may be private; move the program and its files to a folder of their own` };
+	try {
+		return readTextFile(realFile, { fileName: path, bytesMax: sourceBytesMax });
+	} catch (error) {
+		if (!(error instanceof QuorateError)) throw error;
+		return { refusal: error.message };
+	}
+}
+
+/** Reads each file and folder once. */
+export function findOnDisk(folder: string): FindSource {
+	const root = tryRealPath(folder) ?? folder;
+	const listings = new Map<string, readonly string[]>();
+	const listFolder = (path: string): readonly string[] => {
+		try {
+			if (!listings.has(path)) listings.set(path, readdirSync(path));
+		} catch {
+			listings.set(path, []); // missing, unreadable or a file
+		}
+		return listings.get(path) ?? [];
+	};
+	const results = new Map<string, ReturnType<FindSource>>();
+	return (path, programFolder) => {
+		const key = `${programFolder}\0${path}`;
+		if (!results.has(key)) {
+			const file = locateFile(root, path, listFolder);
+			results.set(key, typeof file === "string" ? readSource(root, file, { path, programFolder }) : file);
+		}
+		return results.get(key);
+	};
+}
+
+export interface CollectedFiles {
+	readonly files: SourceFiles;
+	/** Messages about files that exist but cannot be used. The compiler reports all other problems, and would call these files missing. */
+	readonly refusals: readonly string[];
+}
+
+/** The files of the programs that a lab can run, as far as they exist. */
+export function collectProgramFiles(labText: string, find: FindSource): CollectedFiles {
+	const files = new Map<string, string>();
+	const refusals: string[] = [];
+	for (const entry of findProgramEntries(labText)) {
+		const source = find(entry, folderOf(entry));
+		if (typeof source === "object") refusals.push(`cannot use ${entry}: ${source.refusal}`);
+		if (typeof source !== "string") continue;
+		const bundle = bundleProgram({ path: entry, source }, find);
+		refusals.push(...bundle.problems.filter(({ isRefusal }) => isRefusal).map(formatProgramProblem));
+		for (const [path, text] of bundle.files) files.set(path, text);
+		const exceededLimit = findExceededLimit(files);
+		if (exceededLimit !== undefined) return { files: new Map(), refusals: [exceededLimit] };
+	}
+	return { files, refusals: [...new Set(refusals)] };
+}
+
+/**
+ * @param labPath the lab's file, beside which its programs are
+ * @param fileName of the lab, for messages
+ * @throws QuorateError `lab-invalid`
+ */
+export function attachProgramFiles(labText: string, labPath: string, fileName = labPath): string {
+	let find: FindSource | undefined;
+	const { files, refusals } = collectProgramFiles(labText, (path, programFolder) => {
+		find ??= findOnDisk(dirname(labPath));
+		return find(path, programFolder);
+	});
+	if (refusals.length > 0) throw new QuorateError("lab-invalid", refusals.map((refusal) => `${fileName}: ${refusal}`).join("\n"));
+	return files.size === 0 ? labText : attachFiles(labText, files);
+}
+
+export interface ProgramFiles {
+	readonly entry: string;
+	readonly files: SourceFiles;
+}
+
+function renameEntry({ entry, files }: ProgramFiles, name: string): ProgramFiles {
+	if (name === entry) return { entry, files };
+	if (files.has(name)) throw new QuorateError("lab-invalid", `${entry} imports ${name}, which is the name that it runs under here`, { advice: `Rename ${name}.` });
+	const source = files.get(entry) ?? "";
+	const others = [...files].filter(([path]) => path !== entry);
+	return { entry: name, files: new Map([...others, [name, isTypeScriptPath(entry) && !isTypeScriptPath(name) ? stripTypes(source) : source]]) };
+}
+
+/**
+ * Reads a program that the user has named, with the files that it imports.
+ * @param options.as the entry's name in the result, for a lab that expects a certain file
+ * @throws QuorateError `lab-not-found`, or `lab-invalid` with the file, line and column of each problem
+ */
+export function readProgram(path: string, options: { readonly as?: string } = {}): ProgramFiles {
+	const realFile = tryRealPath(path);
+	if (realFile === undefined) throw new QuorateError("lab-not-found", `File not found: ${path}`);
+	const reference = parseProgramReference(basename(realFile));
+	if ("problem" in reference) throw new QuorateError("lab-invalid", `${path}: ${reference.problem}`);
+	const { entry } = reference;
+	const find = findOnDisk(dirname(realFile));
+	const source = find(entry, "");
+	if (typeof source !== "string") throw new QuorateError("lab-invalid", `cannot use ${path}: ${source?.refusal ?? "it is not a file"}`);
+	const { files, problems } = bundleProgram({ path: entry, source }, find);
+	const shownFolder = path.slice(0, path.length - basename(path).length);
+	if (problems.length > 0) throw new QuorateError("lab-invalid", problems.map((problem) => shownFolder + formatProgramProblem(problem)).join("\n"));
+	return renameEntry({ entry, files }, options.as ?? entry);
+}

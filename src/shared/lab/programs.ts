@@ -1,0 +1,54 @@
+/** Compiles the programs that a lab's nodes run, and reports their problems at the lab's references to them. Pure. */
+import type { SourceFiles } from "../program/attached-files.ts";
+import { bundleProgram, findExceededLimit, formatProgramProblem } from "../program/bundle.ts";
+import type { Program } from "../program/program.ts";
+import { findIn } from "../program/resolve-import.ts";
+import type { Path } from "./problems.ts";
+import { parseProgramReference } from "./program-references.ts";
+import type { FileSource } from "./source.ts";
+
+export class LabPrograms {
+	readonly #source: FileSource;
+	readonly #files: SourceFiles;
+	/** Undefined for a program with problems. */
+	readonly #programs = new Map<string, Program | undefined>();
+
+	constructor(source: FileSource, files: SourceFiles) {
+		this.#source = source;
+		this.#files = files;
+	}
+
+	/**
+	 * @param path of the reference in the lab
+	 * @returns the program's entry, or undefined if the reference is invalid
+	 */
+	add(written: string, path: Path): string | undefined {
+		const reference = parseProgramReference(written);
+		if ("problem" in reference) {
+			this.#source.report(path, reference.problem);
+			return undefined;
+		}
+		if (!this.#programs.has(reference.entry)) this.#programs.set(reference.entry, this.#compile(reference.entry, path));
+		return reference.entry;
+	}
+
+	/** Sorted by entry. */
+	list(): readonly Program[] {
+		return [...this.#programs.values()].flatMap((program) => program ?? []).sort((a, b) => (a.entry < b.entry ? -1 : 1));
+	}
+
+	#compile(entry: string, path: Path): Program | undefined {
+		const find = findIn(this.#files);
+		const source = find(entry, "");
+		const exceededLimit = findExceededLimit(this.#files);
+		if (typeof source !== "string" || exceededLimit !== undefined) {
+			const missing = typeof source === "object" ? `cannot use ${entry}: ${source.refusal}` : `program file not found: ${entry}; it belongs in the lab's folder`;
+			this.#source.report(path, exceededLimit ?? missing);
+			return undefined;
+		}
+		const { program, problems } = bundleProgram({ path: entry, source }, find);
+		const range = this.#source.locate(path);
+		for (const problem of problems) this.#source.problems.addInProgram(range, formatProgramProblem(problem));
+		return program;
+	}
+}

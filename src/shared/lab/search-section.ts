@@ -1,0 +1,83 @@
+/** The `search` section of a lab: the defaults of a search or a test of that lab. It is not part of the plan. Pure. */
+import { z } from "zod";
+import { faultKindInfo, faultKinds, parseFaultKinds } from "../batch/fault-kinds.ts";
+import { type SearchSpec, searchLimits } from "../batch/search-spec.ts";
+import { takeTargets } from "../command-targets.ts";
+import { suggestionHint } from "../nearest.ts";
+import type { Plan } from "../plan.ts";
+import { Cursor, GrammarError } from "../scanner.ts";
+import { readShape, valueAt } from "./shape.ts";
+import type { LabSource } from "./source.ts";
+import { duration, fields, wholeNumber } from "./values.ts";
+
+/** The lab's defaults for a search. Only the fields that the lab sets are present. */
+export type LabSearch = Partial<
+	Pick<SearchSpec, "seeds" | "kinds" | "nodes" | "checks" | "faultsMax" | "faultDurationUsMax" | "faultsUntilUs" | "testEventsMax">
+>;
+
+const faultWords = [...faultKinds.map((kind) => faultKindInfo[kind].word), "all"];
+const faultWord = z.enum(faultWords, { error: `expected one of ${faultWords.join(", ")}` });
+const nodeTarget = z.string({ error: "expected a name, a pattern such as web-*, a @region or a role such as role:web" }).max(1_000);
+const checkName = z.string({ error: "expected the id of a check or the name of an invariant" }).max(200);
+
+const listOf = <Item extends z.ZodType>(item: Item, lengthMax: number): z.ZodArray<Item> =>
+	z.array(item, { error: "expected a list" }).min(1, { error: "expected at least one entry" }).max(lengthMax, { error: `expected at most ${lengthMax} entries` });
+
+const listShape = { faults: listOf(faultWord, 100), nodes: listOf(nodeTarget, 1_024), checks: listOf(checkName, 1_000) };
+const valueShape = {
+	seeds: wholeNumber(1, searchLimits.seeds).optional().describe("Number of seeds to try."),
+	faultsMax: wholeNumber(1, searchLimits.faults).optional().describe("Most faults in one run."),
+	faultDuration: duration({ minUs: 1 }).optional().describe("Longest time that a fault lasts. Default: an eighth of the run."),
+	faultsUntil: duration({ minUs: 1 }).optional().describe("All faults have ended by this time. Default: two thirds of the run."),
+	eventsMax: wholeNumber(1, 1_000_000_000).optional().describe("Most events in one run of a test; a program that causes more fails."),
+};
+
+/** A list of one entry may be written without brackets. */
+export const searchSchema = fields({
+	...valueShape,
+	faults: z.union([faultWord, listShape.faults]).optional().describe("Kinds of faults, or all."),
+	nodes: z.union([nodeTarget, listShape.nodes]).optional().describe("Nodes that get faults. Default: all except clients."),
+	checks: z.union([checkName, listShape.checks]).optional().describe("Checks and invariants to watch. Default: all."),
+}).describe("The defaults of a search or a test of this lab.");
+
+/** Has no unions, so that an error points to the wrong entry of a list. */
+const listsOnlySchema = fields({ ...valueShape, faults: listShape.faults.optional(), nodes: listShape.nodes.optional(), checks: listShape.checks.optional() });
+
+function withLists(section: unknown): unknown {
+	if (typeof section !== "object" || section === null || Array.isArray(section)) return section;
+	const toList = (key: string, value: unknown): unknown => (key in listShape && typeof value === "string" ? value.split(",").map((item) => item.trim()) : value);
+	return Object.fromEntries(Object.entries(section).map(([key, value]) => [key, toList(key, value)]));
+}
+
+/** @returns undefined if the section is absent or invalid */
+export function readSearch(source: LabSource, section: unknown): LabSearch | undefined {
+	const file = section === undefined ? undefined : readShape(source, listsOnlySchema, withLists(section), ["search"]);
+	if (file === undefined) return undefined;
+	const { seeds, faults, nodes, checks, faultsMax, faultDuration: faultDurationUsMax, faultsUntil: faultsUntilUs, eventsMax: testEventsMax } = file;
+	const search = { seeds, kinds: faults && parseFaultKinds(faults.join()), nodes, checks, faultsMax, faultDurationUsMax, faultsUntilUs, testEventsMax };
+	return Object.fromEntries(Object.entries(search).filter(([, value]) => value !== undefined));
+}
+
+function findTargetProblem(text: string, plan: Plan): string | undefined {
+	try {
+		const cursor = new Cursor(text, "command-invalid");
+		const targets = takeTargets(cursor, plan);
+		if (cursor.peek().kind !== "end") cursor.fail(cursor.peek(), "a node");
+		return targets.some(({ standing }) => standing !== null) ? `a search needs fixed nodes, and "${text}" changes during a run` : undefined;
+	} catch (error) {
+		if (!(error instanceof GrammarError)) throw error;
+		return error.complaint;
+	}
+}
+
+/** Reports nodes and checks that the lab does not have. @param checkNames its check ids and its services' invariants */
+export function validateSearch(source: LabSource, search: LabSearch, { plan, checkNames }: { readonly plan: Plan; readonly checkNames: readonly string[] }): void {
+	const report = (key: string, index: number, message: string): void =>
+		source.report(Array.isArray(valueAt(source.data, ["search", key])) ? ["search", key, index] : ["search", key], message);
+	for (const [index, target] of (search.nodes ?? []).entries()) {
+		const problem = findTargetProblem(target, plan);
+		if (problem !== undefined) report("nodes", index, problem);
+	}
+	for (const [index, name] of (search.checks ?? []).entries())
+		if (!checkNames.includes(name)) report("checks", index, `unknown check or invariant: ${name}${suggestionHint(name, checkNames)}`);
+}

@@ -1,0 +1,103 @@
+/** Follows the imports of a program's entry and compiles its modules. The caller supplies the sources, from disk or from a lab's text. Pure. */
+import type { SourceFiles } from "./attached-files.ts";
+import type { Program, ProgramModule } from "./program.ts";
+import { type FindSource, findIn, isFileSpecifier, resolveImport } from "./resolve-import.ts";
+import { folderOf, normaliseSource, programLimits } from "./source-path.ts";
+import { type SourceProblem, transformModule } from "./transform-module.ts";
+
+/** `from` and `to` are offsets into the source with `\n` line ends. Line and column are one-based. */
+export interface ProgramProblem extends SourceProblem {
+	readonly path: string;
+	readonly line: number;
+	readonly column: number;
+	/** Set if `FindSource` refused an imported file. */
+	readonly isRefusal?: boolean;
+}
+
+export interface Bundle {
+	/** Undefined if there are problems. */
+	readonly program: Program | undefined;
+	readonly problems: readonly ProgramProblem[];
+	/** The normalised sources that were reached, also those with problems. */
+	readonly files: SourceFiles;
+}
+
+export interface SourceFile {
+	readonly path: string;
+	readonly source: string;
+}
+
+const problemsPerFileMax = 20;
+/** Each distinct specifier costs several lookups on disk. */
+const importsPerFileMax = 200;
+
+export const formatProgramProblem = ({ path, line, column, message }: ProgramProblem): string => `${path}:${line}:${column}: ${message}`;
+
+function locate({ path, source }: SourceFile, problem: SourceProblem): ProgramProblem {
+	const before = source.slice(0, problem.from);
+	return { ...problem, to: Math.min(problem.to, source.length), path, line: before.split("\n").length, column: before.length - before.lastIndexOf("\n") };
+}
+
+interface LinkedModule {
+	readonly module: ProgramModule;
+	readonly imported: readonly SourceFile[];
+	readonly problems: readonly ProgramProblem[];
+}
+
+function linkModule(file: SourceFile, entry: string, find: FindSource): LinkedModule {
+	const { code, specifiers, topLevelAwait, problems: ownProblems } = transformModule(file.path, file.source);
+	const problems: (SourceProblem & Pick<ProgramProblem, "isRefusal">)[] = [...ownProblems];
+	if (topLevelAwait !== undefined && file.path !== entry)
+		problems.push({ ...topLevelAwait, message: `await outside a function is only possible in the program's main file, ${entry}` });
+	const distinct = [...new Map(specifiers.filter(({ value }) => isFileSpecifier(value)).map((specifier) => [specifier.value, specifier])).values()];
+	if (distinct.length > importsPerFileMax) problems.push({ from: 0, to: 1, message: `the file has more than ${importsPerFileMax} imports` });
+	const imports: { [specifier: string]: string } = {};
+	const imported: SourceFile[] = [];
+	for (const { value, from, to } of distinct.slice(0, importsPerFileMax)) {
+		const resolution = resolveImport(value, { importer: file.path, programFolder: folderOf(entry), find });
+		if ("problem" in resolution) problems.push({ from, to, message: resolution.problem, ...(resolution.isRefusal && { isRefusal: true }) });
+		else {
+			imports[value] = resolution.path;
+			imported.push(resolution);
+		}
+	}
+	return {
+		module: { path: file.path, code, imports, ...(topLevelAwait !== undefined && { isAsync: true }) },
+		imported,
+		problems: problems.slice(0, problemsPerFileMax).map((problem) => locate(file, problem)),
+	};
+}
+
+/** Why these files are too much for one lab, or undefined. */
+export function findExceededLimit(files: SourceFiles): string | undefined {
+	if (files.size > programLimits.files) return `the programs have more than ${programLimits.files} files`;
+	const chars = [...files.values()].reduce((sum, source) => sum + source.length, 0);
+	return chars > programLimits.chars ? `the programs have more than ${programLimits.chars} characters` : undefined;
+}
+
+export function bundleProgram(entry: SourceFile, find: FindSource): Bundle {
+	const files = new Map([[entry.path, normaliseSource(entry.source)]]);
+	const modules: ProgramModule[] = [];
+	const problems: ProgramProblem[] = [];
+	// The iteration also visits the files that it adds.
+	for (const [path, source] of files) {
+		const exceededLimit = findExceededLimit(files);
+		if (exceededLimit !== undefined) return { program: undefined, problems: [locate(entry, { from: 0, to: 1, message: exceededLimit })], files };
+		const linked = linkModule({ path, source }, entry.path, find);
+		modules.push(linked.module);
+		problems.push(...linked.problems);
+		for (const file of linked.imported) if (!files.has(file.path)) files.set(file.path, normaliseSource(file.source));
+	}
+	return { program: problems.length > 0 ? undefined : { entry: entry.path, modules: modules.sort((a, b) => (a.path < b.path ? -1 : 1)) }, problems, files };
+}
+
+/**
+ * The problems of one file, for a code editor.
+ * @param entry the program that the file belongs to; by default, the file is taken as an entry in the lab's folder
+ */
+export function findProblems({ path, source, files, entry }: SourceFile & { readonly files: SourceFiles; readonly entry?: string }): readonly ProgramProblem[] {
+	const file = { path, source: normaliseSource(source) };
+	const exceededLimit = findExceededLimit(new Map([...files, [path, file.source]]));
+	if (exceededLimit !== undefined) return [locate(file, { from: 0, to: 1, message: exceededLimit })];
+	return linkModule(file, entry ?? path, findIn(files)).problems;
+}

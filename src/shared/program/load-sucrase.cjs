@@ -1,0 +1,10 @@
+/**
+ * Loads sucrase at its first use, because that takes 20 to 70 ms and most labs have no program. The lab compiler is synchronous, so
+ * this takes CommonJS. The build replaces this file (scripts/lazy-sucrase.ts).
+ */
+exports.loadSucrase = () => ({
+	transform: require("sucrase/dist/index.js").transform,
+	parse: require("sucrase/dist/parser/index.js").parse,
+	tokenizer: require("sucrase/dist/parser/tokenizer/index.js"),
+	TokenType: require("sucrase/dist/parser/tokenizer/types.js").TokenType,
+});

@@ -1,0 +1,12 @@
+/** The types of load-sucrase.cjs. Sucrase ships those of its parser in another folder than the code. */
+import type { transform } from "sucrase";
+import type { parse } from "sucrase/dist/types/parser/index.js";
+import type * as tokenizer from "sucrase/dist/types/parser/tokenizer/index.js";
+import type { TokenType } from "sucrase/dist/types/parser/tokenizer/types.js";
+
+export function loadSucrase(): {
+	readonly transform: typeof transform;
+	readonly parse: typeof parse;
+	readonly tokenizer: typeof tokenizer;
+	readonly TokenType: typeof TokenType;
+};

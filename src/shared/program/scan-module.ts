@@ -1,0 +1,74 @@
+/** Finds the imports and the module syntax of a source file with sucrase's parser. Pure. */
+import { loadSucrase } from "./load-sucrase.cjs";
+
+/** Offsets into the scanned text; `to` is exclusive. */
+export interface Span {
+	readonly from: number;
+	readonly to: number;
+}
+
+export interface StringLiteral extends Span {
+	readonly value: string;
+}
+
+export interface ModuleScan {
+	readonly hasModuleSyntax: boolean;
+	readonly hasDynamicImport: boolean;
+	readonly hasStrictDirective: boolean;
+	/** The literal arguments of `require()` and `import()`, and the specifiers of `import` and `export` statements. */
+	readonly specifiers: readonly StringLiteral[];
+	readonly computedImports: readonly Span[];
+	readonly importMetas: readonly Span[];
+	readonly topLevelAwait: Span | undefined;
+}
+
+/** @throws SyntaxError with the offset in `pos` */
+export function scanModule(source: string, isTypeScript: boolean): ModuleScan {
+	const { parse, tokenizer, TokenType } = loadSucrase();
+	const { IdentifierRole, isDeclaration } = tokenizer;
+	const { tokens, scopes } = parse(source, false, isTypeScript, false);
+	const typeAt = (index: number): number | undefined => tokens[index]?.type;
+	const span = (first: number, last = first): Span => ({ from: tokens[first]?.start ?? 0, to: tokens[last]?.end ?? 0 });
+	const textAt = (index: number): string => source.slice(tokens[index]?.start ?? 0, tokens[index]?.end ?? 0);
+	const literal = (first: number, last = first): StringLiteral => {
+		const { from, to } = span(first, last);
+		return { from, to, value: source.slice(from + 1, to - 1).replace(/\\(.)/g, "$1") };
+	};
+	const argumentAt = (index: number): StringLiteral | undefined => {
+		const isTemplate = typeAt(index) === TokenType.backQuote && typeAt(index + 2) === TokenType.backQuote;
+		const last = isTemplate ? index + 2 : index;
+		const isAlone = typeAt(last + 1) === TokenType.parenR || typeAt(last + 1) === TokenType.comma;
+		return isAlone && (isTemplate || typeAt(index) === TokenType.string) ? literal(index, last) : undefined;
+	};
+	// The last scope is the file itself.
+	const depthChanges = new Int32Array(tokens.length + 1);
+	for (const { startTokenIndex: start, endTokenIndex: end } of scopes.slice(0, -1).filter(({ isFunctionScope }) => isFunctionScope)) {
+		depthChanges[start] = (depthChanges[start] ?? 0) + 1;
+		depthChanges[end] = (depthChanges[end] ?? 0) - 1;
+	}
+	// Bundlers and assertion helpers define a `require` of their own, which takes any argument.
+	const hasOwnRequire = tokens.some((token, index) => isDeclaration(token) && textAt(index) === "require");
+
+	const specifiers: StringLiteral[] = [];
+	const computedImports: Span[] = [];
+	const importMetas: Span[] = [];
+	let [hasModuleSyntax, hasDynamicImport, functionDepth] = [false, false, 0];
+	let topLevelAwait: Span | undefined;
+	for (const [index, { type, identifierRole }] of tokens.entries()) {
+		functionDepth += depthChanges[index] ?? 0;
+		const word = type === TokenType.name && typeAt(index - 1) !== TokenType.dot && identifierRole !== IdentifierRole.ObjectKey ? textAt(index) : "";
+		const isCall = typeAt(index + 1) === TokenType.parenL;
+		const isDynamicImport = type === TokenType._import && isCall;
+		if (isDynamicImport || (word === "require" && isCall && identifierRole === IdentifierRole.Access)) {
+			const specifier = argumentAt(index + 2);
+			if (specifier !== undefined) specifiers.push(specifier);
+			else if (isDynamicImport || !hasOwnRequire) computedImports.push(span(index));
+			hasDynamicImport ||= isDynamicImport;
+		} else if (type === TokenType._import || type === TokenType._export) hasModuleSyntax = true;
+		else if (type === TokenType.string && (typeAt(index - 1) === TokenType._import || textAt(index - 1) === "from")) specifiers.push(literal(index));
+		else if (word === "import" && textAt(index + 1) === "." && textAt(index + 2) === "meta") importMetas.push(span(index, index + 2));
+		else if (word === "await" && functionDepth === 0 && identifierRole === null) topLevelAwait ??= span(index);
+	}
+	const hasStrictDirective = /^["']use strict["']$/.test(textAt(0));
+	return { hasModuleSyntax, hasDynamicImport, hasStrictDirective, specifiers, computedImports, importMetas, topLevelAwait };
+}
