@@ -105,9 +105,10 @@ export function prepareSearch(lab: LabText, spec: SearchSpec, limits: RunLimits 
 	const { plan, warnings } = compile(lab, registry, overrides);
 	const checks = isTest(spec) ? withProgramErrorsFirst(selectChecks(plan, spec.checks)) : selectChecks(plan, spec.checks);
 	const nodes = selectNodes(plan, spec.nodes);
+	const spared = new Set(spec.spared?.flatMap((text) => parseNodes(text, plan)));
 	const space: SearchSetup["space"] = {
 		nodes,
-		linkOnlyTargets: [...plan.nodes, ...plan.switches].map(({ name }) => name).filter((name) => !nodes.includes(name)),
+		linkOnlyTargets: [...plan.nodes, ...plan.switches].map(({ name }) => name).filter((name, vertex) => !nodes.includes(name) && !spared.has(vertex)),
 		kinds: spec.kinds.length > 0 ? spec.kinds : selectKinds(checks),
 		faultsMax: spec.faultsMax,
 		wipesMax: 1,

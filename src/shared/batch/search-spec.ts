@@ -27,6 +27,8 @@ export const searchSpec = z.strictObject({
 	faultsMax: z.int().min(1).max(searchLimits.faults),
 	/** Null: an eighth of the run. */
 	faultDurationUsMax: timeUs.nullable(),
+	/** Targets whose links and messages no fault hits, and which are in no group of a partition. */
+	spared: list(text(1_000), 1_024).optional(),
 	/** The time by which all faults have ended. Default: two thirds of the run. */
 	faultsUntilUs: timeUs.optional(),
 	/** Makes the search a test (`test-spec.ts`), which ends at the first seed that does not finish within this many events per run. */
