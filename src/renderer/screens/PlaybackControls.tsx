@@ -10,7 +10,7 @@ import type { WaitFor } from "../state/contract-types.ts";
 import { canBeResumed } from "../state/run-commands.ts";
 import { isPlaying, shownUs } from "../state/run-state.ts";
 import { strings } from "../strings.ts";
-import { Scrubber } from "./Scrubber.tsx";
+import { Scrubber } from "../timeline/Scrubber.tsx";
 
 const labels = strings.transport;
 

@@ -53,6 +53,7 @@ export class RunCommands {
 	async submit(line: string): Promise<CommandResult> {
 		const { cursorUs, run } = this.#state;
 		const { host } = this.#dependencies;
+		if (host.repeatWith !== undefined) return { isAccepted: true, rejection: await host.repeatWith({ atUs: Math.round(shownUs(this.#state)), line }) };
 		if (cursorUs !== null || !this.#dependencies.canAdvance()) return this.#forkWith(cursorUs ?? run.virtualUs, [line], labels.forkedWith(line));
 		const request = host.attempt(host.client.call("runs.command", { run: this.#id, line, atUs: null }));
 		this.#lastRequest = request;

@@ -13,6 +13,11 @@ export interface RunHost {
 	/** Shows why an action was rejected: at screen position `at`, or else as a notice. */
 	showRejection(text: string, at?: Point): void;
 	fail(error: unknown): void;
+	/**
+	 * Takes over the user's commands, for a host that repeats its run with the command instead of branching.
+	 * @returns why the command was rejected; otherwise empty
+	 */
+	repeatWith?(command: { readonly atUs: number; readonly line: string }): Promise<string>;
 	/** Awaits `reply`. On failure, reports the error and returns undefined. */
 	attempt<Reply>(reply: Promise<Reply>): Promise<Reply | undefined>;
 }
