@@ -29,6 +29,8 @@ export interface FaultSpace {
 	/** The time by which all faults have ended. */
 	readonly healUs: number;
 	readonly faultDurationUsMax?: number;
+	/** If set, the only faults are partitions that begin and end at this mean interval, as in Maelstrom. */
+	readonly partitionIntervalUs?: number;
 }
 
 /** Advances the run until `untilUs` or the first matching trigger. */

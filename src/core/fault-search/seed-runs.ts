@@ -3,6 +3,7 @@ import type { Fault } from "../../shared/batch/fault-kinds.ts";
 import { searchDefaults } from "../../shared/batch/search-spec.ts";
 import type { Kernel } from "../kernel.ts";
 import { AimedRestarts } from "./aimed-restarts.ts";
+import { drawAlternatingPartitions } from "./alternating-partitions.ts";
 import { Choices } from "./choices.ts";
 import type { FaultSpace } from "./fault-space.ts";
 import { FaultInjector } from "./injector.ts";
@@ -26,6 +27,10 @@ const aimedRunsMax = 4;
  * scenario, half of these aim at a run without random faults, which could mask the effect.
  */
 export function* runsOfSeed(space: FaultSpace, seed: number, variationsMax = 8): Generator<PlannedRun, void> {
+	if (space.partitionIntervalUs !== undefined) {
+		yield replayOf(drawAlternatingPartitions(space, { seed, intervalUs: space.partitionIntervalUs }));
+		return;
+	}
 	const choices = new Choices(seed, "runs");
 	const restarts = choices.oneIn(3) && space.kinds.includes("crash") ? new AimedRestarts(space, seed) : null;
 	const isAimedAtScenario = restarts !== null && choices.oneIn(2) && space.plan.story.length > 0;

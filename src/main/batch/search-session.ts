@@ -8,15 +8,17 @@ import { LabRun } from "../run/lab-run.ts";
 import { defaultTask, newSession } from "../run/options.ts";
 import { labOverridesOf, type SearchSetup } from "./search-setup.ts";
 
+type RunToSave = Pick<SearchFailure, "seed" | "commands" | "check" | "isAddedInvariant">;
+
 /** With the failure's seed, these give the failing run. */
-export function failureOverrides(spec: SearchSpec, { commands, check, isAddedInvariant }: SearchFailure): LabOverrides {
+export function failureOverrides(spec: SearchSpec, { commands, check, isAddedInvariant }: RunToSave): LabOverrides {
 	return { ...labOverridesOf(spec), story: [...spec.story, ...commands], invariants: isAddedInvariant ? [check] : [] };
 }
 
 /** @throws QuorateError `session-exists`, `disk-full` */
 export async function saveFailure(
 	{ lab, spec, limits }: SearchSetup,
-	failure: SearchFailure,
+	failure: RunToSave,
 	{ path, replaces }: { readonly path: string; readonly replaces: boolean },
 ): Promise<void> {
 	const { plan } = compile(lab, registry, failureOverrides(spec, failure));
