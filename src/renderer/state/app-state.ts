@@ -62,6 +62,8 @@ export interface AppState {
 	readonly isExploring: boolean;
 	/** The open run. */
 	readonly current: RunController | null;
+	/** The run in the workbench, while that is shown. */
+	readonly workbenchRun: RunController | null;
 	/** Side-by-side comparison with a second run. */
 	readonly beside: RunComparison | null;
 	readonly isOpening: boolean;
@@ -96,6 +98,7 @@ export function initialAppState(theme: Theme): AppState {
 		lesson: null,
 		isExploring: false,
 		current: null,
+		workbenchRun: null,
 		beside: null,
 		isOpening: false,
 		dialog: null,
