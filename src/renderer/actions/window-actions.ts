@@ -130,13 +130,40 @@ const appHandlers: { readonly [id in Exclude<WindowActionId, RunActionId>]: (app
 	about: (app) => void app.showAbout(),
 };
 
+/** The workbench has one drawing, and its run has neither branches nor a session. */
+const workbenchActions: ReadonlySet<WindowActionId> = new Set([
+	"togglePlay",
+	"stepEvent",
+	"stepBack",
+	"stepMessage",
+	"toStart",
+	"toEnd",
+	"faster",
+	"slower",
+	"firstAction",
+	"secondAction",
+	"thirdAction",
+	"selectForPartition",
+	"partition",
+	"palette",
+	"previousMessage",
+	"nextMessage",
+	"clearSelection",
+]);
+
+function runFor({ state }: AppController, id: WindowActionId): RunController | null {
+	return state.current ?? (workbenchActions.has(id) ? state.workbenchRun : null);
+}
+
+export const isWindowActionAvailable = (app: AppController, id: WindowActionId): boolean => Object.hasOwn(appHandlers, id) || runFor(app, id) !== null;
+
 /** @returns false if the action needs a run and none is open */
 export function runWindowAction(app: AppController, id: WindowActionId): boolean {
 	if (Object.hasOwn(appHandlers, id)) {
 		appHandlers[id as keyof typeof appHandlers](app);
 		return true;
 	}
-	const run = app.state.current;
+	const run = runFor(app, id);
 	if (run === null) return false;
 	runHandlers[id as RunActionId](run, app);
 	return true;
