@@ -12,7 +12,7 @@ import { duration, fields, wholeNumber } from "./values.ts";
 
 /** The lab's defaults for a search. Only the fields that the lab sets are present. */
 export type LabSearch = Partial<
-	Pick<SearchSpec, "seeds" | "kinds" | "nodes" | "checks" | "faultsMax" | "faultDurationUsMax" | "faultsUntilUs" | "testEventsMax">
+	Pick<SearchSpec, "seeds" | "kinds" | "nodes" | "spared" | "checks" | "faultsMax" | "faultDurationUsMax" | "faultsUntilUs" | "testEventsMax">
 >;
 
 const faultWords = [...faultKinds.map((kind) => faultKindInfo[kind].word), "all"];
@@ -23,7 +23,7 @@ const checkName = z.string({ error: "expected the id of a check or the name of a
 const listOf = <Item extends z.ZodType>(item: Item, lengthMax: number): z.ZodArray<Item> =>
 	z.array(item, { error: "expected a list" }).min(1, { error: "expected at least one entry" }).max(lengthMax, { error: `expected at most ${lengthMax} entries` });
 
-const listShape = { faults: listOf(faultWord, 100), nodes: listOf(nodeTarget, 1_024), checks: listOf(checkName, 1_000) };
+const listShape = { faults: listOf(faultWord, 100), nodes: listOf(nodeTarget, 1_024), spare: listOf(nodeTarget, 1_024), checks: listOf(checkName, 1_000) };
 const valueShape = {
 	seeds: wholeNumber(1, searchLimits.seeds).optional().describe("Number of seeds to try."),
 	faultsMax: wholeNumber(1, searchLimits.faults).optional().describe("Most faults in one run."),
@@ -37,11 +37,12 @@ export const searchSchema = fields({
 	...valueShape,
 	faults: z.union([faultWord, listShape.faults]).optional().describe("Kinds of faults, or all."),
 	nodes: z.union([nodeTarget, listShape.nodes]).optional().describe("Nodes that get faults. Default: all except clients."),
+	spare: z.union([nodeTarget, listShape.spare]).optional().describe("Nodes whose links get no faults."),
 	checks: z.union([checkName, listShape.checks]).optional().describe("Checks and invariants to watch. Default: all."),
 }).describe("The defaults of a search or a test of this lab.");
 
 /** Has no unions, so that an error points to the wrong entry of a list. */
-const listsOnlySchema = fields({ ...valueShape, faults: listShape.faults.optional(), nodes: listShape.nodes.optional(), checks: listShape.checks.optional() });
+const listsOnlySchema = fields({ ...valueShape, ...z.object(listShape).partial().shape });
 
 function withLists(section: unknown): unknown {
 	if (typeof section !== "object" || section === null || Array.isArray(section)) return section;
@@ -53,8 +54,8 @@ function withLists(section: unknown): unknown {
 export function readSearch(source: LabSource, section: unknown): LabSearch | undefined {
 	const file = section === undefined ? undefined : readShape(source, listsOnlySchema, withLists(section), ["search"]);
 	if (file === undefined) return undefined;
-	const { seeds, faults, nodes, checks, faultsMax, faultDuration: faultDurationUsMax, faultsUntil: faultsUntilUs, eventsMax: testEventsMax } = file;
-	const search = { seeds, kinds: faults && parseFaultKinds(faults.join()), nodes, checks, faultsMax, faultDurationUsMax, faultsUntilUs, testEventsMax };
+	const { seeds, faults, nodes, spare: spared, checks, faultsMax, faultDuration: faultDurationUsMax, faultsUntil: faultsUntilUs, eventsMax: testEventsMax } = file;
+	const search = { seeds, kinds: faults && parseFaultKinds(faults.join()), nodes, spared, checks, faultsMax, faultDurationUsMax, faultsUntilUs, testEventsMax };
 	return Object.fromEntries(Object.entries(search).filter(([, value]) => value !== undefined));
 }
 
@@ -74,10 +75,11 @@ function findTargetProblem(text: string, plan: Plan): string | undefined {
 export function validateSearch(source: LabSource, search: LabSearch, { plan, checkNames }: { readonly plan: Plan; readonly checkNames: readonly string[] }): void {
 	const report = (key: string, index: number, message: string): void =>
 		source.report(Array.isArray(valueAt(source.data, ["search", key])) ? ["search", key, index] : ["search", key], message);
-	for (const [index, target] of (search.nodes ?? []).entries()) {
-		const problem = findTargetProblem(target, plan);
-		if (problem !== undefined) report("nodes", index, problem);
-	}
+	for (const [key, targets = []] of Object.entries({ nodes: search.nodes, spare: search.spared }))
+		for (const [index, target] of targets.entries()) {
+			const problem = findTargetProblem(target, plan);
+			if (problem !== undefined) report(key, index, problem);
+		}
 	for (const [index, name] of (search.checks ?? []).entries())
 		if (!checkNames.includes(name)) report("checks", index, `unknown check or invariant: ${name}${suggestionHint(name, checkNames)}`);
 }
