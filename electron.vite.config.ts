@@ -10,6 +10,7 @@ import { bundleInMemory } from "./scripts/bundle.ts";
 import { fileSummaries } from "./scripts/file-summaries.ts";
 import { nodeProgram } from "./scripts/node-program.ts";
 import { rendererConfig } from "./scripts/renderer-config.ts";
+import { quickJsAsset } from "./scripts/sandbox/quickjs-asset.ts";
 import { licenseListName } from "./scripts/third-party-notices.mjs";
 
 const root = import.meta.dirname;
@@ -56,6 +57,7 @@ export default defineConfig({
 		plugins: [
 			standaloneEntry("supervisor-thread", "src/main/threads/nodes/supervisor-thread.ts"),
 			nodeProgram({ root, target: nodeTarget, external, folder: "node-program" }),
+			quickJsAsset(),
 			fileSummaries(root),
 		],
 		build: {

@@ -59,6 +59,7 @@ const timeoutMs = 300_000;
 export default defineConfig({
 	test: {
 		pool: "forks",
+		setupFiles: ["scripts/sandbox/install-from-source.ts"],
 		// One more than the cores, because browser tests spend part of their time waiting.
 		maxWorkers: Math.min(4, availableParallelism() + 1),
 		sequence: { sequencer: LongFirstSequencer },

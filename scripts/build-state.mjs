@@ -30,6 +30,9 @@ export const extraInputs = [
 	"scripts/bundle.ts",
 	"scripts/renderer-config.ts",
 	"scripts/file-summaries.ts",
+	"scripts/sandbox/instrument.ts",
+	"scripts/sandbox/quickjs-asset.ts",
+	"scripts/sandbox/wasm-binary.ts",
 	"scripts/third-party-notices.mjs",
 ];
 

@@ -41,6 +41,7 @@ const runtimePaths = [
 	"out/renderer",
 	"resources/labs",
 	"resources/lessons",
+	"resources/programs",
 	"resources/slurm",
 	"resources/lab.schema.json",
 	"package.json",

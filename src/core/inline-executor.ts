@@ -36,6 +36,7 @@ export class InlineExecutor implements Executor {
 	}
 
 	stop(node: number): void {
+		this.#runtimes[node]?.close();
 		this.#runtimes[node] = null;
 	}
 
@@ -68,6 +69,7 @@ export class InlineExecutor implements Executor {
 	}
 
 	close(): void {
+		for (const runtime of this.#runtimes) runtime?.close();
 		this.#runtimes = [];
 	}
 

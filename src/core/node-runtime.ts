@@ -183,6 +183,11 @@ export class NodeRuntime {
 		return { services, ...this.#inspectTimers() };
 	}
 
+	/** Releases what the garbage collector cannot reuse. Call it when the node stops. */
+	close(): void {
+		for (const sandbox of this.#machine.sandboxes.splice(0)) sandbox.close();
+	}
+
 	#inspectTimers(): Pick<NodeInspection, "timers" | "timersOmitted"> {
 		const pending = this.#machine.events.pending().filter(({ deadlineMonoUs }) => deadlineMonoUs >= 0);
 		pending.sort((a, b) => a.atUs - b.atUs || a.sequence - b.sequence);

@@ -19,6 +19,7 @@ interface Layer {
 }
 
 const mainLevels = [
+	["sandbox"],
 	["threads", "processes"],
 	["session-store"],
 	["simulation"],

@@ -10,7 +10,7 @@ const noticesPath = "out/THIRD-PARTY-NOTICES.txt";
 const read = (path: string): string => readFileSync(join(rootDirectory, path), "utf8");
 const manifest = JSON.parse(read("package.json")) as { readonly files: readonly string[]; readonly optionalDependencies: Record<string, string> };
 
-test.each(["commander", "workerpool", "msgpackr", "react", "cytoscape", "@fontsource/ibm-plex-mono", "@fontsource-variable/ibm-plex-sans", "better-sqlite3"])(
+test.each(["commander", "workerpool", "msgpackr", "react", "cytoscape", "@fontsource/ibm-plex-mono", "@fontsource-variable/ibm-plex-sans", "better-sqlite3", "@jitl/quickjs-ng-wasmfile-release-sync"])(
 	"the third-party notices contain the licence text of %s exactly once",
 	(name) => {
 		const sections = read(noticesPath).split(/^={80}\n/m);

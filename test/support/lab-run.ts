@@ -1,5 +1,6 @@
 /** Compiles and runs the labs in resources/labs and evaluates their checks. New labs are discovered automatically. */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
+import "../../scripts/sandbox/install-from-source.ts";
 import { CheckSet } from "../../src/core/checks/check-set.ts";
 import type { Executor } from "../../src/core/executor.ts";
 import { InlineExecutor } from "../../src/core/inline-executor.ts";

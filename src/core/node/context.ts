@@ -11,6 +11,7 @@ import type { LocalUs } from "../../shared/units.ts";
 import type { Delivery } from "../executor.ts";
 import type { Alarm, Call, CallOptions, Drive, Handled, Message, NodeContext, PeerInfo, Random, Signal, Span, Task, Timer } from "../node-api.ts";
 import type { Sandbox, SandboxScript } from "../sandbox/sandbox-api.ts";
+import { sandboxEngine } from "../sandbox/sandbox-engine.ts";
 import { CallbackTarget, eventRanks } from "./local-events.ts";
 import type { Machine } from "./machine.ts";
 import { OneShotSignal } from "./one-shot-signal.ts";
@@ -173,8 +174,12 @@ export class ProgramContext implements NodeContext {
 		return this.#machine.plan.programs ?? [];
 	}
 
-	openSandbox(_scripts: readonly SandboxScript[]): Sandbox {
-		return fail("this thread has no sandbox engine");
+	openSandbox(scripts: readonly SandboxScript[]): Sandbox {
+		const machine = this.#machine;
+		const sandboxCount = Math.max(1, this.nodes.filter(({ program }) => program !== undefined).length);
+		const sandbox = sandboxEngine().open(scripts, { sandboxCount, nowUs: () => machine.nowUs() });
+		machine.sandboxes.push(sandbox);
+		return sandbox;
 	}
 
 	crash(detail: string): never {

@@ -8,6 +8,7 @@ import { NodeClock } from "../clock.ts";
 import type { BootInput, NodeSequences } from "../executor.ts";
 import type { DiskResult, Task } from "../node-api.ts";
 import { Philox, purposes } from "../random.ts";
+import type { OpenSandbox } from "../sandbox/sandbox-engine.ts";
 import { Cpu, CpuWork } from "./cpu.ts";
 import { type DriveRecord, RunningDrive } from "./drive.ts";
 import { CallbackTarget, eventRanks, LocalEvent, LocalEvents, type LocalEventTarget } from "./local-events.ts";
@@ -30,6 +31,7 @@ export class Machine {
 	readonly tasks = new TaskRunner();
 	readonly events = new LocalEvents();
 	readonly sequences: Mutable<NodeSequences>;
+	readonly sandboxes: OpenSandbox[] = [];
 	#completionSequence = 0;
 	#faults = noNodeFaults;
 

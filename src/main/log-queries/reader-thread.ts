@@ -9,8 +9,10 @@ import { translateFileSystemError } from "../session-store/file-errors.ts";
 import { LogReader } from "./log-reader.ts";
 import type { FromReader, ReaderRequest, ToReader } from "./reader-protocol.ts";
 import { cancelledError, RequestScheduler } from "./request-scheduler.ts";
+import { installSandbox } from "../threads/install-sandbox.ts";
 
 const port = parentPort;
+installSandbox();
 assert(port !== null, "the reader is a thread");
 const reader = new LogReader({ registry });
 const progressIntervalMs = 100;

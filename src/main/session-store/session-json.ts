@@ -90,6 +90,12 @@ const node = z.strictObject({
 	position: z.tuple([z.number(), z.number()]).optional(),
 });
 
+const path = z.string().max(4_096);
+const program = z.strictObject({
+	entry: path,
+	modules: z.array(z.strictObject({ path, code: z.string(), imports: z.record(path, path) })).max(65_536),
+});
+
 const planSchema = z
 	.strictObject({
 		labId: name,
@@ -111,6 +117,7 @@ const planSchema = z
 			.optional(),
 		checks: z.array(z.strictObject({ id: name, expression: z.string().max(65_536), shows: z.string().max(65_536) })).max(65_536),
 		names: z.array(name).max(1_048_576),
+		programs: z.array(program).max(nodesMax).optional(),
 	})
 	.superRefine((plan, context) => {
 		const vertexCount = plan.nodes.length + plan.switches.length;

@@ -19,6 +19,7 @@ import { WatchedExecutor } from "../threads/watched-executor.ts";
 import type { ClusterJob, ExecutorOptions, FromCluster, RunTask, ToCluster } from "./cluster-protocol.ts";
 import { FallbackExecutor } from "./fallback-executor.ts";
 import { RunDriver } from "./run-driver.ts";
+import { installSandbox } from "../threads/install-sandbox.ts";
 
 export interface ClusterThreadData {
 	readonly job: ClusterJob;
@@ -142,4 +143,5 @@ async function main(): Promise<void> {
 	port.close();
 }
 
+installSandbox();
 void main();

@@ -16,7 +16,7 @@ export function nodeThreadFiles(): { readonly supervisor: URL; readonly program:
 	return { supervisor: threadEntry("supervisor-thread"), program: builtFile("node-program/parts.json") };
 }
 
-function builtFile(name: string): URL {
+export function builtFile(name: string): URL {
 	const directory = import.meta.dirname;
 	const candidates = [join(directory, name), join(directory, "..", name), join(directory, "../../../out/main", name)];
 	const path = candidates.find((candidate) => existsSync(candidate));

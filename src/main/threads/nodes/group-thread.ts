@@ -26,6 +26,7 @@ import {
 	readNode,
 	readRun,
 } from "./node-protocol.ts";
+import { installSandbox } from "../install-sandbox.ts";
 
 export interface GroupThreadData {
 	readonly plan: Plan;
@@ -118,4 +119,5 @@ class GroupLoop {
 	}
 }
 
+installSandbox();
 new GroupLoop(workerData as GroupThreadData).run();

@@ -19,6 +19,8 @@ export interface NodeThreadData {
 	readonly sizes: RingSizes;
 	readonly plan: ProgramPlan;
 	readonly seed: number;
+	/** `SupervisorData.program`. The thread's code is evaluated from a string, so it does not know its location. */
+	readonly programUrl: string;
 }
 
 export interface SupervisorData {
@@ -94,7 +96,7 @@ export class ThreadSupervisor {
 
 	#start({ id, slot, memory }: SupervisorCommand & { readonly order: "start" }): void {
 		const { barrierMemory, slotCount, sizes, plan, seed, heapMbMax } = this.#data;
-		const workerData: NodeThreadData = { barrierMemory, slotCount, slot, memory, sizes, plan, seed };
+		const workerData: NodeThreadData = { barrierMemory, slotCount, slot, memory, sizes, plan, seed, programUrl: this.#data.program };
 		const worker = this.#program.start({
 			workerData,
 			name: `node-${slot}`,

@@ -1,0 +1,26 @@
+/** Vite plugin that emits the instrumented QuickJS module and its licence. */
+import { readFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import { dirname, join } from "node:path";
+import type { Plugin } from "vite";
+import { quickJsFileName } from "../../src/main/sandbox/install.ts";
+import { licenseListName } from "../third-party-notices.mjs";
+import { instrumentedQuickJs, quickJsPackage } from "./instrument.ts";
+
+/** The package's licence file covers quickjs-emscripten and QuickJS-ng. */
+function licenseList(): string {
+	const manifestPath = createRequire(import.meta.url).resolve(`${quickJsPackage}/package.json`);
+	const { name, version, license } = JSON.parse(readFileSync(manifestPath, "utf8")) as { readonly [field: string]: string };
+	return JSON.stringify([{ name, version, identifier: license, text: readFileSync(join(dirname(manifestPath), "LICENSE"), "utf8").trim() }]);
+}
+
+export function quickJsAsset(): Plugin {
+	return {
+		name: "quorate:quickjs",
+		apply: "build",
+		buildStart() {
+			this.emitFile({ type: "asset", fileName: quickJsFileName, source: instrumentedQuickJs() });
+			this.emitFile({ type: "asset", fileName: licenseListName("quickjs"), source: licenseList() });
+		},
+	};
+}

@@ -1,0 +1,26 @@
+/**
+ * The limits of a sandbox. All are counts, so a program stops at the same event on every computer. They are part of the version of the
+ * service `program`. A unit of fuel is about one bytecode instruction; a current processor uses 100 million a second or more.
+ */
+export const sandboxLimits = {
+	callFuel: 20_000_000,
+	/** For parsing and running the scripts. */
+	loadFuel: 100_000_000,
+	/** Work is a token bucket of fuel, which simulation time refills. It ends programs that are busy forever in many small calls. */
+	workFuel: 100_000_000,
+	workFuelPerUs: 30,
+	/** What the kernel's part of a call, an output text and an output byte add to the work. */
+	workPerCall: 2_000,
+	workPerOutput: 1_000,
+	workPerOutputByte: 8,
+	heapBytes: 16 * 1_048_576,
+	/** Shared equally by a lab's sandboxes. */
+	labHeapBytes: 1_024 * 1_048_576,
+	/** Estimated native stack. Node's main thread has 984 KiB. */
+	frameBytes: 512 * 1_024,
+	/** The stack in linear memory, which holds arguments and local variables. */
+	stackBytes: 1_048_576,
+	/** Per call. */
+	outputBytes: 4 * 1_048_576,
+	outputCount: 10_000,
+} as const;
