@@ -15,6 +15,7 @@ export const excludedFaults: { readonly [invariant: string]: readonly FaultKind[
 	"deadlock.": [...crashes, ...losses, ...disorder],
 	"election.": [...losses, ...stalls, ...disorder],
 	"gossip.everyoneLearns": crashes,
+	"maelstrom.": ["wipe", "fullDisk"],
 	"membership.noFalseDeath": [...losses, ...stalls, "delay"],
 	"mutex.everyoneEnters": [...crashes, ...losses, ...disorder],
 	"mutex.messagesAsInTheBook": [...crashes, ...losses, ...disorder],

@@ -14,6 +14,7 @@ import {
 	timeService,
 } from "./services/groups.ts";
 import { jobsService } from "./services/jobs.ts";
+import { maelstromService } from "./services/maelstrom.ts";
 import { membershipService } from "./services/membership.ts";
 import { pairService } from "./services/pair.ts";
 import { quorumService } from "./services/quorum-store.ts";
@@ -33,6 +34,7 @@ export const servicesUnderTest: readonly ServiceUnderTest[] = [
 	filmsService,
 	gossipService,
 	jobsService,
+	maelstromService,
 	membershipService,
 	mutexService,
 	pairService,
@@ -53,7 +55,10 @@ export const servicesNotTested: { readonly [service: string]: string } = {
 	drives: "measures data loss over a year of drive failures; tests in src/os/drives compare it with the theory",
 	"drives-coordinator": "see drives",
 	echo: noGuarantees,
+	"lin-tso": "stores its counter like lin-kv; tests in src/os/maelstrom restart it",
+	"lww-kv": noGuarantees,
 	misbehaving: "fails on purpose",
 	ping: noGuarantees,
+	"seq-kv": "stores its values like lin-kv; tests in src/os/maelstrom check its order",
 	"web-server": noGuarantees,
 };

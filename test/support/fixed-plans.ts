@@ -42,6 +42,15 @@ const crashAndRestart = (node: string): Scenario => [
 	[700 * ms, `restart ${node}`],
 ];
 
+/** The clients use all four services as servers, so their replies are not linearizable. */
+function maelstromPlan(): Plan {
+	const stores = ["lin-kv", "seq-kv", "lww-kv", "lin-tso"];
+	const config = { workload: "lin-kv", servers: stores, rate: 60, timeLimit: "600ms", recovery: "100ms", timeout: "100ms", routing: "any" };
+	const clients = ["c1", "c2"].map((name) => [name, { services: [{ service: "maelstrom-client", config }] }]);
+	const nodes = Object.fromEntries([...stores.map((name) => [name, { services: [name] }]), ...clients]);
+	return tinyPlan({ nodes, story: crashAndRestart("lin-kv") }, registry);
+}
+
 /** Enough events to exercise the services, and few enough that all runs finish in seconds. */
 const defaultEventsMax = 2_000;
 /** Higher limits for runs whose services start slowly. */
@@ -76,6 +85,7 @@ export const fixedPlans: { readonly [name: string]: () => Plan } = {
 		}),
 	"leader-election": () => fromLab("leader-election", { overrides: { parameters: { think: "200ms" } }, story: crashAndRestart("server-*") }),
 	leaderless: () => fromLab("leaderless", { story: crashAndRestart("store-3") }),
+	maelstrom: maelstromPlan,
 	misbehaving: () => fromLab("misbehaving", { overrides: { variant: "throws" } }),
 	"movie-night": () => fromLab("movie-night", { story: [[1_000 * ms, 'ask laptop "play movie"'], ...crashAndRestart("chicago-edge-1")] }),
 	"mutual-exclusion": () => fromLab("mutual-exclusion"),

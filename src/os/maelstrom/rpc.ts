@@ -82,7 +82,8 @@ export class RpcClient {
 		// A number that is not pending belongs to a late or duplicate reply.
 		else if (typeof body.in_reply_to !== "number" && !isTooDeep(body)) {
 			for (const waiting of this.#pending.values()) {
-				if (waiting.to === from && body.type === `${waiting.type}_ok`) waiting.hint = `; ${from} sent ${body.type}, but without the request's msg_id as in_reply_to`;
+				if (waiting.to === from && body.type === `${waiting.type}_ok`)
+					waiting.hint = `; ${from} sent ${body.type}, but without the request's msg_id as in_reply_to`;
 			}
 			this.#onMessage?.(from, body);
 		}

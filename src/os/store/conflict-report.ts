@@ -6,7 +6,11 @@ import { type Call, isAnswered } from "./linearizability-model.ts";
 
 export interface ClientCall extends Call {
 	readonly client: string;
+	/** The server that was asked, if it helps to find the cause. */
+	readonly server?: string;
 }
+
+const callerText = ({ client, server }: ClientCall): string => (server === undefined ? client : `${client} via ${server}`);
 
 const valueText = (value: string | null): string => value ?? "nothing";
 
@@ -28,7 +32,7 @@ function observedValue({ operation }: Call): string | null | undefined {
 }
 
 function callText(call: ClientCall): string {
-	return `the ${requestText(call)} by ${call.client} at ${formatDurationUs(call.calledUs)}`;
+	return `the ${requestText(call)} by ${callerText(call)} at ${formatDurationUs(call.calledUs)}`;
 }
 
 function answerText(call: ClientCall): string {
@@ -51,7 +55,7 @@ function reasonText(conflict: Conflict, calls: readonly ClientCall[]): string {
 	const observation = `${callText(observer)} found ${valueText(observedValue(observer) ?? null)}`;
 	if (conflict.kind === "unwritten") return `${observation}, which no client had written`;
 	const overwriter = at(conflict.overwriter);
-	const change = `${conflict.source === null ? "" : "later "}${requestText(overwriter)} by ${overwriter.client}`;
+	const change = `${conflict.source === null ? "" : "later "}${requestText(overwriter)} by ${callerText(overwriter)}`;
 	return `${observation}, but the ${change} was already acknowledged at ${formatDurationUs(overwriter.answeredUs)}`;
 }
 

@@ -1,0 +1,143 @@
+/** One client of a Maelstrom workload. It sends one request at a time, and publishes every request and outcome as facts. */
+import type { Inspection, NodeContext, Service, Task } from "../../core/node-api.ts";
+import type { MaelstromBody } from "../../shared/program/message.ts";
+import { usPerSecond } from "../../shared/units.ts";
+import { selectServers } from "../balancer/backend.ts";
+import { type ClientConfig, clientService } from "./config.ts";
+import { type Outcome, type Phase, type RequestBody, recoveryEnded, requestCompleted, requestInvoked } from "./fact-names.ts";
+import { isAnswer } from "./history.ts";
+import { RpcClient, type RpcResult } from "./rpc.ts";
+import { buildTopology } from "./topology.ts";
+import { type CompletedRequest, type RequestContext, readOkReply, type Workload, workloads } from "./workloads.ts";
+
+export const pauseTimer = "maelstrom.pause";
+export const requestSpan = "maelstrom.request";
+
+const attemptsMax = 3;
+/** Keeps the values and request numbers of different boots apart. */
+const numbersPerBoot = 100_000_000;
+
+export class WorkloadClient implements Service {
+	readonly on: RpcClient["on"];
+	readonly #ctx: NodeContext;
+	readonly #config: ClientConfig;
+	readonly #workload: Workload;
+	readonly #rpc: RpcClient;
+	readonly #context: RequestContext;
+	readonly #servers: readonly string[];
+	/** This client's position among all clients. */
+	readonly #index: number;
+	readonly #clientCount: number;
+	/** The servers that this client sets up and finally checks. Each server has exactly one such client. */
+	readonly #assigned: readonly string[];
+	readonly #counts = { sent: 0, ok: 0, failed: 0, unknown: 0, malformed: 0 };
+
+	constructor(ctx: NodeContext, config: ClientConfig) {
+		const clients = ctx.nodes.filter(({ services }) => services.includes(clientService)).map(({ name }) => name);
+		this.#ctx = ctx;
+		this.#config = config;
+		this.#workload = workloads[config.workload];
+		this.#rpc = new RpcClient(ctx);
+		this.on = this.#rpc.on;
+		this.#servers = selectServers(ctx.peers, config.servers).map(({ name }) => name);
+		this.#index = clients.indexOf(ctx.self.name);
+		this.#clientCount = clients.length;
+		this.#assigned = this.#servers.filter((_, server) => server % clients.length === this.#index);
+		let usedCount = 0;
+		const unique = (): number => (ctx.incarnation - 1) * numbersPerBoot + this.#index + clients.length * usedCount++;
+		this.#context = { config, random: ctx.random, unique };
+	}
+
+	boot(): void {
+		this.#ctx.after(this.#config.loadUs, pauseTimer, () => this.#load());
+		this.#ctx.after(this.#config.finalUs, pauseTimer, () => this.#finish());
+	}
+
+	*#load(): Task {
+		const ctx = this.#ctx;
+		const { ratePerSecond, recoveryUs } = this.#config;
+		yield* this.#sendTopology();
+		if (ratePerSecond === 0) return;
+		const gapUsMean = (this.#clientCount * usPerSecond) / ratePerSecond;
+		let previous: CompletedRequest | null = null;
+		let dueUs = ctx.monoUs() + (this.#index === 0 ? 0 : ctx.random.exponential(gapUsMean));
+		while (Math.max(dueUs, ctx.monoUs()) < recoveryUs) {
+			if (dueUs > ctx.monoUs()) yield* ctx.sleep(dueUs - ctx.monoUs(), pauseTimer);
+			dueUs = ctx.monoUs() + ctx.random.exponential(gapUsMean);
+			const isFirst: boolean = this.#index === 0 && previous === null;
+			const request: RequestBody = isFirst ? this.#workload.first(this.#context) : this.#workload.next(this.#context, previous);
+			previous = { request, outcome: yield* this.#request(this.#pickServer(), "load", request) };
+		}
+	}
+
+	#pickServer(): string {
+		if (this.#config.routing === "any") return this.#ctx.random.pick(this.#servers);
+		return this.#assigned.length > 0 ? this.#ctx.random.pick(this.#assigned) : (this.#servers[this.#index % this.#servers.length] as string);
+	}
+
+	/** All servers get their topology at the same time, so that none hears from a peer before it knows its own neighbours. */
+	*#sendTopology(): Task {
+		const ctx = this.#ctx;
+		if (this.#config.topology === "none" || this.#assigned.length === 0) return;
+		const topology = buildTopology(this.#config.topology, this.#servers);
+		const done = ctx.signal<null>();
+		let pendingCount = this.#assigned.length;
+		const send = function* (attempts: Task): Task {
+			yield* attempts;
+			if (--pendingCount === 0) done.fire(null);
+		};
+		for (const server of this.#assigned) ctx.spawn(send(this.#insist(server, "setup", () => ({ type: "topology" }), { topology })));
+		yield* done.wait();
+	}
+
+	#finish(): void {
+		this.#ctx.fact(recoveryEnded, null);
+		for (const server of this.#assigned) this.#ctx.spawn(this.#sendFinalRequests(server));
+	}
+
+	*#sendFinalRequests(server: string): Task {
+		for (const [position, request] of this.#workload.final(this.#context).entries()) {
+			// A repeated write needs a value of its own.
+			yield* this.#insist(server, "final", (attempt) => (attempt === 1 ? request : (this.#workload.final(this.#context)[position] as RequestBody)));
+		}
+	}
+
+	*#insist(server: string, phase: Phase, requestOf: (attempt: number) => RequestBody, extraFields?: object): Task {
+		for (let attempt = 1; attempt <= attemptsMax; attempt++) {
+			const request = requestOf(attempt);
+			const outcome = yield* this.#request(server, phase, request, extraFields);
+			if (outcome.kind === "malformed" || isAnswer({ request, outcome })) return;
+			if (attempt < attemptsMax) yield* this.#ctx.sleep(Math.ceil(this.#config.timeoutUs / 10), pauseTimer);
+		}
+	}
+
+	*#request(server: string, phase: Phase, request: RequestBody, extraFields?: object): Task<Outcome> {
+		const ctx = this.#ctx;
+		const id = (ctx.incarnation - 1) * numbersPerBoot + ++this.#counts.sent;
+		const span = ctx.startSpan(requestSpan);
+		ctx.fact(requestInvoked, { id, server, phase, request });
+		const body: MaelstromBody = { ...request, ...extraFields };
+		const outcome = this.#outcomeOf(request, yield* this.#rpc.call(server, body, this.#config.timeoutUs));
+		this.#counts[outcome.kind]++;
+		ctx.fact(requestCompleted, { id, outcome });
+		span.finish(isAnswer({ request, outcome }) ? "ok" : "error", { type: request.type, server });
+		return outcome;
+	}
+
+	#outcomeOf(request: RequestBody, result: RpcResult): Outcome {
+		switch (result.kind) {
+			case "ok":
+				return readOkReply(this.#workload, request, result.body);
+			case "error":
+				return { kind: result.isDefinite ? "failed" : "unknown", code: result.code, problem: result.problem };
+			case "malformed":
+				return { kind: "malformed", code: null, problem: result.problem };
+			case "timeout":
+				return { kind: "unknown", code: null, problem: result.problem };
+		}
+	}
+
+	inspect(): Inspection {
+		return { workload: this.#config.workload, ...this.#counts };
+	}
+}

@@ -1,0 +1,148 @@
+/** The settings of `maelstrom-client` in a lab file. */
+import type { PlainValue } from "../../shared/codec.ts";
+import type { LabContext } from "../../shared/lab/lab-context.ts";
+import type { Setting } from "../../shared/lab/settings.ts";
+import { refuseTogether, settingsOfOthers } from "../common/config/agreement.ts";
+import { readSettings } from "../common/config/read-settings.ts";
+import { type TopologyName, topologyNames } from "./topology.ts";
+
+export const clientService = "maelstrom-client";
+
+export const workloadNames = ["echo", "unique-ids", "broadcast", "g-set", "g-counter", "pn-counter", "lin-kv"] as const;
+export type WorkloadName = (typeof workloadNames)[number];
+
+export const rateMax = 100_000;
+
+export interface ClientConfig {
+	readonly workload: WorkloadName;
+	readonly servers: readonly string[];
+	/** Of all clients together. */
+	readonly ratePerSecond: number;
+	/** The phases begin at these times after the client's boot. */
+	readonly loadUs: number;
+	readonly recoveryUs: number;
+	readonly finalUs: number;
+	readonly timeoutUs: number;
+	readonly routing: "own" | "any";
+	readonly availabilityRatio: number;
+	readonly finalAnswers: "every" | "any";
+	readonly topology: TopologyName | "none";
+	readonly keyCount: number;
+	readonly usesCas: boolean;
+}
+
+export const clientSettings = [
+	{
+		key: "workload",
+		label: "Workload",
+		help: "The requests to send, and the rules for their replies. It must be the same for all clients.",
+		type: { kind: "choice", choices: workloadNames },
+		default: "echo",
+		isBasic: true,
+	},
+	{ key: "servers", label: "Servers", help: "The nodes that run the program.", type: { kind: "servers" }, default: "role:server", isBasic: true },
+	{
+		key: "rate",
+		label: "Requests per second",
+		help: "The mean rate of all clients together. Each client waits for one reply at a time.",
+		type: { kind: "number", from: 0, to: rateMax },
+		default: 5,
+		isBasic: true,
+	},
+	{ key: "startAfter", label: "Start after", help: "The time that the servers get to start.", type: { kind: "duration", from: "0us" }, default: "100ms" },
+	{
+		key: "timeLimit",
+		label: "Time limit",
+		help: "How long the client sends requests.",
+		type: { kind: "duration", from: "1ms" },
+		default: "60s",
+		isBasic: true,
+	},
+	{
+		key: "recovery",
+		label: "Recovery time",
+		help: "The pause between the time limit and the final requests.",
+		type: { kind: "duration", from: "0us" },
+		default: "10s",
+		isBasic: true,
+	},
+	{ key: "timeout", label: "Timeout", help: "How long the client waits for a reply.", type: { kind: "duration", from: "1ms" }, default: "5s" },
+	{
+		key: "routing",
+		label: "Server of a request",
+		help: "Where the client sends each request.",
+		type: { kind: "choice", choices: ["own", "any"], labels: { own: "the clients divide the servers among themselves", any: "a random server" } },
+		default: "own",
+	},
+	{
+		key: "availability",
+		label: "Availability",
+		help: "The share of all requests that must succeed.",
+		type: { kind: "number", from: 0, to: 1 },
+		default: 0,
+	},
+	{
+		key: "finalAnswers",
+		label: "Final answers",
+		help: "Which servers must answer the final requests.",
+		type: { kind: "choice", choices: ["every", "any"], labels: { every: "every server", any: "at least one server" } },
+		defaultText: "any for lin-kv, otherwise every",
+	},
+	{
+		key: "topology",
+		label: "Topology",
+		help: "The neighbours that the topology message suggests.",
+		type: { kind: "choice", choices: [...topologyNames, "none"], labels: { none: "no topology message" } },
+		default: "grid",
+		onlyWith: { key: "workload", choices: ["broadcast"] },
+	},
+	{
+		key: "keys",
+		label: "Keys",
+		help: "The number of keys.",
+		type: { kind: "integer", from: 1, to: 100 },
+		default: 3,
+		onlyWith: { key: "workload", choices: ["lin-kv"] },
+	},
+	{
+		key: "operations",
+		label: "Operations",
+		help: "Whether the client also sends compare-and-set requests.",
+		type: { kind: "choice", choices: ["read-write-cas", "read-write"] },
+		default: "read-write-cas",
+		onlyWith: { key: "workload", choices: ["lin-kv"] },
+	},
+] as const satisfies readonly Setting[];
+
+/** @throws QuorateError `lab-invalid`, with the key and what was expected */
+export function readClientConfig(config: PlainValue, lab?: LabContext): ClientConfig {
+	const { values, remarkUnless } = readSettings(clientService, clientSettings, config, lab);
+	const { workload } = values;
+	const recoveryUs = values.startAfter + values.timeLimit;
+	const finalUs = recoveryUs + values.recovery;
+	remarkUnless(
+		"timeLimit",
+		(untilUs) => untilUs > finalUs,
+		(until) => `the run ends at ${until}, before the final requests, so the checks of the workload are not decided`,
+	);
+	const other = lab && settingsOfOthers(lab, clientService, readClientConfig).find(({ config }) => config.workload !== workload);
+	if (other !== undefined) {
+		const setting = { service: clientService, key: "workload" };
+		refuseTogether({ ...setting, value: workload }, { ...setting, value: other.config.workload, node: other.node }, "all clients need the same workload");
+	}
+	return {
+		workload,
+		servers: values.servers,
+		ratePerSecond: values.rate,
+		loadUs: values.startAfter,
+		recoveryUs,
+		finalUs,
+		timeoutUs: values.timeout,
+		routing: values.routing,
+		availabilityRatio: values.availability,
+		finalAnswers: values.finalAnswers ?? (workload === "lin-kv" ? "any" : "every"),
+		topology: workload === "broadcast" ? values.topology : "none",
+		keyCount: values.keys,
+		usesCas: values.operations === "read-write-cas",
+	};
+}

@@ -1,0 +1,50 @@
+/** The client of Maelstrom's workloads, and the four services that Maelstrom offers to programs. See docs/os/maelstrom.md. */
+import type { NodeContext, ServiceDefinition } from "../../core/node-api.ts";
+import { programMessageName } from "../../shared/program/message.ts";
+import { readSettings } from "../common/config/read-settings.ts";
+import { pauseTimer, requestSpan, WorkloadClient } from "./client.ts";
+import { type ClientConfig, clientService, clientSettings, readClientConfig } from "./config.ts";
+import { historyFacts } from "./fact-names.ts";
+import { workloadInvariants } from "./invariants.ts";
+import { rpcNames } from "./rpc.ts";
+import { StoreServer } from "./store-server.ts";
+import { gossipTimer, lastWriteWinsStore, linearizableStore, type Store, sequentialStore, timestampOracle } from "./stores.ts";
+
+const invariants = Object.values(workloadInvariants);
+
+export const maelstromClientDefinition: ServiceDefinition = {
+	name: clientService,
+	version: 1,
+	summary: "Sends the requests of a Maelstrom workload to programs, and checks their replies.",
+	names: [...rpcNames, ...historyFacts, pauseTimer, requestSpan, ...invariants.map(({ name }) => name)],
+	invariants,
+	settings: clientSettings,
+	configure: readClientConfig,
+	start: (ctx, config: ClientConfig) => new WorkloadClient(ctx, config),
+};
+
+function storeDefinition({ name, summary }: Pick<ServiceDefinition, "name" | "summary">, createStore: (ctx: NodeContext) => Store): ServiceDefinition {
+	return {
+		name,
+		version: 1,
+		summary,
+		names: [programMessageName, gossipTimer],
+		settings: [],
+		configure: (config) => readSettings(name, [], config).values,
+		start: (ctx) => new StoreServer(ctx, createStore(ctx)),
+	};
+}
+
+export const linKvDefinition = storeDefinition({ name: "lin-kv", summary: "A linearizable key-value store for programs." }, linearizableStore);
+
+export const seqKvDefinition = storeDefinition(
+	{ name: "seq-kv", summary: "A sequentially consistent key-value store for programs. Its reads can be stale." },
+	sequentialStore,
+);
+
+export const lwwKvDefinition = storeDefinition(
+	{ name: "lww-kv", summary: "An eventually consistent key-value store for programs. The last write wins." },
+	lastWriteWinsStore,
+);
+
+export const linTsoDefinition = storeDefinition({ name: "lin-tso", summary: "Gives programs increasing timestamps." }, timestampOracle);

@@ -1,0 +1,56 @@
+/** Checks the workload `lin-kv`: the history of each key is linearizable. Pure. */
+import type { CallHistory } from "../../shared/check/call-history.ts";
+import { type ClientCall, conflictHistory, conflictSentence } from "../store/conflict-report.ts";
+import { explain } from "../store/linearizability.ts";
+import type { RegisterOperation } from "../store/linearizability-model.ts";
+import { type Checker, isAnswer, type Operation } from "./history.ts";
+import { excerpt } from "./json.ts";
+import { errorCodes } from "./rpc.ts";
+
+/** @returns null for a request that had no effect and shows nothing */
+function registerOperation(operation: Operation): RegisterOperation | null {
+	const { request, outcome } = operation;
+	const isAnswered = isAnswer(operation);
+	if (outcome?.kind === "failed" && !isAnswered) return null;
+	if (outcome?.kind === "failed" && outcome.code === errorCodes.keyDoesNotExist) return { kind: "read", value: null };
+	if (request.type === "write") return { kind: "write", value: String(request.value) };
+	if (request.type === "cas")
+		return { kind: "swap", expected: String(request.from), value: String(request.to), succeeded: isAnswered ? outcome?.kind === "ok" : undefined };
+	// A shortened value cannot be mistaken for a written one, which is an integer.
+	return outcome?.kind === "ok" ? { kind: "read", value: outcome.value === "null" ? null : excerpt(String(outcome.value), 40) } : null;
+}
+
+function callsByKey(operations: readonly Operation[]): ReadonlyMap<string, readonly ClientCall[]> {
+	const byKey = new Map<string, ClientCall[]>();
+	for (const recorded of operations) {
+		const operation = registerOperation(recorded);
+		if (operation === null) continue;
+		const { client, server, request, calledUs, completedUs } = recorded;
+		const key = `key ${request.key}`;
+		const calls = byKey.get(key) ?? [];
+		calls.push({ client, server, operation, calledUs, answeredUs: isAnswer(recorded) ? completedUs : Number.POSITIVE_INFINITY });
+		byKey.set(key, calls);
+	}
+	return byKey;
+}
+
+export function registerChecker(): Checker {
+	let undecided: string | null = "it is checked at the end of the run";
+	let history: CallHistory | null = null;
+	return {
+		onOperation: () => null,
+		end(operations) {
+			undecided = operations.some(({ request, outcome }) => request.type === "write" && outcome?.kind === "ok") ? null : "no write has succeeded";
+			for (const [key, calls] of callsByKey(operations)) {
+				const explanation = explain(calls);
+				if (explanation.kind === "undecided") undecided = `the search for an order of the requests to ${key} took too long`;
+				if (explanation.kind !== "impossible") continue;
+				history = conflictHistory(key, explanation.conflict, calls);
+				return conflictSentence(key, explanation.conflict, calls);
+			}
+			return null;
+		},
+		undecided: () => undecided,
+		history: () => history,
+	};
+}

@@ -1,0 +1,34 @@
+/** Checks the workloads `echo` and `unique-ids`, whose replies can be judged as they arrive. Pure. */
+import { type Checker, type Operation, timeText } from "./history.ts";
+import { excerpt, jsonText } from "./json.ts";
+
+const noReplyReason = "no request has succeeded";
+
+export function echoChecker(): Checker {
+	let hasReply = false;
+	return {
+		onOperation({ server, request, outcome }) {
+			if (outcome?.kind !== "ok") return null;
+			hasReply = true;
+			const sent = jsonText(request.echo);
+			return outcome.value === sent ? null : `${server} was asked to echo ${sent}, but returned ${excerpt(String(outcome.value))}`;
+		},
+		undecided: () => (hasReply ? null : noReplyReason),
+	};
+}
+
+export function uniqueIdChecker(): Checker {
+	const firstUses = new Map<unknown, Operation>();
+	return {
+		onOperation(operation) {
+			const { server, outcome, completedUs } = operation;
+			if (outcome?.kind !== "ok") return null;
+			const first = firstUses.get(outcome.value);
+			if (first === undefined) firstUses.set(outcome.value, operation);
+			if (first === undefined) return null;
+			const id = excerpt(String(outcome.value));
+			return `${server} returned the ID ${id} at ${timeText(completedUs)}, which ${first.server} had already returned at ${timeText(first.completedUs)}`;
+		},
+		undecided: () => (firstUses.size > 0 ? null : noReplyReason),
+	};
+}
