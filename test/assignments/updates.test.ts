@@ -14,6 +14,7 @@ import { LessonSimulator } from "../../src/main/run/lesson-simulator.ts";
 import { type AssignmentKey, readAssignment, readKey } from "../../src/shared/assignment/assignment.ts";
 import type { MarkedHandIn } from "../../src/shared/assignment/marked-hand-in.ts";
 import { assignCases } from "../../src/shared/assignment/student.ts";
+import { trustingTester } from "../support/assignment.ts";
 import { TempFolder } from "../support/command-line.ts";
 import { countEchoStarts, withChangedEchoService } from "../support/other-version.ts";
 
@@ -93,7 +94,7 @@ describe.each([1, 2])("a hand-in of format %d", (format) => {
 	beforeAll(async () => {
 		if (format === 1) return;
 		const lessons = [{ text: readLessonText(samplePath("kinds/lesson.md")), isOpen: false, questions: [] }];
-		key = await makeAssignment({ title: "Kinds", lessons, seeds: 1, points: {} }, { testSeed: async () => [], threads: 1, onProgress: () => {} });
+		key = await makeAssignment({ title: "Kinds", lessons, seeds: 1, points: {} }, trustingTester);
 		path = writeHandIn(key, "today.quorate");
 	});
 

@@ -1,7 +1,8 @@
 /** Completes every lesson by mouse, using the built-in help for tasks, and checks for clipped content and axe violations. */
 import { afterEach, beforeAll, expect, test } from "vitest";
-import { lessonIds, readLesson } from "../../src/main/run/lesson-catalog.ts";
+import { readLesson } from "../../src/main/run/lesson-catalog.ts";
 import { findClipped } from "../support/clipping.ts";
+import { pathLessonIds } from "../support/lesson-ids.ts";
 import { Student } from "./student.ts";
 import { setUpWindow } from "./window-fixture.ts";
 
@@ -23,7 +24,7 @@ afterEach(async () => {
 	if ((await driver.page.locator(".lesson-screen").count()) > 0) await driver.page.locator(".home").click();
 });
 
-test.each(lessonIds())("a student completes the lesson %s by mouse, with no clipped content or axe violations", async (id) => {
+test.each(pathLessonIds())("a student completes the lesson %s by mouse, with no clipped content or axe violations", async (id) => {
 	const { lesson } = readLesson(id);
 	const problems: string[] = [];
 	const onState = async (state: string): Promise<void> => {

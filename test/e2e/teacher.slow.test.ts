@@ -9,6 +9,7 @@ import { moodleXml } from "../../src/main/lesson-export/moodle-xml.ts";
 import { teacherDocument } from "../../src/main/lesson-export/teacher-page.ts";
 import { createPlanCache, lessonIds, listLessons, readLesson } from "../../src/main/run/lesson-catalog.ts";
 import { rootDirectory } from "../architecture/files.ts";
+import { exerciseIds } from "../support/lesson-ids.ts";
 import { setUpWindow } from "./window-fixture.ts";
 
 const fixture = setUpWindow();
@@ -21,7 +22,7 @@ async function countSheets(page: Page, format: "A4" | "Letter"): Promise<number>
 test.each(lessonIds())("the lesson %s has only true claims, questions for Moodle, and a teacher page of one A4 or Letter sheet", async (id) => {
 	// Throws if a claim is false.
 	const lesson = fillLesson(readLesson(id), createPlanCache());
-	expect(moodleXml([lesson])).toMatch(/<question type="(?!category)/);
+	if (!exerciseIds().includes(id)) expect(moodleXml([lesson])).toMatch(/<question type="(?!category)/);
 	const page = await fixture.browser.newPage();
 	await page.setContent(teacherDocument([lesson]));
 	expect([await countSheets(page, "A4"), await countSheets(page, "Letter")]).toEqual([1, 1]);

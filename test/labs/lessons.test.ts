@@ -1,25 +1,29 @@
 /** Runs every lesson from its first step to its last and checks its claims (conditions that it asserts) against the simulation. */
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { createPlanCache, lessonIds, listLessons, readLesson } from "../../src/main/run/lesson-catalog.ts";
+import { createPlanCache, listLessons, readLesson } from "../../src/main/run/lesson-catalog.ts";
 import { walkLesson } from "../../src/main/run/lesson-walk.ts";
 import { containerSchemas, headSchema, leafSchemas } from "../../src/shared/lesson/directives.ts";
 import { parseLesson } from "../../src/shared/lesson/parse-lesson.ts";
+import { exerciseIds, pathLessonIds } from "../support/lesson-ids.ts";
 import { longLessons } from "./long-lessons.ts";
 
 const wordsMax = 340;
-const parsedLessons = new Map(lessonIds().map((id) => [id, readLesson(id)]));
+const parsedLessons = new Map(pathLessonIds().map((id) => [id, readLesson(id)]));
 
 test("all lessons parse and have unique, ascending numbers", () => {
 	const { lessons, invalid } = listLessons("en");
 	expect(invalid).toEqual([]);
-	const numbers = lessons.map(({ number }) => number ?? 0);
-	expect(numbers).toEqual([...new Set(numbers)].sort((a, b) => a - b));
+	for (const group of Map.groupBy(lessons, ({ isExercise }) => isExercise).values()) {
+		const numbers = group.map(({ number }) => number ?? 0);
+		expect(numbers).toEqual([...new Set(numbers)].sort((a, b) => a - b));
+	}
+	expect(new Set(lessons.slice(pathLessonIds().length).map(({ id }) => id))).toEqual(new Set(exerciseIds()));
 	expect(lessons.map(({ id }) => id)).toEqual(expect.arrayContaining(["load-balancer", "split-brain", "quorum"]));
 });
 
 test("every lesson but the first starts with a review question from an earlier lesson", () => {
-	const { lessons } = listLessons("en");
+	const lessons = listLessons("en").lessons.filter(({ isExercise }) => !isExercise);
 	const withoutReview = lessons.filter(({ id }, index) => {
 		const reviewedLesson = parsedLessons.get(id)?.lesson.earlier?.lesson;
 		return index > 0 && !lessons.slice(0, index).some((earlier) => earlier.id === reviewedLesson);

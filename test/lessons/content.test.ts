@@ -49,7 +49,7 @@ const releasedOutlines: { readonly [lesson: string]: string } = {
 
 type Question = BlockOf<"predict" | "choice">;
 
-const lessons = listLessons("en").lessons.map(({ id }) => readLesson(id).lesson);
+const lessons = listLessons("en").lessons.flatMap(({ id, isExercise }) => (isExercise ? [] : [readLesson(id).lesson]));
 const isQuestion = (block: LessonBlock): block is Question => block.kind === "predict" || block.kind === "choice";
 const questions = lessons.flatMap(({ steps }) => steps.flatMap(({ blocks }) => blocks.filter(isQuestion)));
 const correctOptionText = ({ options }: Question): string => options.find(({ isRight }) => isRight)?.text ?? "";

@@ -6,7 +6,7 @@ import { workerTasks } from "../../src/main/assignment/worker-tasks.ts";
 import { readLab } from "../../src/main/run/lab-catalog.ts";
 import { lessonIds, lessonsFolder, readLessonFile, readLessonText } from "../../src/main/run/lesson-catalog.ts";
 import { parseLesson } from "../../src/shared/lesson/parse-lesson.ts";
-import { createHandIn, pingLesson } from "../support/assignment.ts";
+import { createHandIn, inlineTester, pingLesson } from "../support/assignment.ts";
 import { TempFolder } from "../support/command-line.ts";
 
 const folder = new TempFolder();
@@ -38,10 +38,7 @@ test("a lab file in the lesson's folder is embedded in the assignment and used f
 	writeFileSync(folder.file("ping.yaml"), readLab("ping").text.replaceAll("server-1", "host-1"));
 	const text = { ...readLessonText(writeLesson(pingLesson.replace("lab: ping", "lab: ./ping.yaml").replaceAll("server-1", "host-1"))), id: "one-link" };
 	rmSync(folder.file("ping.yaml"));
-	const key = await makeAssignment(
-		{ title: "Own lab", seeds: 1, points: {}, lessons: [{ text, isOpen: false, questions: [] }] },
-		{ testSeed: async (lesson, seed) => workerTasks.testSeed({ lesson, seed }), threads: 1, onProgress: () => {} },
-	);
+	const key = await makeAssignment({ title: "Own lab", seeds: 1, points: {}, lessons: [{ text, isOpen: false, questions: [] }] }, inlineTester);
 	const path = createHandIn({ folder: folder.path, key, student: { name: "Student A", number: "" }, answers: { cut: "cut client-1 host-1" } });
 	const { flags, questions } = workerTasks.markHandIn({ file: { path, file: "a", hash: "", platformId: null, name: "" }, key });
 	expect([flags, questions.at(-1)?.state]).toEqual([[], "right"]);

@@ -23,6 +23,7 @@ const student = { name: "Student A", number: "" };
 export class LessonTab {
 	readonly errors: unknown[] = [];
 	readonly rejections: string[] = [];
+	readonly notices: string[] = [];
 	readonly host: RunHost;
 	readonly learners: Learners;
 	readonly #lab: TestLab;
@@ -37,7 +38,7 @@ export class LessonTab {
 			client,
 			fail,
 			show: () => {},
-			notify: () => {},
+			notify: (_, text) => void this.notices.push(text),
 			showRejection: (text) => void this.rejections.push(text),
 			attempt: (reply) => reply.catch(fail),
 		};

@@ -1,4 +1,4 @@
-import { lessonIds } from "../../src/main/run/lesson-catalog.ts";
+import { pathLessonIds } from "../support/lesson-ids.ts";
 import { quickLessons, testLessons } from "./student-model.ts";
 
-testLessons(lessonIds().filter((id) => !quickLessons.includes(id)));
+testLessons(pathLessonIds().filter((id) => !quickLessons.includes(id)));

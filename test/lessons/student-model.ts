@@ -18,6 +18,7 @@ import { isRight } from "../../src/shared/lesson/marking.ts";
 import { type BlockProgress, isRunBlock, isTaskBlock } from "../../src/shared/lesson/progress.ts";
 import { stableHash } from "../../src/shared/lesson/shuffle.ts";
 import { defaultLessonSeed } from "../../src/shared/lesson/simulation.ts";
+import { trustingTester } from "../support/assignment.ts";
 import { type TestLab, testLab } from "../support/lab-window.ts";
 import { LessonTab } from "./lesson-tab.ts";
 
@@ -172,7 +173,7 @@ async function checkLesson(lab: TestLab, id: string, { seed }: { readonly seed: 
 	const text = readReducedLesson(id);
 	const solved = parseWithLabs(text, getPlan).lesson;
 	const lessons = [{ text, isOpen: true, questions: [] }];
-	const originalKey = await makeAssignment({ title: id, lessons, seeds: 1, points: {} }, { testSeed: async () => [], threads: 1, onProgress: () => {} });
+	const originalKey = await makeAssignment({ title: id, lessons, seeds: 1, points: {} }, trustingTester);
 	// Use the seed of practice mode, so that both modes share the cached runs.
 	const parts = originalKey.assignment.parts.map(({ cases }) => ({ cases: cases.map((assignedCase) => ({ ...assignedCase, seeds: [defaultLessonSeed] })) }));
 	const key: AssignmentKey = { ...originalKey, assignment: { ...originalKey.assignment, parts } };

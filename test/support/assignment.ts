@@ -2,7 +2,7 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { AnswerSheet } from "../../src/main/assignment/answer-sheet.ts";
-import { makeAssignment } from "../../src/main/assignment/new-assignment.ts";
+import { makeAssignment, type SeedTester } from "../../src/main/assignment/new-assignment.ts";
 import { saveHandIn } from "../../src/main/assignment/save-hand-in.ts";
 import { applyAnswerSheet } from "../../src/main/assignment/work-through.ts";
 import { workerTasks } from "../../src/main/assignment/worker-tasks.ts";
@@ -14,6 +14,17 @@ import { assignCases, type Student } from "../../src/shared/assignment/student.t
 import { stableHash } from "../../src/shared/lesson/shuffle.ts";
 
 const simulator = new LessonSimulator(createPlanCache());
+
+/** Tests lessons on the calling thread. */
+export const inlineTester: SeedTester = {
+	testSeed: async (lesson, seed) => workerTasks.testSeed({ lesson, seed }),
+	checkExercises: async (lesson, firstSeed) => workerTasks.checkExercises({ lesson, firstSeed }),
+	threads: 1,
+	onProgress: () => {},
+};
+
+/** Accepts every seed and exercise without a run. */
+export const trustingTester: SeedTester = { ...inlineTester, testSeed: async () => [], checkExercises: async () => [] };
 
 /** A lesson on the smallest lab, with short runs and one question of each kind. */
 export const pingLesson = `---
@@ -69,7 +80,7 @@ export function makeTestAssignment(options: { readonly title?: string; readonly 
 			points: {},
 			lessons: [{ text: { text: lesson, fileName: "one-link/lesson.md", id: "one-link", language: "en" }, isOpen: false, questions: [] }],
 		},
-		{ testSeed: async (text, seed) => workerTasks.testSeed({ lesson: text, seed }), threads: 1, onProgress: () => {} },
+		inlineTester,
 	);
 }
 

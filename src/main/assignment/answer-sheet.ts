@@ -5,12 +5,18 @@
  *       spare: 2
  *       balancer: They see errors.
  *       step 6: crash web-1; crash web-2
+ *       broadcast: ./broadcast.js
  *
- * Options and items to order are given by their numbers. The commands for a step or a task are separated by semicolons.
+ * Options and items to order are given by their numbers. The commands for a step or a task are separated by semicolons. A program
+ * is given by its file.
  */
 
+import { dirname, resolve } from "node:path";
 import { QuorateError } from "../../shared/errors.ts";
+import { normaliseCode } from "../../shared/lesson/exercise.ts";
+import { lessonLimits } from "../../shared/lesson/lesson.ts";
 import { suggestionHint } from "../../shared/nearest.ts";
+import { mayBeFile } from "../run/catalog-folders.ts";
 import { readTextFile } from "../run/text-file.ts";
 import { parseAnswerSheet, type SheetAnswer, type SheetAnswers } from "./answer-sheet-syntax.ts";
 
@@ -38,6 +44,22 @@ export class AnswerSheet {
 		this.#lookedUp.add(`${lesson}/${question}`);
 		const answer = this.#answers.get(lesson)?.get(question)?.[form].trim();
 		return answer === "" ? undefined : answer;
+	}
+
+	/**
+	 * Reads the file that an answer names, relative to the sheet.
+	 * @returns undefined if the question is unanswered
+	 * @throws QuorateError `lab-not-found`, `lab-invalid`, `usage`
+	 */
+	getCode(lesson: string, question: string): string | undefined {
+		const name = this.get(lesson, question);
+		if (name === undefined) return undefined;
+		const path = resolve(dirname(this.#fileName), name);
+		if (!mayBeFile(path)) throw new QuorateError("usage", `${lesson}/${question}: expected the file with your program; there is no file ${path}`);
+		const code = normaliseCode(readTextFile(path, { fileName: name, bytesMax: 4 * lessonLimits.codeChars }));
+		if (code.length > lessonLimits.codeChars)
+			throw new QuorateError("usage", `${name}: expected at most ${lessonLimits.codeChars} characters; found ${code.length}`);
+		return code;
 	}
 
 	/** Rejects entries that `get` never looked up, which are mistyped names. @throws QuorateError `usage` */

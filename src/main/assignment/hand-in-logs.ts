@@ -37,7 +37,7 @@ type StoredFormat1Answer = Extract<HandIn, { version: 1 }>["answers"][number];
 
 export function readHandInLog({ recordings, handIn }: HandInSource, assigned: AssignedCase): HandInLog {
 	const { lesson } = assigned;
-	if (handIn.version === 2) {
+	if (handIn.version !== 1) {
 		const { seed, log, runs } = handIn.lessons.find((entry) => entry.lesson === lesson.id) ?? { seed: assigned.seed, log: [], runs: [] };
 		return {
 			lesson,

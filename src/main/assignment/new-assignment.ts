@@ -3,10 +3,11 @@
  * Students get different random seeds, so only seeds are used for which the lesson's claims (its checkable statements about a run)
  * hold. A lesson with a table of per-student numbers expands into one "case" per row.
  */
-import { randomBytes } from "node:crypto";
-import { type Assignment, type AssignmentKey, assignmentLimits, assignmentVersion, readKey } from "../../shared/assignment/assignment.ts";
+import { randomBytes, randomInt } from "node:crypto";
+import { type Assignment, type AssignmentKey, assignmentLimits, readKey, requiredVersion } from "../../shared/assignment/assignment.ts";
 import { qualifiedQuestionId, questionsOf, withoutAnswers, withQuestions } from "../../shared/assignment/questions.ts";
 import { QuorateError } from "../../shared/errors.ts";
+import { programBlocksOf } from "../../shared/lesson/exercise.ts";
 import type { Lesson } from "../../shared/lesson/lesson.ts";
 import { readNumberRows, substituteNumbers } from "../../shared/lesson/numbers.ts";
 import { suggestionHint } from "../../shared/nearest.ts";
@@ -15,6 +16,7 @@ import { readLab } from "../run/lab-catalog.ts";
 import { type LessonText, parseWithLabs } from "../run/lesson-catalog.ts";
 import type { Finding } from "../run/lesson-walk.ts";
 import { programVersion } from "../run/program-folder.ts";
+import type { WorkPool } from "./work-pool.ts";
 
 export interface AssignedLesson {
 	readonly text: LessonText;
@@ -36,6 +38,8 @@ export interface NewAssignment {
 export interface SeedTester {
 	/** Returns the lesson's claims that are false with this seed. */
 	testSeed(lesson: LessonText, seed: number): Promise<readonly Finding[]>;
+	/** Returns the problems of the lesson's exercises when they are tested from this seed on. */
+	checkExercises(lesson: LessonText, firstSeed: number): Promise<readonly Finding[]>;
 	/** Number of seeds to test concurrently. */
 	readonly threads: number;
 	onProgress(foundCount: number, requiredCount: number): void;
@@ -44,6 +48,17 @@ export interface SeedTester {
 /** Candidate seeds to try per required seed. */
 const triesPerSeed = 3;
 const firstSeed = 1;
+/** Far above the seeds that students try, and too many to try them all. */
+const testSeedRange = [1_000_000, 1_000_000_000] as const;
+
+export function createSeedTester(pool: Pick<WorkPool, "threads" | "run">, onProgress: SeedTester["onProgress"]): SeedTester {
+	return {
+		testSeed: (lesson, seed) => pool.run("testSeed", { lesson, seed }),
+		checkExercises: (lesson, firstTestSeed) => pool.run("checkExercises", { lesson, firstSeed: firstTestSeed }),
+		threads: pool.threads,
+		onProgress,
+	};
+}
 
 /** Returns one lesson text per case, with that case's numbers substituted. */
 function expandCases({ text }: AssignedLesson): readonly LessonText[] {
@@ -113,6 +128,22 @@ async function findValidSeeds(text: LessonText, requiredCount: number, { testSee
 	return validSeeds.sort((a, b) => a - b).slice(0, requiredCount);
 }
 
+/** Draws the secret seeds for marking programs. Undefined if there is no program. @throws QuorateError `lab-invalid` */
+async function drawTestSeed(cases: readonly { readonly text: LessonText; readonly lesson: Lesson }[], tester: SeedTester): Promise<number | undefined> {
+	const exercises = cases.filter(({ lesson }) => programBlocksOf(lesson.steps).length > 0);
+	if (exercises.length === 0) return undefined;
+	const firstTestSeed = randomInt(...testSeedRange);
+	for (const { text } of exercises) {
+		const [finding] = await tester.checkExercises(text, firstTestSeed);
+		if (finding !== undefined)
+			throw new QuorateError("lab-invalid", `${text.fileName}:${finding.line}: ${finding.message}`, { advice: "Correct the exercise." });
+	}
+	return firstTestSeed;
+}
+
+/** The solutions of the built-in exercises are not shipped. */
+const hasPublicAnswers = (lesson: Lesson): boolean => questionsOf(lesson).some(({ kind }) => kind !== "program");
+
 /** @throws QuorateError `usage`, `lab-invalid` */
 export async function makeAssignment({ title, lessons, seeds, points }: NewAssignment, tester: SeedTester): Promise<AssignmentKey> {
 	if (lessons.length === 0 || lessons.length > assignmentLimits.parts)
@@ -125,6 +156,7 @@ export async function makeAssignment({ title, lessons, seeds, points }: NewAssig
 	const questionIds = selected.flatMap((lesson) => questionsOf(lesson).map((question) => qualifiedQuestionId(lesson.id, question.id)));
 	const unknownId = Object.keys(points).find((name) => !questionIds.includes(name));
 	if (unknownId !== undefined) throw new QuorateError("usage", `There is no question "${unknownId}"${suggestionHint(unknownId, questionIds)}`);
+	const firstTestSeed = await drawTestSeed(casesByLesson.flat(), tester);
 	const parts: Assignment["parts"][number][] = [];
 	for (const lessonCases of casesByLesson) {
 		const testedCases: Assignment["parts"][number]["cases"][number][] = [];
@@ -135,9 +167,20 @@ export async function makeAssignment({ title, lessons, seeds, points }: NewAssig
 			});
 		parts.push({ cases: testedCases });
 	}
-	const assignment: Assignment = { format: "quorate-assignment", version: assignmentVersion, id, title, quorate: programVersion(), parts };
-	const solvedParts = casesByLesson.map((lessonCases, index) => ({ isOpen: lessons[index]?.isOpen === true, cases: lessonCases.map(({ lesson }) => lesson) }));
-	const answerKey: AssignmentKey = { format: "quorate-key", version: assignmentVersion, assignment, parts: solvedParts, points };
+	const version = requiredVersion([...casesByLesson, ...parts.map(({ cases }) => cases)].flat().map(({ lesson }) => lesson));
+	const assignment: Assignment = { format: "quorate-assignment", version, id, title, quorate: programVersion(), parts };
+	const solvedParts = casesByLesson.map((lessonCases, index) => ({
+		isOpen: lessons[index]?.isOpen === true && lessonCases.some(({ lesson }) => hasPublicAnswers(lesson)),
+		cases: lessonCases.map(({ lesson }) => lesson),
+	}));
+	const answerKey: AssignmentKey = {
+		format: "quorate-key",
+		version,
+		assignment,
+		parts: solvedParts,
+		points,
+		...(firstTestSeed !== undefined && { firstTestSeed }),
+	};
 	// A key that exceeds a limit must fail now, not after the class has handed in.
 	const json = `${JSON.stringify(answerKey)}\n`;
 	checkFileSize(Buffer.byteLength(json), { fileName: "The key", bytesMax: assignmentLimits.fileBytes });

@@ -42,6 +42,11 @@ const emptyRun: RunPoint = { setup: { lab: "ping", variant: null, parameters: {}
 /** Size limit of a session field in characters; one character takes up to three bytes of UTF-8. */
 const fieldCharsMax = Math.floor(sessionLimits.fieldBytes / 3);
 
+const annotationCharsMax = Math.floor(sessionLimits.noteBytes / 3);
+
+/** The readable copy of a long program is cut off. The log has all of it. */
+const shorten = (answer: string): string => (answer.length <= annotationCharsMax ? answer : `${answer.slice(0, annotationCharsMax - 1).toWellFormed()}…`);
+
 function recordRun(path: string, point: RunPoint, createdMs: number): void {
 	const { lab, plan } = prepareLessonLab(point.setup);
 	const session = newSession({ plan, seed: point.seed, labText: lab.text, guide: lab.guide, detail: "full", executor: "inline", createdMs });
@@ -91,7 +96,7 @@ export function saveHandIn(target: string, { header, lessons, attachments, nowMs
 	const runs = findCoveringRuns(answeredLessons.flatMap(({ answers }) => answers));
 	const handIn: HandIn = {
 		...header,
-		version: 2,
+		version: lessons.some(({ log }) => log.some(({ kind }) => kind === "code")) ? 3 : 2,
 		lessons: answeredLessons.map(({ lesson, seed, log, answers }) => ({
 			lesson: lesson.id,
 			seed,
@@ -112,7 +117,8 @@ export function saveHandIn(target: string, { header, lessons, attachments, nowMs
 	try {
 		writer.annotations.setField(handInField, handIn);
 		writer.annotations.setField(personField, header.student.name);
-		for (const { question, answer } of renderedAnswers) writer.annotations.addAnswer({ branch: 0, eventIndex: -1, wallMs: nowMs, question, answer });
+		for (const { question, answer } of renderedAnswers)
+			writer.annotations.addAnswer({ branch: 0, eventIndex: -1, wallMs: nowMs, question, answer: shorten(answer) });
 	} finally {
 		writer.close();
 	}

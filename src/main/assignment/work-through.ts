@@ -10,9 +10,10 @@ import { QuorateError } from "../../shared/errors.ts";
 import { type ActionLog, type LessonAction, logLimits } from "../../shared/lesson/action-log.ts";
 import { parseDelayedCommand } from "../../shared/lesson/delay.ts";
 import { deriveProgress } from "../../shared/lesson/engine.ts";
+import { type ProgramBlock, starterCode } from "../../shared/lesson/exercise.ts";
 import { expressionsInLesson } from "../../shared/lesson/expressions.ts";
 import type { PlanCompiler } from "../../shared/lesson/lab-validator.ts";
-import { type LessonBlock, lessonLimits } from "../../shared/lesson/lesson.ts";
+import { type Lesson, type LessonBlock, lessonLimits } from "../../shared/lesson/lesson.ts";
 import { foldLog } from "../../shared/lesson/lesson-work.ts";
 import { isRight } from "../../shared/lesson/marking.ts";
 import { type BlockProgress, type StepProgress, stepAt } from "../../shared/lesson/progress.ts";
@@ -23,6 +24,7 @@ import { formatNumberWithUnit, readTypedNumber } from "../../shared/lesson/typed
 import { normaliseLine } from "../../shared/typed-text.ts";
 import type { LessonSimulator } from "../run/lesson-simulator.ts";
 import type { AnswerSheet } from "./answer-sheet.ts";
+import { describeVerdict, testCode } from "./program-tests.ts";
 
 export interface WorkOptions {
 	/** This student's version of each lesson, with its seed. */
@@ -38,24 +40,23 @@ export interface CompletedWork {
 	/** Names of the unanswered questions (`missing`), and of the tasks whose answer does not reach the goal (`unsolved`). */
 	readonly missing: readonly string[];
 	readonly unsolved: readonly string[];
+	/** One line for each program that does not pass the students' test. */
+	readonly failedTests: readonly string[];
 }
 
 /** @throws QuorateError `usage` for an answer that cannot be read, `command-invalid` */
 export function applyAnswerSheet(options: WorkOptions): CompletedWork {
-	const incomplete: IncompleteAnswers = { missing: [], unsolved: [] };
+	const incomplete: IncompleteAnswers = { missing: [], unsolved: [], failedTests: [] };
 	const lessons = options.cases.map((assigned) =>
 		options.simulator.run(applySheetToLesson(assigned, options, incomplete), expressionsInLesson(assigned.lesson)),
 	);
 	return { lessons, ...incomplete };
 }
 
-type IncompleteAnswers = { readonly missing: string[]; readonly unsolved: string[] };
+type IncompleteAnswers = { readonly missing: string[]; readonly unsolved: string[]; readonly failedTests: string[] };
 
-function* applySheetToLesson(
-	{ lesson, seed }: AssignedCase,
-	{ sheet, simulator, print }: WorkOptions,
-	{ missing, unsolved }: IncompleteAnswers,
-): Simulated<LoggedLesson> {
+function* applySheetToLesson({ lesson, seed }: AssignedCase, { sheet, simulator, print }: WorkOptions, incomplete: IncompleteAnswers): Simulated<LoggedLesson> {
+	const { missing, unsolved } = incomplete;
 	const log: LessonAction[] = [];
 	function* deriveStep(index: number): Simulated<StepProgress> {
 		return stepAt(yield* deriveProgress({ lesson, seed, isAssigned: true }, foldLog(log)), index);
@@ -67,6 +68,10 @@ function* applySheetToLesson(
 		for (const [position, block] of blocks.entries()) {
 			const progress = (yield* deriveStep(index)).blocks[position] as BlockProgress;
 			for (const text of printedTexts(block)) print(yield* fillPlaceholdersAt(text, progress.before));
+			if (block.kind === "program") {
+				log.push(...applyProgramAnswer({ lesson, block }, { sheet, print }, incomplete));
+				continue;
+			}
 			// Predictions give no points. The lookup only keeps an answer to one from being rejected as an unknown question.
 			if (block.kind === "predict") sheet.get(lesson.id, block.id);
 			const questionId = block.kind === "wait" ? `step ${index + 1}` : isGradable(block) ? block.id : null;
@@ -86,6 +91,27 @@ function* applySheetToLesson(
 		}
 	}
 	return { lesson, seed, log: [...log, { kind: "finish" }] };
+}
+
+/** Prints the student's code, or else the starter code, and tests it as the window's "Test" does. */
+function applyProgramAnswer(
+	{ lesson, block }: { readonly lesson: Lesson; readonly block: ProgramBlock },
+	{ sheet, print }: Pick<WorkOptions, "sheet" | "print">,
+	{ missing, failedTests }: IncompleteAnswers,
+): ActionLog {
+	const name = qualifiedQuestionId(lesson.id, block.id);
+	const starter = starterCode(lesson, block);
+	const code = sheet.getCode(lesson.id, block.id) ?? starter;
+	const isUnchanged = code.trim() === starter.trim();
+	print(`${isUnchanged ? `[no answer: ${lesson.id}, ${block.id}] Starter code of ` : "> "}${block.file}:\n\n${code.trimEnd()}\n`);
+	if (isUnchanged) {
+		missing.push(name);
+		return [{ kind: "skip", block: block.id }];
+	}
+	const verdict = testCode({ lesson, block, code });
+	if (verdict.status === "passed") print(`${verdict.summary}\n`);
+	else failedTests.push(`${name} does not pass the test. ${describeVerdict(verdict)}`);
+	return [{ kind: "code", block: block.id, text: code }];
 }
 
 function optionsOf(block: LessonBlock): readonly string[] {

@@ -9,6 +9,7 @@ import { createPlanCache, type LessonText, parseWithLabs } from "../run/lesson-c
 import { LessonSimulator } from "../run/lesson-simulator.ts";
 import { type Finding, walkLesson } from "../run/lesson-walk.ts";
 import { type HandInFile, markHandIn } from "./mark-hand-in.ts";
+import { checkExercises, testCode } from "./program-tests.ts";
 import { type HandInContents, type HandInCounts, saveHandIn } from "./save-hand-in.ts";
 
 /** Returns a lab's compiled plan. Cached, so each thread compiles a lab once. */
@@ -22,6 +23,14 @@ export const workerTasks = {
 		return walkLesson(parseWithLabs(lesson, planOf), { seed, planOf });
 	},
 
+	/** Tests the starter code and the solution of each exercise, with the seeds that will mark it. */
+	checkExercises({ lesson, firstSeed }: { readonly lesson: LessonText; readonly firstSeed: number }): readonly Finding[] {
+		return checkExercises(parseWithLabs(lesson, planOf), firstSeed);
+	},
+
+	testCode,
+
+	/** Leaves programs unmarked; see `ProgramMarker`. */
 	markHandIn({ file, key }: { readonly file: HandInFile; readonly key: AssignmentKey }): MarkedHandIn {
 		return markHandIn(file, key, simulator);
 	},

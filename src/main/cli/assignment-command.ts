@@ -12,7 +12,7 @@ import { lessonIdFor } from "../../shared/lesson/lesson-id.ts";
 import { formatCount } from "../../shared/units.ts";
 import { AnswerSheet } from "../assignment/answer-sheet.ts";
 import { openHandIn } from "../assignment/hand-in-file.ts";
-import { type AssignedLesson, makeAssignment, questionsToAssign } from "../assignment/new-assignment.ts";
+import { type AssignedLesson, createSeedTester, makeAssignment, questionsToAssign } from "../assignment/new-assignment.ts";
 import { backUp, makeOutputFolder, writeJson } from "../assignment/output-files.ts";
 import { saveHandIn } from "../assignment/save-hand-in.ts";
 import { WorkPool } from "../assignment/work-pool.ts";
@@ -108,7 +108,7 @@ export async function newAssignmentCommand(names: readonly string[], flags: NewA
 	try {
 		const key = await makeAssignment(
 			{ title, lessons, seeds, points: parsePointsOption(flags.points) },
-			{ testSeed: (lesson, seed) => pool.run("testSeed", { lesson, seed }), threads: pool.threads, onProgress: (done, total) => progress.show(done, total) },
+			createSeedTester(pool, (done, total) => progress.show(done, total)),
 		);
 		progress.end();
 		const backups = backUp([keyFile, assignmentFile]);
@@ -146,9 +146,10 @@ export function workCommand(path: string, { name, number, answers, out }: WorkFl
 	const print = (text: string): void => {
 		if (out === undefined) terminal.line(text);
 	};
-	const { lessons, missing, unsolved } = applyAnswerSheet({ cases: assignCases(assignment, student.data), sheet, simulator, print });
+	const { lessons, missing, unsolved, failedTests } = applyAnswerSheet({ cases: assignCases(assignment, student.data), sheet, simulator, print });
 	sheet.rejectUnknownQuestions();
 	if (unsolved.length > 0) terminal.note(`quorate: the goal is not reached: ${unsolved.join(", ")}`);
+	for (const failedTest of failedTests) terminal.note(`quorate: ${failedTest}`);
 	if (out === undefined) return exitCodes.ok;
 	const header = { assignment: assignment.id, title: assignment.title, quorate: programVersion(), student: student.data, work: randomBytes(8).toString("hex") };
 	const target = join(out, handInFileName(header));

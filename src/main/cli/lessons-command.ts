@@ -1,7 +1,9 @@
 /** `quorate lessons`: lists the lessons, or checks a lesson's claims against its runs. */
 import { QuorateError } from "../../shared/errors.ts";
+import { programBlocksOf } from "../../shared/lesson/exercise.ts";
 import { defaultLessonSeed } from "../../shared/lesson/simulation.ts";
 import { formatCount } from "../../shared/units.ts";
+import { checkExercises } from "../assignment/program-tests.ts";
 import { createPlanCache, listLessons, parseWithLabs } from "../run/lesson-catalog.ts";
 import { type Finding, walkLesson } from "../run/lesson-walk.ts";
 import { type ExitCode, exitCodes } from "./exit-codes.ts";
@@ -43,13 +45,17 @@ function checkLesson(name: string, { seeds: seedCount, json, ...flags }: Lessons
 	const parsed = parseWithLabs(text);
 	const { steps } = parsed.lesson;
 	const planOf = createPlanCache();
-	const findings: (Finding & { readonly seed: number })[] = [];
+	const findings: (Finding & { readonly seed?: number })[] = [...checkExercises(parsed)];
 	for (const seed of seeds) findings.push(...walkLesson(parsed, { seed, planOf }).map((finding) => ({ ...finding, seed })));
 	if (json === true) terminal.line(JSON.stringify({ steps: steps.length, words: parsed.requiredWords, seeds, findings }));
 	else {
-		for (const { line, message, seed } of findings) terminal.line(`${text.fileName}:${line}: ${message} (seed ${seed})`);
+		for (const { line, message, seed } of findings) terminal.line(`${text.fileName}:${line}: ${message}${seed === undefined ? "" : ` (seed ${seed})`}`);
 		const size = `${formatCount(steps.length, "step")}, ${formatCount(parsed.requiredWords, "word")} before the optional part`;
 		if (findings.length === 0) terminal.line(`PASS: ${size}; every claim is true with ${formatCount(seeds.length, "seed")}`);
+		for (const { id, file } of findings.length === 0 ? programBlocksOf(steps) : []) {
+			const solution = parsed.solutions.get(id)?.fileName;
+			terminal.line(`  ${file}: the starter code does not pass; ${solution === undefined ? "there is no solution to test" : `${solution} passes`}`);
+		}
 	}
 	return findings.length === 0 ? exitCodes.ok : exitCodes.checkFailed;
 }

@@ -7,10 +7,11 @@ import { join } from "node:path";
 import { handInFileName } from "../../shared/assignment/hand-in.ts";
 import type { CallReply, CallRequest } from "../../shared/contract/calls.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { type AssignedLesson, makeAssignment } from "../assignment/new-assignment.ts";
+import { type AssignedLesson, createSeedTester, makeAssignment } from "../assignment/new-assignment.ts";
 import { WorkPool } from "../assignment/work-pool.ts";
 import { MarkingFolder } from "../marking/marking-folder.ts";
 import { lessonIds, readListedLessonText, withLibraryLabs } from "../run/lesson-catalog.ts";
+import { attachPickedPrograms } from "../run/lesson-lab-files.ts";
 import type { Download, FileTransfers } from "./file-transfers.ts";
 
 type ProgressListener = (done: number, total: number) => void;
@@ -21,9 +22,13 @@ const toFileView = ({ ticket, name, bytes }: Download): FileView => ({ ticket, n
 
 /** @throws QuorateError `lab-not-found` */
 export function loadAssignedLessons(lessons: CallRequest<"assignments.make">["lessons"], library: string): readonly AssignedLesson[] {
-	return lessons.map(({ lesson, text, labFiles, questions }) => {
+	return lessons.map(({ lesson, text, labFiles = {}, questions }) => {
 		if (text === null) return { text: readListedLessonText(lesson, "en", { library }), isOpen: lessonIds().includes(lesson), questions };
-		return { text: withLibraryLabs({ text, fileName: `${lesson}.md`, id: lesson, language: "en", labFiles }, library), isOpen: false, questions };
+		return {
+			text: withLibraryLabs({ text, fileName: `${lesson}.md`, id: lesson, language: "en", labFiles: attachPickedPrograms(labFiles) }, library),
+			isOpen: false,
+			questions,
+		};
 	});
 }
 
@@ -67,12 +72,7 @@ export class Assignments {
 	/** @throws QuorateError `usage`, `lab-invalid`, `too-busy` */
 	async make({ title, lessons, seeds, points }: CallRequest<"assignments.make">, onProgress: ProgressListener): Promise<CallReply<"assignments.make">> {
 		const assigned = loadAssignedLessons(lessons, this.#libraryFolder);
-		const key = await this.#withPool((pool) =>
-			makeAssignment(
-				{ title, lessons: assigned, seeds, points },
-				{ testSeed: (lesson, seed) => pool.run("testSeed", { lesson, seed }), threads: pool.threads, onProgress },
-			),
-		);
+		const key = await this.#withPool((pool) => makeAssignment({ title, lessons: assigned, seeds, points }, createSeedTester(pool, onProgress)));
 		const offerJson = (content: object, suffix: string): FileView =>
 			toFileView(
 				this.#files.addDownloadFromBytes(new TextEncoder().encode(`${JSON.stringify(content)}\n`), {

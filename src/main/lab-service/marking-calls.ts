@@ -3,6 +3,7 @@ import { randomUUID } from "node:crypto";
 import { join } from "node:path";
 import { zipSync } from "fflate/browser";
 import { readKey } from "../../shared/assignment/assignment.ts";
+import { handInFileName } from "../../shared/assignment/hand-in.ts";
 import type { CallName, CallReply, CallRequest } from "../../shared/contract/calls.ts";
 import { matchingColumns } from "../../shared/marking/gradebook-fill.ts";
 import { reconciliationTable } from "../../shared/marking/gradebooks.ts";
@@ -11,6 +12,7 @@ import type { ReaderClient } from "../log-queries/reader-client.ts";
 import type { ClassMarking } from "../marking/class-marking.ts";
 import { generateFeedbackFiles } from "../marking/feedback-page.ts";
 import { exportGradebook, spreadsheetText } from "../marking/gradebook-export.ts";
+import { saveFailingRun } from "../marking/program-marks.ts";
 import { parseTable } from "../marking/tables.ts";
 import type { Assignments } from "./assignments.ts";
 import { type CallHandlers, emptyReply } from "./call-handlers.ts";
@@ -66,6 +68,14 @@ function exportMarksTable(files: FileTransfers, marking: ClassMarking, request: 
 export function markingCalls({ assignments, library, files, fileReader, onChange }: MarkingCallsDependencies): CallHandlers<CallName & `marking.${string}`> {
 	/** Library sessions imported from hand-ins, keyed by file hash and run, so that opening a run twice makes one copy. */
 	const sessionsByHandInRun = new Map<string, string>();
+	const importOnce = async (id: string, importRun: () => Promise<string>): Promise<{ readonly session: string }> => {
+		const cachedSession = sessionsByHandInRun.get(id);
+		if (cachedSession !== undefined && (await library.entry(cachedSession)) !== null) return { session: cachedSession };
+		const session = await importRun();
+		sessionsByHandInRun.set(id, session);
+		onChange();
+		return { session };
+	};
 	return {
 		"marking.open": (request) => {
 			const key = readKey(request.key, "This file");
@@ -101,21 +111,25 @@ export function markingCalls({ assignments, library, files, fileReader, onChange
 		"marking.correct": ({ assignment, correction }) => emptyReply(assignments.folderOf(assignment).correct(correction)),
 		"marking.table": (request) => exportMarksTable(files, assignments.folderOf(request.assignment).load(), request),
 		"marking.download": ({ assignment, kind }) => ({ file: createDownload(files, assignments.folderOf(assignment).load(), kind) }),
-		"marking.look": async ({ assignment, hash, run }) => {
-			const cachedSession = sessionsByHandInRun.get(`${hash} ${run}`);
-			if (cachedSession !== undefined && (await library.entry(cachedSession)) !== null) return { session: cachedSession };
-			const session = await assignments.folderOf(assignment).withHandIn(hash, async (path, name) => {
-				await fileReader.query("check", { path });
-				// The window opens the first run of a file.
-				if (run === 0) return library.importFile(path, name);
+		"marking.look": ({ assignment, hash, run }) =>
+			importOnce(`${hash} ${run}`, () =>
+				assignments.folderOf(assignment).withHandIn(hash, async (path, name) => {
+					await fileReader.query("check", { path });
+					// The window opens the first run of a file.
+					if (run === 0) return library.importFile(path, name);
+					const target = join(library.incomingFolder(), randomUUID());
+					await fileReader.query("takeRun", { path, run, target });
+					return library.adopt(target, name);
+				}),
+			),
+		"marking.failingRun": ({ assignment, hash, question }) =>
+			importOnce(`${hash} ${question}`, async () => {
+				const marking = assignments.folderOf(assignment).load();
+				const result = marking.records().results.find((candidate) => candidate.hash === hash);
 				const target = join(library.incomingFolder(), randomUUID());
-				await fileReader.query("takeRun", { path, run, target });
-				return library.adopt(target, name);
-			});
-			sessionsByHandInRun.set(`${hash} ${run}`, session);
-			onChange();
-			return { session };
-		},
+				await saveFailingRun(target, marking.key, { result, question });
+				return library.adopt(target, handInFileName({ title: "Failing run", student: result?.student ?? { name: "", number: "" } }));
+			}),
 		"marking.remove": ({ assignment }) => emptyReply(assignments.folderOf(assignment).remove()),
 	};
 }

@@ -5,6 +5,7 @@ import type { progressCalls, UnreadableFile } from "../../shared/contract/progre
 import { format1Folder } from "../progress/format-1-folder.ts";
 import { ProgressClient } from "../progress/progress-client.ts";
 import { type CallHandlers, emptyReply } from "./call-handlers.ts";
+import { CodeCopies } from "./code-copies.ts";
 import type { FileTransfers } from "./file-transfers.ts";
 
 export class ProgressService {
@@ -12,6 +13,7 @@ export class ProgressService {
 	readonly #files: FileTransfers;
 	readonly #store: ProgressClient<"store">;
 	readonly #transfer: ProgressClient<"transfer">;
+	readonly #codeCopies: CodeCopies;
 	#migration: Promise<readonly UnreadableFile[]> | null = null;
 
 	constructor(libraryFolder: string, files: FileTransfers) {
@@ -19,6 +21,10 @@ export class ProgressService {
 		this.#files = files;
 		this.#store = new ProgressClient(libraryFolder, "store");
 		this.#transfer = new ProgressClient(libraryFolder, "transfer");
+		this.#codeCopies = new CodeCopies(libraryFolder, {
+			read: async (key) => (await this.#store.call("read", key)).log,
+			append: (request) => this.#store.call("append", request),
+		});
 	}
 
 	handlers(): CallHandlers<keyof typeof progressCalls> {
@@ -27,11 +33,16 @@ export class ProgressService {
 			"progress.create": (request) => this.#store.call("create", request),
 			"progress.rename": (request) => this.#store.call("rename", request),
 			"progress.reset": (request) => this.#store.call("reset", request),
-			"progress.remove": async (request) => emptyReply(await this.#store.call("remove", request)),
+			"progress.remove": async (request) => {
+				await this.#store.call("remove", request);
+				return emptyReply(await this.#codeCopies.remove(request.learner));
+			},
 			"progress.selectWork": (request) => this.#store.call("selectWork", request),
 			"progress.read": (request) => this.#store.call("read", request),
 			"progress.append": (request) => this.#store.call("append", request),
+			"progress.syncCode": (request) => this.#codeCopies.sync(request),
 			"progress.export": async ({ learner, name }) => {
+				await this.#codeCopies.syncAll(learner);
 				const bytes = await this.#transfer.call("exportFile", learner);
 				return { ticket: this.#files.addDownloadFromBytes(bytes, { name, mediaType: "text/plain" }).ticket };
 			},
@@ -48,6 +59,7 @@ export class ProgressService {
 	}
 
 	async close(): Promise<void> {
+		await this.#codeCopies.idle;
 		await Promise.all([this.#store.close(), this.#transfer.close()]);
 	}
 

@@ -1,13 +1,24 @@
 /** Exports lessons in the formats for teachers. Simulates each lesson, which takes a second or more. */
+import { QuorateError } from "../../shared/errors.ts";
+import { programBlocksOf } from "../../shared/lesson/exercise.ts";
 import type { LessonFormat } from "../../shared/lesson/lesson-formats.ts";
 import type { ParsedLesson } from "../../shared/lesson/parse-lesson.ts";
 import { createPlanCache } from "../run/lesson-catalog.ts";
-import { fillLesson } from "./filled-lesson.ts";
+import { exportableQuestions, type FilledLesson, fillLesson } from "./filled-lesson.ts";
 import { moodleXml } from "./moodle-xml.ts";
 import { qtiPackage } from "./qti.ts";
 import { teacherDocument } from "./teacher-page.ts";
 
-/** @throws QuorateError `lab-invalid` if a lesson's runs contradict its claims */
+/** Leaves out exercises that have no other question. */
+function forQuestionBank(lessons: readonly FilledLesson[]): readonly FilledLesson[] {
+	const included = lessons.filter((filled) => programBlocksOf(filled.lesson.steps).length === 0 || exportableQuestions(filled).length > 0);
+	if (included.length > 0) return included;
+	throw new QuorateError("usage", "This exercise has no question to export: only Quorate can test a program", {
+		advice: "Make an assignment from it instead.",
+	});
+}
+
+/** @throws QuorateError `lab-invalid` if a lesson's runs contradict its claims, `usage` if a question bank would have only programs */
 export function exportLessons(parsed: readonly ParsedLesson[], format: LessonFormat): Uint8Array {
 	const planOf = createPlanCache();
 	const lessons = parsed.map((lesson) => fillLesson(lesson, planOf));
@@ -16,8 +27,8 @@ export function exportLessons(parsed: readonly ParsedLesson[], format: LessonFor
 		case "page":
 			return encode(teacherDocument(lessons));
 		case "moodle":
-			return encode(moodleXml(lessons));
+			return encode(moodleXml(forQuestionBank(lessons)));
 		case "qti":
-			return qtiPackage(lessons);
+			return qtiPackage(forQuestionBank(lessons));
 	}
 }

@@ -105,6 +105,8 @@ class PageWriter {
 				return [...block.hints.slice(0, 1).map((hint) => this.#correctAnswer("p", renderInline(this.#tree, hint))), feedback];
 			case "task":
 				return [this.#solution(block.solution), feedback];
+			case "program":
+				return [this.#element("p", "", ["Students write ", this.#element("code", "", [block.file]), ". “Test” checks it."]), feedback];
 			case "try":
 				return [this.#correctAnswer("p", [this.#quantity(block.solution, block.unit), ": ", ...renderInline(this.#tree, block.shows)]), feedback];
 		}

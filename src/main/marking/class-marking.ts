@@ -18,6 +18,7 @@ import type { WorkPool } from "../assignment/work-pool.ts";
 import { runBatch } from "../batch/runner.ts";
 import { hashContent, readCached, replaceFile } from "./durable-file.ts";
 import { belongsToOtherAssignment } from "./manifest.ts";
+import { ProgramMarker } from "./program-marks.ts";
 import { ResultCache } from "./result-cache.ts";
 import { scanHandIns } from "./scan.ts";
 import { TeacherStore } from "./teacher-store.ts";
@@ -99,10 +100,11 @@ export class ClassMarking {
 			const pending = handInsOfPart.filter(([hash]) => cached.get(hash)?.isFinal !== true);
 			let done = handInsOfPart.length - pending.length;
 			onProgress(done, handInsOfPart.length);
+			const programs = new ProgramMarker(this.key, (toTest) => pool.run("testCode", toTest));
 			// The cache has no order, so each result is saved at once, without waiting for a slow hand-in before it.
 			const markAndCache = async (index: number): Promise<void> => {
 				const [hash, path] = pending[index] as (typeof pending)[number];
-				const result = await this.#markOne({ hash, path }, options);
+				const result = await this.#markOne({ hash, path }, programs, options);
 				if (result === null) return;
 				if (JSON.stringify(result) !== JSON.stringify(cached.get(hash)?.result)) this.#resultCache.add(result);
 				onProgress(++done, handInsOfPart.length);
@@ -112,10 +114,14 @@ export class ClassMarking {
 		});
 	}
 
-	async #markOne({ hash, path }: { readonly hash: string; readonly path: string }, { pool, signal, onBug }: MarkOptions): Promise<MarkedHandIn | null> {
+	async #markOne(
+		{ hash, path }: { readonly hash: string; readonly path: string },
+		programs: ProgramMarker,
+		{ pool, signal, onBug }: MarkOptions,
+	): Promise<MarkedHandIn | null> {
 		const withoutPath = (message: string): string => message.replaceAll(path, "The file").replaceAll(/\b\d+\.quorate\b/g, "FILE");
 		try {
-			const result = await pool.run("markHandIn", { file: { path, hash, file: "", platformId: null, name: "" }, key: this.key });
+			const result = await programs.mark(await pool.run("markHandIn", { file: { path, hash, file: "", platformId: null, name: "" }, key: this.key }));
 			return markedHandIn.parse({ ...result, flags: result.flags.map(({ kind, reason }) => ({ kind, reason: withoutPath(reason).slice(0, 2_000) })) });
 		} catch (error) {
 			if (signal?.aborted === true) return null;

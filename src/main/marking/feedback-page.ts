@@ -32,19 +32,35 @@ const markdownConverter = new Marked({
 
 const renderMarkdown = (source: string): string => markdownConverter.parse(source, { async: false });
 const renderPlainText = (source: string): string => `<p class="lines" style="white-space:pre-wrap">${text(source)}</p>`;
+const renderCode = (source: string): string => `<pre style="white-space:pre-wrap;tab-size:2">${text(source)}</pre>`;
+
+function renderAnswer({ kind, state, answer, expected }: Mark): readonly string[] {
+	const hasOptions = kind === "choice" || kind === "order";
+	return [
+		`<strong>Your answer</strong>${(hasOptions ? renderMarkdown : renderPlainText)(answer || "–")}`,
+		state === "right" && kind !== "write"
+			? ""
+			: `<strong>Expected answer</strong>${(hasOptions || kind === "write" ? renderMarkdown : renderPlainText)(expected)}`,
+	];
+}
+
+function renderProgram({ state, answer, test }: Mark): readonly string[] {
+	const faults = test?.failure?.commands ?? [];
+	return [
+		test === undefined ? "" : `<strong>Test</strong>${renderPlainText(`${test.summary}\n${test.explanation}`.trim())}`,
+		faults.length === 0 ? "" : `<strong>Faults</strong>${renderCode(faults.join("\n"))}`,
+		`<strong>Your program</strong>${answer === "" && state === "none" ? renderPlainText("–") : renderCode(answer)}`,
+	];
+}
 
 /** `mark.asked` is the question text, and `mark.given` is the teacher's own mark, if any. */
 function renderQuestion(mark: Mark): string {
 	const [label, className] = stateLabels[mark.state];
 	const points = mark.points === null ? label : `${label}: ${mark.points} of ${formatCount(mark.pointsMax, "point")}`;
-	const hasOptions = mark.kind === "choice" || mark.kind === "order";
 	const comment = mark.given?.value.comment ?? "";
 	const parts = [
 		htmlElement("div", renderMarkdown(mark.asked), "asked"),
-		`<strong>Your answer</strong>${(hasOptions ? renderMarkdown : renderPlainText)(mark.answer || "–")}`,
-		mark.state === "right" && mark.kind !== "write"
-			? ""
-			: `<strong>Expected answer</strong>${(hasOptions || mark.kind === "write" ? renderMarkdown : renderPlainText)(mark.expected)}`,
+		...(mark.kind === "program" ? renderProgram(mark) : renderAnswer(mark)),
 		comment === "" ? "" : `<strong>Comment</strong>${renderPlainText(comment)}`,
 	];
 	return htmlElement("div", `<h3><span class="mark">${text(points)}</span></h3>${parts.join("")}`, `check ${className}`);

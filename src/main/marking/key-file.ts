@@ -66,7 +66,7 @@ function checkAnswerSyntax(lesson: Lesson, questionId: string): void {
 	const question = blocks[index];
 	if (question?.kind !== "select" && !(question?.kind === "number" && isExpression(question.answer))) return;
 	const errorDetails = { kept: "The key was not changed.", advice: "Write the answer as in a lesson file; a number has no unit." };
-	const labBlock = blocks.slice(0, index).findLast((block) => "lab" in block);
+	const labBlock = blocks.slice(0, index).findLast((block) => "lab" in block && block.kind !== "program");
 	if (labBlock === undefined) throw new QuorateError("usage", `The answer of ${questionId} must be a number, because no run comes before it`, errorDetails);
 	const { lab, variant, parameters, commands } = labBlock;
 	const plan = createPlanCache()({ lab, variant, parameters, commands, labText: lesson.labs?.[lab] });

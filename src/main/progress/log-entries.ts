@@ -1,7 +1,7 @@
 /** The stored form of an action log: a set of timestamped entries, so that copies from several computers merge by union. Pure. */
 import { hexId } from "../../shared/contract/progress-calls.ts";
 import { type Infer, z } from "../../shared/contract/schema.ts";
-import { type ActionLog, lessonAction } from "../../shared/lesson/action-log.ts";
+import { type ActionLog, isProgramAction, lessonAction, logLimits } from "../../shared/lesson/action-log.ts";
 
 /** The range of `Date`. */
 export const wallMsMax = 8.64e15;
@@ -20,20 +20,44 @@ export function appendActions(
 	{ writer, nowMs }: { readonly writer: string; readonly nowMs: number },
 ): readonly LogEntry[] {
 	const firstMs = Math.max(nowMs, (entries.at(-1)?.atMs ?? 0) + 1);
-	return withoutReplacedDrafts([...entries, ...actions.map((action, index) => ({ atMs: firstMs + index, writer, action }))]);
+	return compact([...entries, ...actions.map((action, index) => ({ atMs: firstMs + index, writer, action }))]);
 }
 
 /** Commutative, associative and idempotent. If an edited file reuses an id, the local entry stays. */
 export function mergeEntries(local: readonly LogEntry[], incoming: readonly LogEntry[]): readonly LogEntry[] {
 	const union = new Map([...incoming, ...local].map((entry) => [entryId(entry), entry]));
-	return withoutReplacedDrafts([...union.values()].sort((a, b) => a.atMs - b.atMs || (a.writer < b.writer ? -1 : 1)));
+	return compact([...union.values()].sort((a, b) => a.atMs - b.atMs || (a.writer < b.writer ? -1 : 1)));
+}
+
+const compact = (entries: readonly LogEntry[]): readonly LogEntry[] => withoutOldCode(withoutReplacedDrafts(entries));
+
+/**
+ * Keeps each writer's latest code and test result of a block, and code that `isKept`; of those, the latest `codeVersions`. So typing
+ * does not grow a log, and the last text of another tab or computer survives.
+ */
+function withoutOldCode(entries: readonly LogEntry[]): readonly LogEntry[] {
+	const seenWriters = new Set<string>();
+	const counts = new Map<string, number>();
+	const isRetained = ({ writer, action }: LogEntry): boolean => {
+		if (!isProgramAction(action)) return true;
+		const group = `${action.kind} ${action.block}`;
+		if (!("isKept" in action)) {
+			if (seenWriters.has(`${writer} ${group}`)) return false;
+			seenWriters.add(`${writer} ${group}`);
+		}
+		const count = (counts.get(group) ?? 0) + 1;
+		counts.set(group, count);
+		return count <= logLimits.codeVersions;
+	};
+	return entries.toReversed().filter(isRetained).reverse();
 }
 
 /** Drops a draft if its writer's next entry is a draft of the same block. */
 function withoutReplacedDrafts(entries: readonly LogEntry[]): readonly LogEntry[] {
 	const latest = new Map<string, LogEntry>();
 	const retained = new Set(entries);
-	for (const entry of entries) {
+	// Entries of programs are skipped, so that the result does not depend on whether they were dropped already.
+	for (const entry of entries.filter(({ action }) => !isProgramAction(action))) {
 		const previous = latest.get(entry.writer);
 		if (previous?.action.kind === "draft" && entry.action.kind === "draft" && previous.action.block === entry.action.block) retained.delete(previous);
 		latest.set(entry.writer, entry);

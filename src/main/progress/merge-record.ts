@@ -2,6 +2,7 @@
 import { randomBytes } from "node:crypto";
 import { identityOf } from "../../shared/assignment/student.ts";
 import type { LearnerView } from "../../shared/contract/progress-calls.ts";
+import { isProgramAction } from "../../shared/lesson/action-log.ts";
 import type { Database } from "../session-store/database.ts";
 import { allLogs, type LearnerRecord, type LessonLogs } from "./learner-record.ts";
 import { activateWork, findLearner, findWork, getLearner, putLearner, putWork, readRecord, updateLog } from "./learner-tables.ts";
@@ -10,10 +11,12 @@ import { entryId, type LogEntry, mergeEntries } from "./log-entries.ts";
 const allEntries = (record: LearnerRecord): readonly LogEntry[] => allLogs(record).flatMap(({ entries }) => entries);
 const nameKey = ({ people }: Pick<LearnerView, "people">): string => identityOf({ name: people.join(","), number: "" });
 
-/** True if `record` has every entry of `other`. Ignores drafts, which later typing replaces. */
+/** True if `record` has every entry of `other`. Ignores what later typing replaces: drafts, and code of a writer that `record` knows. */
 function includesEntries(record: LearnerRecord, other: LearnerRecord): boolean {
 	const ids = new Set(allEntries(record).map(entryId));
-	return allEntries(other).every((entry) => entry.action.kind === "draft" || ids.has(entryId(entry)));
+	const writers = new Set(allEntries(record).map(({ writer }) => writer));
+	const isReplaceable = ({ writer, action }: LogEntry): boolean => action.kind === "draft" || (isProgramAction(action) && writers.has(writer));
+	return allEntries(other).every((entry) => isReplaceable(entry) || ids.has(entryId(entry)));
 }
 
 /** Learners that share history with the record: its id, an assigned work or a writer. */

@@ -3,16 +3,17 @@ import { progressLimits } from "../../shared/contract/progress-calls.ts";
 import { type Infer, z } from "../../shared/contract/schema.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { exceededJsonLimit } from "../../shared/json-limits.ts";
-import { logLimits } from "../../shared/lesson/action-log.ts";
+import { isProgramAction, logLimits } from "../../shared/lesson/action-log.ts";
 import { readTextFile } from "../run/text-file.ts";
 import { sanitiseText } from "../session-store/database.ts";
 import { format1File } from "./format-1.ts";
-import { type LearnerRecord, learnerRecord } from "./learner-record.ts";
+import { allLogs, type LearnerRecord, learnerRecord } from "./learner-record.ts";
 
 const format = "quorate-progress";
-const version = 2;
+/** Version 3 adds the actions of programs. A file without them has version 2, which earlier releases can read. */
+const version = 3;
 
-const progressFile = z.discriminatedUnion("version", [format1File, learnerRecord.extend({ format: z.literal(format), version: z.literal(version) })]);
+const progressFile = z.discriminatedUnion("version", [format1File, learnerRecord.extend({ format: z.literal(format), version: z.literal([2, version]) })]);
 
 const defaultAdvice = "To get a progress file, select “Save progress as a file…” on the start page.";
 
@@ -62,7 +63,8 @@ export function readProgressFile({ path, name }: { readonly path: string; readon
 
 /** @throws QuorateError rather than produce a file that cannot be read back */
 export function encodeProgressFile(record: LearnerRecord): Uint8Array {
-	const file = { format, version, ...record };
+	const hasPrograms = allLogs(record).some(({ entries }) => entries.some(({ action }) => isProgramAction(action)));
+	const file = { format, version: hasPrograms ? version : 2, ...record };
 	const bytes = new TextEncoder().encode(`${JSON.stringify(file, null, "\t")}\n`);
 	const limitProblem =
 		bytes.length > progressLimits.fileBytes ? `it has more than ${progressLimits.fileBytes.toLocaleString("en")} bytes` : exceededLimit(file);

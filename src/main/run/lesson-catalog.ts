@@ -8,15 +8,17 @@ import { LRUCache } from "lru-cache";
 import { registry } from "../../os/registry.ts";
 import type { CallReply } from "../../shared/contract/calls.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import type { LabFiles, PlanCompiler, RunSetup } from "../../shared/lesson/lab-validator.ts";
-import { type EarlierQuestion, type Lesson, lessonLimits } from "../../shared/lesson/lesson.ts";
+import { programBlocksOf } from "../../shared/lesson/exercise.ts";
+import type { PlanCompiler, RunSetup } from "../../shared/lesson/lab-validator.ts";
+import type { EarlierQuestion, Lesson } from "../../shared/lesson/lesson.ts";
 import { type EarlierQuestionLookup, type LessonFile, type ParsedLesson, parseLesson } from "../../shared/lesson/parse-lesson.ts";
 import { suggestionHint } from "../../shared/nearest.ts";
 import type { Plan } from "../../shared/plan.ts";
 import { normaliseText } from "../../shared/typed-text.ts";
 import { type CatalogFolders, folderNameProblem, foldersWith, type InvalidFile, listEntries, takenNameProblem } from "./catalog-folders.ts";
 import { FileSummaries } from "./file-summaries.ts";
-import { compile, labFile, labsFolder, libraryLabIds, libraryLabsFolder, readLab } from "./lab-catalog.ts";
+import { compile, type LabText, labFile, labsFolder, libraryLabIds, libraryLabsFolder, readLab } from "./lab-catalog.ts";
+import { lessonFileBytesMax, readLessonLab, readSiblingFiles } from "./lesson-lab-files.ts";
 import type { PreparedLab } from "./options.ts";
 import { readTextFile } from "./text-file.ts";
 
@@ -25,7 +27,6 @@ const idPattern = /^[a-z][a-z0-9-]{0,62}$/;
 const defaultLanguage = "en";
 const lessonFile = "lesson.md";
 const [listedLessonsMax, invalidLessonsMax, problemCharsMax] = [1_000, 100, 4_000];
-const fileBytesMax = 4 * lessonLimits.fileChars;
 
 export function lessonsFolder(): string {
 	return join(dirname(labsFolder()), "lessons");
@@ -66,10 +67,14 @@ function locateLesson(id: string, requestedLanguage: string, { folder = lessonsF
 	return { id, path, fileName, language: language ?? defaultLanguage, library: isOwn ? library : undefined };
 }
 
+/** A lab whose text a lesson carries. Assignments and keys must stay usable even if it has a mistake that only a later release refuses. */
+export function embeddedLab(id: string, text: string): LabText & { readonly isSaved: true } {
+	return { text, guide: "", isSaved: true, fileName: id.replace(/-(ya?ml)$/, ".$1") };
+}
+
 /** @throws QuorateError as the lab compiler does */
 export function prepareLessonLab({ lab, labText, variant, parameters, commands }: RunSetup): PreparedLab {
-	// Assignments and keys carry such a text, and must stay usable even if it has a mistake that only a later release refuses.
-	const source = labText === undefined ? readLab(lab) : { text: labText, guide: "", isSaved: true, fileName: lab.replace(/-(ya?ml)$/, ".$1") };
+	const source = labText === undefined ? readLab(lab) : embeddedLab(lab, labText);
 	return { lab: source, ...compile(source, registry, { variant: variant ?? undefined, parameters, story: commands }) };
 }
 
@@ -84,14 +89,6 @@ export function createPlanCache(): PlanCompiler {
 	};
 }
 
-/** Reads the lab files that a lesson names from its own folder. Links are not followed: the text goes into assignments. */
-function readSiblingLabFiles(path: string, lessonText: string): LabFiles {
-	const folder = dirname(path);
-	const names = new Set([...normaliseText(lessonText).text.matchAll(/\blab\W{1,12}([a-z][a-z0-9-]{0,57}\.ya?ml)\b/g)].map(([, name = ""]) => name));
-	const existingNames = [...names].filter((name) => lstatSync(join(folder, name), { throwIfNoEntry: false })?.isFile() === true);
-	return Object.fromEntries(existingNames.map((name) => [name, readTextFile(join(folder, name), { fileName: name, bytesMax: fileBytesMax })]));
-}
-
 /** Adds the library's labs that the lesson names. The parsed lesson then carries their text, and works without the library. */
 export function withLibraryLabs(lesson: LessonText, library: string | undefined): LessonText {
 	if (library === undefined) return lesson;
@@ -100,15 +97,15 @@ export function withLibraryLabs(lesson: LessonText, library: string | undefined)
 	);
 	const readText = (id: string): string => {
 		const path = join(libraryLabsFolder(library), id, labFile);
-		return readTextFile(path, { fileName: path, bytesMax: fileBytesMax });
+		return readLessonLab(path, path);
 	};
 	const labs = libraryLabIds(library).flatMap((id) => (names.has(id) ? [[id, readText(id)] as const] : []));
 	return { ...lesson, library, labFiles: { ...lesson.labFiles, ...Object.fromEntries(labs) } };
 }
 
 function loadText({ id, path, fileName, language, library }: LessonLocation): LessonText {
-	const text = readTextFile(path, { fileName, bytesMax: fileBytesMax });
-	return withLibraryLabs({ text, fileName, id, language, labFiles: readSiblingLabFiles(path, text) }, library);
+	const text = readTextFile(path, { fileName, bytesMax: lessonFileBytesMax });
+	return withLibraryLabs({ text, fileName, id, language, labFiles: readSiblingFiles(path, text) }, library);
 }
 
 function createEarlierQuestionLookup(language: string, folders: CatalogFolders): EarlierQuestionLookup {
@@ -139,7 +136,8 @@ type LessonSummary = CallReply<"lessons.list">["lessons"][number];
 function parseSummary(text: LessonText): LessonSummary {
 	const { lesson, lab } = parseLesson(text);
 	const { title, minutes, chapter, number, summary, steps, language } = lesson;
-	return { id: text.id, language, title, minutes, chapter, number, summary, steps: steps.length, lab };
+	const isExercise = programBlocksOf(steps).length > 0;
+	return { id: text.id, language, title, minutes, chapter, number, summary, steps: steps.length, lab, ...(isExercise && { isExercise }) };
 }
 
 export interface ListOptions extends CatalogFolders {
@@ -163,7 +161,7 @@ function misnamedLessons({ folder, library }: CatalogFolders): readonly InvalidF
 	});
 }
 
-/** Lists lessons by number, in the requested language or else in English. Invalid files are reported separately. */
+/** Lists lessons and then exercises by number, in the requested language or else in English. Invalid files are reported separately. */
 export function listLessons(language: string, { summaries = new FileSummaries(), ...folders }: ListOptions = {}): CallReply<"lessons.list"> {
 	const lessons: LessonSummary[] = [];
 	const invalid: InvalidFile[] = [];
@@ -180,6 +178,7 @@ export function listLessons(language: string, { summaries = new FileSummaries(),
 	}
 	const sortKey = (number: number | null): number => number ?? Number.POSITIVE_INFINITY;
 	lessons.sort((a, b) => (sortKey(a.number) === sortKey(b.number) ? (a.id < b.id ? -1 : 1) : sortKey(a.number) - sortKey(b.number)));
+	lessons.sort((a, b) => Number(a.isExercise ?? false) - Number(b.isExercise ?? false));
 	return { lessons, invalid: [...invalid, ...misnamedLessons(folders)].slice(0, invalidLessonsMax) };
 }
 

@@ -43,12 +43,12 @@ export function CreateAssignmentDialog(): ReactElement {
 	];
 	const isReady = selectedIds.length + customLessons.length > 0 && title.trim() !== "" && progress === null;
 	const addFiles = async (files: readonly File[]): Promise<void> => {
-		// Read all files first: a lesson is not valid without its lab files.
+		// Read all files first: a lesson is not valid without its lab and program files.
 		const contents = await Promise.all(files.map(async (file) => ({ fileName: file.name, text: await readFileText(file, 4 * lessonLimits.fileChars) })));
 		let updatedLessons = customLessons;
 		for (const { fileName, text } of contents) {
 			if (text.length > lessonLimits.fileChars) app.notify("fault", labels.tooLong(fileName, lessonLimits.fileChars), { isOfDialog: true });
-			else if (/\.ya?ml$/i.test(fileName)) setLabFiles((previous) => ({ ...previous, [fileName]: text }));
+			else if (/\.(ya?ml|[cm]?[jt]s|json)$/i.test(fileName)) setLabFiles((previous) => ({ ...previous, [fileName]: text }));
 			else {
 				// Many lessons are named lesson.md, so only the title distinguishes a revised file from another lesson.
 				const replaced = updatedLessons.find((other) => other.fileName === fileName && parseTitle(other.text) === parseTitle(text));
@@ -113,14 +113,14 @@ export function CreateAssignmentDialog(): ReactElement {
 							</label>
 						))}
 					</fieldset>
-					{lessons.some(({ id, isOwn }) => !isOwn && selectedIds.includes(id)) && <p className="soft">{labels.practiceOnly}</p>}
-					<button type="button" className="button" onClick={() => fileInputRef.current?.click()}>
+					{lessons.some(({ id, isOwn, isExercise }) => !isOwn && !isExercise && selectedIds.includes(id)) && <p className="soft">{labels.practiceOnly}</p>}
+					<button type="button" className="button" title={labels.ownFilesHint} onClick={() => fileInputRef.current?.click()}>
 						<FilePlus2 aria-hidden="true" /> {labels.addCustomLesson}
 					</button>
 					<input
 						ref={fileInputRef}
 						type="file"
-						accept=".md,.yaml,.yml"
+						accept=".md,.yaml,.yml,.js,.mjs,.cjs,.ts,.mts,.cts,.json"
 						multiple
 						hidden
 						onChange={(event) => {

@@ -9,7 +9,7 @@ import { NoticeRows } from "../parts/Notices.tsx";
 import { TopBar } from "../parts/TopBar.tsx";
 import { hasPendingActions } from "../state/lesson/action-journal.ts";
 import type { LessonController } from "../state/lesson/lesson-controller.ts";
-import { displayedRunPoint } from "../state/lesson/step-view.ts";
+import { displayedRunPoint, visibleProgram } from "../state/lesson/step-view.ts";
 import { positionOnPath } from "../state/lesson-path.ts";
 import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
@@ -17,11 +17,12 @@ import { LessonContext, useLesson, useLessonState } from "./context.ts";
 import { wouldRevealAnswer } from "./hidden-fault.ts";
 import { TermExplainerContext } from "./LessonText.tsx";
 import { Stage } from "./Stage.tsx";
-import { Step } from "./Step.tsx";
+import { ProgramStep, Step } from "./Step.tsx";
 import { Summary } from "./Summary.tsx";
 import { TimeBar } from "./TimeBar.tsx";
 import { type Term, Terms } from "./terms.ts";
 import "./lesson.css";
+import "./program.css";
 import "./summary.css";
 import "../views/drawing/drawing.css";
 
@@ -59,6 +60,7 @@ function Page(): ReactElement {
 	const isAssigned = useLessonState((state) => state.isAssigned);
 	const classPage = useLessonState((state) => state.classPage);
 	const canExplore = useLessonState((state) => state.work.isDone && state.run !== null && state.activity !== "running" && !wouldRevealAnswer(state));
+	const program = useLessonState((state) => visibleProgram(state.step));
 	const isTextOnly = useLessonState((state) => displayedRunPoint(state, state.step) === null);
 	const layoutClass = classPage !== null ? `is-class shows-${classPage}` : isTextOnly ? "is-alone" : "";
 	const hasStage = classPage !== "text" && !isTextOnly;
@@ -67,13 +69,13 @@ function Page(): ReactElement {
 	return (
 		<div className="lesson-screen">
 			<TopBar back={{ label: isAssigned ? strings.assignment.back : labels.all, onClick: () => app.lessons.leave() }} title={title}>
-				{classPage !== null && !isOnSummary && <ClassPageButton />}
+				{classPage !== null && !isOnSummary && program === undefined && <ClassPageButton />}
 				{canExplore && (
 					<button type="button" className="button" onClick={() => void app.lessons.explore()}>
 						<Wrench aria-hidden="true" /> {labels.explore}
 					</button>
 				)}
-				<MoreMenu />
+				{(program === undefined || isOnSummary) && <MoreMenu />}
 			</TopBar>
 			<div>
 				<NoticeRows />
@@ -81,6 +83,10 @@ function Page(): ReactElement {
 			</div>
 			{isOnSummary ? (
 				<Summary />
+			) : program !== undefined ? (
+				<main className="lesson-program" tabIndex={-1}>
+					<ProgramStep key={program.id} block={program} />
+				</main>
 			) : (
 				<main className={`lesson ${layoutClass}`} tabIndex={-1}>
 					<Step />

@@ -1,7 +1,9 @@
 /** Renders lesson Markdown with run values, clickable glossary terms, and links to times in the run. */
 import { createContext, type ReactElement, type ReactNode, useContext } from "react";
+import { programBlocksOf } from "../../shared/lesson/exercise.ts";
 import { parseTimeLink } from "../../shared/lesson/lesson-text.ts";
 import type { StepProgress } from "../../shared/lesson/progress.ts";
+import { CodeText } from "../parts/CodeText.tsx";
 import { Markdown } from "../parts/Markdown.tsx";
 import { interpolateValues } from "../state/lesson/step-view.ts";
 import { strings } from "../strings.ts";
@@ -42,9 +44,10 @@ export function LessonText({ text, blockIndex, isInline = false }: LessonTextPro
 	// Inline text has no term buttons: in an answer option, a click must select the option.
 	const renderPlain = (part: string): ReactNode =>
 		isInline || explainer === null ? part : <WithTerms text={part} fullText={interpolated} precedingText={precedingText} explainer={explainer} />;
-	const markdown = (
-		<Markdown text={interpolated} headingLevel={3} code={(code) => <strong className="lesson-name">{code}</strong>} plain={renderPlain} link={renderLink} />
-	);
+	const isExercise = programBlocksOf(lesson.state.lesson.steps).length > 0;
+	const renderCode = (code: string, isBlock: boolean): ReactNode =>
+		isBlock ? <CodeText code={code} /> : isExercise ? <code className="lesson-code">{code}</code> : <strong className="lesson-name">{code}</strong>;
+	const markdown = <Markdown text={interpolated} headingLevel={3} code={renderCode} plain={renderPlain} link={renderLink} />;
 	return isInline ? <span className="lesson-line">{markdown}</span> : <div className="lesson-text">{markdown}</div>;
 }
 

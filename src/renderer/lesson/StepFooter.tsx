@@ -27,6 +27,7 @@ function describeMainButton(state: LessonState): { readonly text: string; readon
 	}
 	const { block } = action.target;
 	if (action.kind === "rejected") return { text: block.kind === "try" ? go.otherValue : go.otherAnswer, icon: Hand, isDisabled: true };
+	if (block.kind === "program") return { text: isAssigned ? go.writeProgram : go.passTest, icon: Hand, isDisabled: true };
 	if (action.kind === "incomplete")
 		return {
 			text: incompleteLabels[block.kind] ?? (block.kind === "choice" && block.severalRight ? go.chooseSeveral : go.choose),
@@ -47,7 +48,7 @@ export function StepFooter(): ReactElement {
 	const openBlock = findOpenBlock(step);
 	const hasTask = step.blocks.slice(0, openBlockIndex(step) + 1).some(({ block }) => isTaskBlock(block));
 	const isQuestion = openBlock !== undefined && openBlock.block.kind in submitLabels;
-	const canSkip = isTaskBlock(openBlock?.block) || (isQuestion && isAssigned);
+	const canSkip = isTaskBlock(openBlock?.block) || openBlock?.block.kind === "program" || (isQuestion && isAssigned);
 	const isAnimating = activity === "running" && openBlock?.clock == null;
 	return (
 		<footer className="lesson-foot">

@@ -1,6 +1,7 @@
 /** The page after the required part of a lesson: what was learned, its textbook terms, a real system, and where to go next. */
 import { ArrowLeft, ArrowRight, Check } from "lucide-react";
 import { type ReactElement, useContext, useEffect, useRef } from "react";
+import { programBlocksOf } from "../../shared/lesson/exercise.ts";
 import { useApp } from "../parts/context.ts";
 import { Scroll } from "../parts/Scroll.tsx";
 import { lessonPath } from "../state/lesson-path.ts";
@@ -19,7 +20,8 @@ export function Summary(): ReactElement {
 	const isAfterOptional = useLessonState(({ step }) => step.isOptional);
 	const skippedCount = useLessonState(({ progress }) => progress.flatMap(({ blocks }) => blocks).filter(({ status }) => status === "skipped").length);
 	const glossary = useContext(TermExplainerContext)?.terms;
-	const path = lessonPath(useStore(app.store, (state) => state.lessons));
+	const isExercise = programBlocksOf(steps).length > 0;
+	const path = lessonPath(useStore(app.store, (state) => state.lessons)).filter((listed) => (listed.isExercise ?? false) === isExercise);
 	const nextLesson = path[path.findIndex((listed) => listed.id === id) + 1];
 	const learned = recap?.learned ?? goals;
 	const textbookTerms = recap?.called ?? Object.keys(terms);

@@ -3,6 +3,7 @@ import { CircleCheck, CircleDashed, Download, LoaderCircle } from "lucide-react"
 import { type ReactElement, useEffect, useState } from "react";
 import type { Assignment } from "../../shared/assignment/assignment.ts";
 import { assignCases } from "../../shared/assignment/student.ts";
+import { CodeText } from "../parts/CodeText.tsx";
 import { useApp } from "../parts/context.ts";
 import { LearnerButton } from "../parts/LearnerButton.tsx";
 import { NoticeRows } from "../parts/Notices.tsx";
@@ -125,15 +126,22 @@ function HandInPreview({ assignment, work, content }: AssignmentWorkProps & { re
 			<p>{labels.counts(answeredCount, lines.length)}</p>
 			{!isComplete && <strong role="alert">{labels.unsaved}</strong>}
 			<dl className="hand-in-answers">
-				{lines.map(({ name: key, question, answer, isMarkdown, warning }) => (
+				{lines.map(({ name: key, question, answer, form, warning }) => (
 					<div key={key}>
 						<dt>
 							<PlainText text={question} />
 						</dt>
-						<dd>{answer === "" ? <span className="soft">{labels.none}</span> : isMarkdown ? <PlainText text={answer} /> : answer}</dd>
+						{form !== "code" && (
+							<dd>{answer === "" ? <span className="soft">{labels.none}</span> : form === "markdown" ? <PlainText text={answer} /> : answer}</dd>
+						)}
 						{warning !== null && (
 							<dd>
 								<strong className="tone-bad">{labels.warnings[warning]}</strong>
+							</dd>
+						)}
+						{form === "code" && answer !== "" && (
+							<dd>
+								<CodeText code={answer} />
 							</dd>
 						)}
 					</div>

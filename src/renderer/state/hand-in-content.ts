@@ -5,6 +5,10 @@ import { qualifiedQuestionId } from "../../shared/assignment/questions.ts";
 import { assignCases } from "../../shared/assignment/student.ts";
 import type { CallRequest } from "../../shared/contract/calls.ts";
 import type { LabClient } from "../../shared/contract/client.ts";
+import { QuorateError } from "../../shared/errors.ts";
+import type { LessonLogStore } from "../../shared/lesson/action-log.ts";
+import { type CodeStatus, codeStatus, programBlocksOf, starterCode } from "../../shared/lesson/exercise.ts";
+import type { Lesson } from "../../shared/lesson/lesson.ts";
 import { foldLog } from "../../shared/lesson/lesson-work.ts";
 import { isRight } from "../../shared/lesson/marking.ts";
 import { readTypedNumber } from "../../shared/lesson/typed-number.ts";
@@ -12,14 +16,16 @@ import type { AssignedWork, Learners } from "./learner.ts";
 import { flushJournals } from "./lesson/action-journal.ts";
 import { SimulationClient } from "./lesson/simulation-client.ts";
 
+type CopyWarning = "copyConflict" | "copyUnreadable";
+
 export interface HandInLine {
 	readonly name: string;
 	readonly question: string;
 	/** Empty if there is none. */
 	readonly answer: string;
-	/** The answer is made of the lesson's options, not typed by the student. */
-	readonly isMarkdown: boolean;
-	readonly warning: StudentAnswer["warning"] | "unsolved" | "unreadable";
+	/** `markdown`: the answer is made of the lesson's options, not typed by the student. */
+	readonly form: "text" | "markdown" | "code";
+	readonly warning: StudentAnswer["warning"] | "unsolved" | "unreadable" | Exclude<CodeStatus, "passing"> | CopyWarning;
 }
 
 export interface HandInContent {
@@ -30,7 +36,26 @@ export interface HandInContent {
 	readonly request: CallRequest<"assignments.handIn">;
 }
 
-function answerWarning({ question, input, verdict, warning }: StudentAnswer): HandInLine["warning"] {
+/** Takes changes from other editors into the log. @returns warnings by block id */
+async function syncCopies(lesson: Lesson, store: LessonLogStore): Promise<ReadonlyMap<string, CopyWarning>> {
+	const warnings = new Map<string, CopyWarning>();
+	for (const block of programBlocksOf(lesson.steps)) {
+		try {
+			const result = await store.syncCode?.({ block: block.id, file: block.file, starter: starterCode(lesson, block), create: false });
+			if (result?.isConflict === true) warnings.set(block.id, "copyConflict");
+		} catch (error) {
+			if (!(error instanceof QuorateError) || error.code === "internal") throw error;
+			warnings.set(block.id, "copyUnreadable");
+		}
+	}
+	return warnings;
+}
+
+function answerWarning({ question, input, verdict, warning }: StudentAnswer, { lesson, log }: LoggedLesson): HandInLine["warning"] {
+	if (question.kind === "program") {
+		const status = codeStatus(lesson, question, foldLog(log).blocks.get(question.id));
+		return status === "passing" ? null : status;
+	}
 	if (warning !== null || input === null) return warning;
 	if ("unit" in question && "problem" in readTypedNumber(input.text, question.unit)) return "unreadable";
 	return (question.kind === "task" || question.kind === "try") && !isRight(verdict) ? "unsolved" : null;
@@ -50,6 +75,7 @@ export async function loadHandIn(
 	const lessons: LoggedLesson[] = [];
 	const lines: HandInLine[] = [];
 	for (const { lesson, seed, store } of cases) {
+		const copyWarnings = await syncCopies(lesson, store);
 		const logged = { lesson, seed, log: await store.append([]) };
 		const simulation = new SimulationClient(client, lesson);
 		lessons.push(logged);
@@ -58,8 +84,8 @@ export async function loadHandIn(
 			lines.push({
 				name: qualifiedQuestionId(lesson.id, id),
 				...(await simulation.run(renderQuestionAndAnswer(answer))),
-				isMarkdown: kind === "choice" || kind === "order",
-				warning: answerWarning(answer),
+				form: kind === "choice" || kind === "order" ? "markdown" : kind === "program" ? "code" : "text",
+				warning: copyWarnings.get(id) ?? answerWarning(answer, logged),
 			});
 		}
 	}

@@ -112,6 +112,7 @@ export class Learners {
 				if (actions.length === 0) return this.readLog(key);
 				return (await this.#write(key.learner, () => this.#client.call("progress.append", { ...key, writer, actions }))).log;
 			},
+			syncCode: (request) => this.#enqueue(() => this.#client.call("progress.syncCode", { ...key, ...request })),
 		};
 	}
 

@@ -252,4 +252,10 @@ export class Marking {
 		await this.save();
 		return { ...(await this.#client.call("marking.look", { assignment: this.#assignment, hash: result?.hash ?? "", run })), branch, atUs };
 	}
+
+	/** Repeats the run in which the student's program failed. @returns its session */
+	async importFailingRun({ result }: Attempt, { name }: Mark): Promise<string> {
+		await this.save();
+		return (await this.#client.call("marking.failingRun", { assignment: this.#assignment, hash: result?.hash ?? "", question: name })).session;
+	}
 }

@@ -14,6 +14,8 @@ export const startPageStrings = {
 		lessonAndStep: (number: number, step: number, steps: number) => `Lesson ${number}, step ${step} of ${steps}`,
 		lesson: (number: number) => `Lesson ${number}`,
 		minutes: (minutes: number) => plural(minutes, "minute"),
+		exercises: "Exercises",
+		exercisesAbout: "Write the nodes' programs yourself.",
 		isDone: "Done",
 		currentLesson: "You are here",
 		start: "Start",

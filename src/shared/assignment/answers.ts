@@ -4,7 +4,8 @@
  */
 import type { ActionLog, AnswerInput } from "../lesson/action-log.ts";
 import { deriveProgress } from "../lesson/engine.ts";
-import { lessonLimits } from "../lesson/lesson.ts";
+import { codeStatus, currentCode } from "../lesson/exercise.ts";
+import { type Lesson, lessonLimits } from "../lesson/lesson.ts";
 import { type BlockWork, emptyBlockWork, foldLog } from "../lesson/lesson-work.ts";
 import type { BlockProgress, LessonCase } from "../lesson/progress.ts";
 import { canContinueTo, fillPlaceholdersAt, type RunPoint, type Simulated } from "../lesson/simulation.ts";
@@ -25,12 +26,13 @@ export interface StudentAnswer extends Pick<BlockProgress, "verdict" | "warning"
 	readonly point: RunPoint | null;
 }
 
-function extractInput({ block, answer, before, after, verdict, warning }: BlockProgress, { draft }: BlockWork): AnswerInput | null {
+function extractInput(lesson: Lesson, { block, answer, before, after, verdict, warning }: BlockProgress, work: BlockWork): AnswerInput | null {
+	if (block.kind === "program") return codeStatus(lesson, block, work) === "unchanged" ? null : { chosen: [], text: currentCode(lesson, block, work) };
 	if (block.kind === "task") {
 		const lines = after?.commands.slice(before?.commands.length).map(({ line }) => line) ?? [];
 		return verdict === null && warning === null ? null : { chosen: [], text: lines.join("; ").slice(0, lessonLimits.textChars) || "–" };
 	}
-	const input = answer ?? draft;
+	const input = answer ?? work.draft;
 	return input === null || (input.chosen.length === 0 && input.text.trim() === "") ? null : input;
 }
 
@@ -42,9 +44,9 @@ export function* deriveAnswers({ lesson, seed, log }: LoggedLesson): Simulated<r
 		const progress = blocks.find(({ key }) => key === question.id);
 		if (progress === undefined) return { question, input: null, before: null, point: null, verdict: null, warning: null };
 		const { before, after, verdict, warning } = progress;
-		const input = extractInput(progress, work.blocks.get(question.id) ?? emptyBlockWork);
+		const input = extractInput(lesson, progress, work.blocks.get(question.id) ?? emptyBlockWork);
 		const point = question.kind === "task" || question.kind === "try" ? after : before;
-		return { question, input, before, point: warning === "runMissing" ? null : point, verdict, warning };
+		return { question, input, before, point: warning === "runMissing" || question.kind === "program" ? null : point, verdict, warning };
 	});
 }
 
@@ -61,7 +63,8 @@ export function answerText({ question, input }: Pick<StudentAnswer, "question" |
 	if (input === null) return "";
 	if (question.kind === "choice") return input.chosen.map((option) => question.options[option]?.text ?? "").join("\n\n");
 	if (question.kind === "order") return input.chosen.map((item, position) => `${position + 1}. ${question.items[item] ?? ""}`).join("\n");
-	return input.text.trim();
+	// Error messages refer to the lines of the code.
+	return question.kind === "program" ? input.text : input.text.trim();
 }
 
 /** The question and the answer with the values that the student saw. */

@@ -6,12 +6,19 @@
 import { type Infer, list, text, z } from "../contract/schema.ts";
 import { QuorateError } from "../errors.ts";
 import { exceededJsonLimit } from "../json-limits.ts";
-import { lesson } from "../lesson/lesson.ts";
+import { usesPrograms } from "../lesson/exercise.ts";
+import { type Lesson, lesson } from "../lesson/lesson.ts";
 
 export const assignmentLimits = { parts: 20, cases: 50, seeds: 1_000, fileBytes: 33_554_432, fileValues: 1_000_000, titleChars: 200, pointsMax: 100 } as const;
 
-/** Version 2 adds optional fields to lessons: `turnUs`, `recap` and `labs`. */
-export const assignmentVersion = 2;
+/**
+ * Version 2 adds optional fields to lessons: `turnUs`, `recap` and `labs`. Version 3 adds `program` blocks, program files in `labs`,
+ * and the key's `firstTestSeed`.
+ */
+export const assignmentVersion = 3;
+
+/** The lowest version that can hold these lessons, so that earlier releases can open assignments without programs. */
+export const requiredVersion = (lessons: readonly Lesson[]): 2 | 3 => (lessons.some(usesPrograms) ? 3 : 2);
 
 export const assignmentId = z.string().regex(/^[0-9a-f]{16}$/);
 const seed = z.int().min(0);
@@ -23,7 +30,7 @@ const assignedCase = z.strictObject({ lesson, seeds: list(seed, assignmentLimits
 
 const assignmentSchema = z.strictObject({
 	format: z.literal("quorate-assignment"),
-	version: z.literal([1, assignmentVersion]),
+	version: z.literal([1, 2, assignmentVersion]),
 	id: assignmentId,
 	title,
 	/** The version of Quorate that created the file. */
@@ -34,7 +41,7 @@ export type Assignment = Infer<typeof assignmentSchema>;
 
 const answerKeySchema = z.strictObject({
 	format: z.literal("quorate-key"),
-	version: z.literal([1, assignmentVersion]),
+	version: z.literal([1, 2, assignmentVersion]),
 	assignment: assignmentSchema,
 	parts: list(
 		z.strictObject({
@@ -47,6 +54,8 @@ const answerKeySchema = z.strictObject({
 	).min(1),
 	/** By `lesson/question`; missing entries get `defaultPoints`. */
 	points: z.record(text(200), z.number().min(0).max(assignmentLimits.pointsMax)),
+	/** Programs are marked with consecutive seeds from this secret one. Present if a lesson has a `program` block. */
+	firstTestSeed: seed.optional(),
 });
 export type AssignmentKey = Infer<typeof answerKeySchema>;
 

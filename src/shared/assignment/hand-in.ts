@@ -49,11 +49,12 @@ const handInLesson = z.strictObject({
 	runs: list(z.strictObject({ question: text(63), run: runIndex }), lessonLimits.steps * lessonLimits.blocks),
 });
 
-export const handInVersion = 2;
+/** Version 3 adds `code` actions. A hand-in without them has version 2, which earlier releases can mark. */
+export const handInVersion = 3;
 
 export const handInSchema = z.discriminatedUnion("version", [
 	handInHeader.extend({ version: z.literal(1), answers: list(format1Answer, assignmentLimits.parts * 100) }),
-	handInHeader.extend({ version: z.literal(handInVersion), lessons: list(handInLesson, assignmentLimits.parts) }),
+	handInHeader.extend({ version: z.literal([2, handInVersion]), lessons: list(handInLesson, assignmentLimits.parts) }),
 ]);
 export type HandIn = Infer<typeof handInSchema>;
 

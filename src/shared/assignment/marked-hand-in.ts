@@ -1,8 +1,10 @@
 /** Schema of the automatic marks of one hand-in (a student's submitted file), before the teacher adds any. Pure. */
 import { type Infer, list, text, z } from "../contract/schema.ts";
+import { lessonLimits } from "../lesson/lesson.ts";
 import { assignmentId } from "./assignment.ts";
 import { studentSchema } from "./hand-in.ts";
 import { markStates } from "./points.ts";
+import { markedKinds } from "./questions.ts";
 
 /**
  * A flag is a warning for the teacher. Its kind names what is wrong: edited `events` or `commands`, answers that fail their checksum
@@ -15,13 +17,21 @@ export type Flag = Infer<typeof flag>;
 
 const markdown = text(20_000);
 
+export const programTestLimits = { textChars: 4_096, commands: 1_000 } as const;
+const testText = text(programTestLimits.textChars);
+const programTest = z.strictObject({
+	summary: testText,
+	explanation: testText,
+	failure: z.strictObject({ seed: z.int().min(0), commands: list(testText, programTestLimits.commands) }).nullable(),
+});
+
 /** See `QuestionMark` for the fields. */
 const questionMark = z.strictObject({
 	lesson: text(63),
 	question: text(63),
-	kind: z.enum(["choice", "number", "order", "write", "select", "task", "try"]),
+	kind: z.enum(markedKinds),
 	asked: markdown,
-	answer: markdown,
+	answer: text(lessonLimits.codeChars),
 	expected: markdown,
 	criteria: list(markdown, 10),
 	state: z.enum(markStates),
@@ -31,6 +41,7 @@ const questionMark = z.strictObject({
 	/** Absent in results from earlier versions. */
 	branch: z.int().min(0).default(0),
 	atUs: z.int().min(0),
+	test: programTest.optional(),
 });
 
 export const markedHandIn = z.strictObject({

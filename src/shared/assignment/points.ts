@@ -31,6 +31,16 @@ export interface QuestionMark {
 	readonly run: number | null;
 	readonly branch: number;
 	readonly atUs: number;
+	/** For a program, once it is tested with the key's seeds. */
+	readonly test?: ProgramTest | undefined;
+}
+
+/** The outcome of testing a student's program. The texts are plain, and can contain text that the program produced. */
+export interface ProgramTest {
+	readonly summary: string;
+	readonly explanation: string;
+	/** The seed and the shrunk faults, as scenario lines, of a run in which a check failed. */
+	readonly failure: { readonly seed: number; readonly commands: readonly string[] } | null;
 }
 
 export const defaultPoints = 2;
@@ -63,6 +73,9 @@ function* computeCredit(
 		}
 		case "write":
 			return undefined;
+		case "program":
+			// Tested afterwards, once for all students with the same code.
+			return undefined;
 		case "task":
 		case "try":
 			return verdictToCredit(verdict);
@@ -92,6 +105,8 @@ function* formatExpectedAnswer(question: GradableBlock, point: RunPoint | null):
 			return question.solution.join("; ");
 		case "try":
 			return `${question.solution} ${question.unit}`.trim();
+		case "program":
+			return "";
 	}
 }
 

@@ -10,7 +10,7 @@ import { shuffledItems } from "../lesson/shuffle.ts";
  * `write` is a free-text question, `select` asks for a node, link or event, and `try` asks for a parameter value to run the lab
  * with.
  */
-const markedKinds = ["choice", "number", "order", "write", "select", "task", "try"] as const;
+export const markedKinds = ["choice", "number", "order", "write", "select", "task", "try", "program"] as const;
 export type GradableBlock = BlockOf<(typeof markedKinds)[number]>;
 
 /** Whether the block gives points. */
@@ -67,6 +67,8 @@ export function withoutAnswers({ recap: _, ...lesson }: Lesson, salt: string): L
 				return { ...block, solution: [], feedback: "" };
 			case "try":
 				return { ...block, solution: "", feedback: "" };
+			case "program":
+				return { ...block, feedback: "" };
 			default:
 				return block;
 		}

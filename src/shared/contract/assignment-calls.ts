@@ -2,7 +2,7 @@
 import { assignmentId, assignmentLimits } from "../assignment/assignment.ts";
 import { handInHeader } from "../assignment/hand-in.ts";
 import { actionLog } from "../lesson/action-log.ts";
-import { lesson } from "../lesson/lesson.ts";
+import { lesson, lessonLimits } from "../lesson/lesson.ts";
 import { gradebookNames } from "../marking/gradebooks.ts";
 import { correctableQuestion, keyCorrection } from "../marking/key-correction.ts";
 import { decision, markEdit, markingRecords, totalChange } from "../marking/records.ts";
@@ -23,9 +23,14 @@ const openedMarking = z.strictObject({
 	/** False if `marking.run` has work: new files, a new key, or failures to retry. */
 	isComplete: z.boolean(),
 });
-/** Shipped or library lessons by id (`text` is null), or the teacher's own files. Empty `questions` selects all. */
+/** Shipped or library lessons by id (`text` is null), or the teacher's own files with their lab and program files. Empty `questions` selects all. */
 const lessonsToAssign = list(
-	z.strictObject({ lesson: text(63), text: text(65_536).nullable(), labFiles: z.record(fileName, text(65_536)).optional(), questions: list(text(63), 200) }),
+	z.strictObject({
+		lesson: text(63),
+		text: text(65_536).nullable(),
+		labFiles: z.record(fileName, text(lessonLimits.fileChars)).optional(),
+		questions: list(text(63), 200),
+	}),
 	assignmentLimits.parts,
 );
 /** Path of a hand-in relative to the selected folder: `group-07/Week 3 - Ada.quorate`. */
@@ -111,6 +116,11 @@ export const assignmentCalls = {
 	/** Copies one run of a hand-in into the library as a session. */
 	"marking.look": {
 		request: z.strictObject({ assignment: assignmentId, hash: text(64), run: z.int().min(0).max(1_023) }),
+		reply: z.strictObject({ session: sessionId }),
+	},
+	/** Repeats the run in which a hand-in's program failed, as a session in the library. `question` is `lesson/question`. */
+	"marking.failingRun": {
+		request: z.strictObject({ assignment: assignmentId, hash: text(64), question: text(200) }),
 		reply: z.strictObject({ session: sessionId }),
 	},
 	/** Removes all hand-ins and marks of an assignment from this computer. */

@@ -6,8 +6,8 @@ import { list, runId, text, timeUs, z } from "./schema.ts";
 
 const lessonId = z.string().regex(/^[a-z][a-z0-9-]{0,62}$/);
 const language = text(35);
-/** `lab` comes from the lesson's front matter and may be empty. `isOwn` is set for a lesson from the user's library. */
-const listedLesson = z.strictObject({ ...lessonSummary.shape, lab: text(63), isOwn: z.literal(true).optional() });
+/** `lab` comes from the lesson's front matter and may be empty. `isOwn` is set for a lesson from the user's library, `isExercise` for one with a `program` block. */
+const listedLesson = z.strictObject({ ...lessonSummary.shape, lab: text(63), isOwn: z.literal(true).optional(), isExercise: z.literal(true).optional() });
 
 export const lessonCalls = {
 	/** Lessons in the requested language, falling back to English. `invalid` lists unusable files with the reason. */

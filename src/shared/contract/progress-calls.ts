@@ -1,7 +1,7 @@
 /** Learners and their lesson logs, as the library stores them. See docs/progress.md. Pure. */
 import { assignmentId } from "../assignment/assignment.ts";
 import { studentSchema } from "../assignment/hand-in.ts";
-import { actionLog } from "../lesson/action-log.ts";
+import { actionLog, codeSyncRequest, codeSyncResult } from "../lesson/action-log.ts";
 import { lessonLimits } from "../lesson/lesson.ts";
 import { count, emptyObject, type Infer, list, text, ticket, uploadId, z } from "./schema.ts";
 
@@ -50,7 +50,7 @@ export const learnerView = z.strictObject({
 export type LearnerView = Infer<typeof learnerView>;
 
 /** Identifies one lesson log. `work` is null for practice, outside any assignment. */
-const logKey = z.strictObject({ learner: learnerId, work: hexId.nullable(), lesson: lessonKey });
+export const logKey = z.strictObject({ learner: learnerId, work: hexId.nullable(), lesson: lessonKey });
 export type LogKey = Infer<typeof logKey>;
 
 const unreadableFile = z.strictObject({ file: text(1_024), problem: text(4_096) });
@@ -76,6 +76,8 @@ export const progressCalls = {
 	"progress.read": { request: logKey, reply: z.strictObject({ log: actionLog }) },
 	/** Replies once the transaction is synced, with the entries of all writers. */
 	"progress.append": { request: logKey.extend({ writer: hexId, actions: actionLog }), reply: learnerReply.extend({ log: actionLog }) },
+	/** Synchronises the code of a `program` block with its copy for other editors. */
+	"progress.syncCode": { request: logKey.extend(codeSyncRequest.shape), reply: codeSyncResult },
 	"progress.export": { request: learnerRequest.extend({ name: text(255) }), reply: z.strictObject({ ticket }) },
 	/** Merges an uploaded progress file into the library. `current`: the learner who is working in this window. */
 	"progress.import": { request: z.strictObject({ upload: uploadId, current: learnerId.nullable() }), reply: learnerReply },

@@ -9,8 +9,8 @@
 import { type Infer, list, sessionId, text, timeUs, z } from "../contract/schema.ts";
 import { lessonLimits } from "./lesson.ts";
 
-/** `hands` is the largest vote count for one option. */
-export const logLimits = { actions: 20_000, commands: 2_000, lineChars: 4_096, hands: 10_000 } as const;
+/** `hands` is the largest vote count for one option. `codeVersions` is the number of `code` actions that are stored per block. */
+export const logLimits = { actions: 20_000, commands: 2_000, lineChars: 4_096, hands: 10_000, codeVersions: 10 } as const;
 
 /** Identifies a block: the id of a question, or for a block without an id its kind and ordinal: `run:2`, `wait:1`. */
 const blockKey = text(80);
@@ -43,6 +43,13 @@ export const lessonAction = z.discriminatedUnion("kind", [
 	/** Input that is not submitted yet. A later draft or answer for the same block supersedes it. */
 	z.strictObject({ kind: z.literal("draft"), block: blockKey, ...answerInput.shape }),
 	z.strictObject({ kind: z.literal("answer"), block: blockKey, ...answerInput.shape }),
+	/**
+	 * The whole text of a `program` block's file. The same writer's next `code` supersedes it unless it `isKept`; versions that remain
+	 * are offered to the student.
+	 */
+	z.strictObject({ kind: z.literal("code"), block: blockKey, text: text(lessonLimits.codeChars), isKept: z.literal(true).optional() }),
+	/** The result of the student's own test of the code with this `codeDigest`. Marking ignores it. */
+	z.strictObject({ kind: z.literal("tested"), block: blockKey, digest: text(64), isPassed: z.boolean() }),
 	/** Turns a submitted or skipped answer back into a draft. */
 	z.strictObject({ kind: z.literal("reopen"), block: blockKey }),
 	/** Executes a `run`, `continue` or `compare` block, which starts or advances a run. */
@@ -78,8 +85,25 @@ export const lessonAction = z.discriminatedUnion("kind", [
 export type LessonAction = Infer<typeof lessonAction>;
 export type ActionOf<Kind extends LessonAction["kind"]> = Extract<LessonAction, { readonly kind: Kind }>;
 
+/** Whether the action belongs to a `program` block. Files with such actions have a higher format version. */
+export const isProgramAction = (action: LessonAction): action is ActionOf<"code" | "tested"> => action.kind === "code" || action.kind === "tested";
+
 export const actionLog = list(lessonAction, logLimits.actions);
 export type ActionLog = readonly LessonAction[];
+
+/** `create` writes the copy if it is missing. */
+export const codeSyncRequest = z.strictObject({ block: blockKey, file: text(200), starter: text(lessonLimits.codeChars), create: z.boolean() });
+export type CodeSyncRequest = Infer<typeof codeSyncRequest>;
+
+export const codeSyncResult = z.strictObject({
+	/** Null if there is no copy. */
+	path: text(4_096).nullable(),
+	/** The `codeDigest` of the log's code after the synchronisation. */
+	digest: text(64),
+	/** Both had changed. The file's text is current, and the log keeps the other as an earlier version. */
+	isConflict: z.boolean(),
+});
+export type CodeSyncResult = Infer<typeof codeSyncResult>;
 
 /** Durable storage for the action log of one learner in one lesson. Several writers, such as tabs, may share a log. */
 export interface LessonLogStore {
@@ -89,4 +113,6 @@ export interface LessonLogStore {
 	 * @throws QuorateError if nothing was appended; the caller may retry
 	 */
 	append(actions: ActionLog): Promise<ActionLog>;
+	/** Synchronises a `program` block's code with its copy for other editors. Absent if the store has no such copies. @throws QuorateError */
+	syncCode?(request: CodeSyncRequest): Promise<CodeSyncResult>;
 }

@@ -7,6 +7,7 @@
 import type { EventKind } from "../event-schema.ts";
 import { readShape } from "../lab/shape.ts";
 import { suggestionHint } from "../nearest.ts";
+import { type ContainerParts, readOptions, splitContainer } from "./container-parts.ts";
 import { parseDelayedCommand } from "./delay.ts";
 import {
 	type AttributesOf,
@@ -21,18 +22,11 @@ import {
 import { conditionParts } from "./expressions.ts";
 import type { LabValidator, RunSetup } from "./lab-validator.ts";
 import { type LessonBlock, lessonLimits } from "./lesson.ts";
-import { attributesSource, attributeValueOffset, type Directive, type LessonSource, type MarkdownNode, rangeOf, toDirective } from "./lesson-source.ts";
+import { attributesSource, attributeValueOffset, type Directive, type LessonSource, rangeOf } from "./lesson-source.ts";
 import { findPlaceholders } from "./lesson-text.ts";
 import { parametersWithValue } from "./parameter-value.ts";
 import type { TextReader } from "./text-reader.ts";
 import { lessonViews } from "./views.ts";
-
-/** The content of a container directive: paragraphs, list items and block quote. */
-interface ContainerParts {
-	readonly text: string;
-	readonly items: readonly { readonly text: string; readonly at: number }[];
-	readonly quote: string;
-}
 
 export interface BlockReaderDependencies {
 	readonly source: LessonSource;
@@ -55,6 +49,9 @@ export class BlockReader {
 	readonly #predictionsWithResult = new Set<string>();
 	/** The `check` condition of each prediction. It becomes a claim at the prediction's `result` block. */
 	readonly #predictionChecks = new Map<string, string>();
+
+	/** The name of the solution file of each `program` block that has one. */
+	readonly solutionFiles = new Map<string, string>();
 
 	constructor({ source, head, validator, textReader, addClaim }: BlockReaderDependencies) {
 		this.#source = source;
@@ -90,26 +87,6 @@ export class BlockReader {
 		return undefined;
 	}
 
-	#splitContainer({ children, at: directiveOffset }: Directive): ContainerParts {
-		const texts: string[] = [];
-		const items: { readonly text: string; readonly at: number }[] = [];
-		const quotes: string[] = [];
-		for (const node of children) {
-			const { at, end } = rangeOf(node);
-			if (toDirective(node, this.#source.text) !== undefined)
-				this.#source.report(at, "a directive cannot stand in another one; a line with ::: may be missing above");
-			else if (node.type === "heading") this.#source.report(directiveOffset, "expected a line with ::: before the next heading");
-			else if (node.type === "list")
-				for (const item of node.children) {
-					const range = rangeOf(item as MarkdownNode);
-					items.push({ text: this.#textReader.readMarkdown(range.at, range.end), at: range.at });
-				}
-			else if (node.type === "blockquote") quotes.push(this.#textReader.readMarkdown(at, end));
-			else texts.push(this.#textReader.readMarkdown(at, end));
-		}
-		return { text: texts.join("\n\n"), items, quote: quotes.join("\n\n") };
-	}
-
 	/** Validates a directive's attributes against its schema, and registers its question id. Undefined if they are invalid. */
 	#readAttributes<Name extends LeafName | ContainerName>(name: Name, directive: Directive): AttributesOf<Name> | undefined {
 		const schema = { ...leafSchemas, ...containerSchemas }[name];
@@ -135,7 +112,7 @@ export class BlockReader {
 	}
 
 	/** The lab setup for a directive that starts a run: its attributes, with defaults from the front matter. */
-	#resolveSetup(directive: Directive, attributes: AttributesOf<"run">): RunSetup & { readonly seed: number | null } {
+	#resolveSetup(directive: Directive, attributes: Omit<AttributesOf<"run">, "until">): RunSetup & { readonly seed: number | null } {
 		const { lab, variant, parameters, seed } = this.#head;
 		const isOtherLab = attributes.lab !== undefined && attributes.lab !== lab;
 		if (attributes.lab === undefined && lab === undefined) this.#source.report(directive.at, "expected a lab, here or in the head, such as lab: front-door");
@@ -236,7 +213,7 @@ export class BlockReader {
 			return { kind: "result", of, happened: this.#readBody(directive) };
 		}
 		if (name === "try") return this.#readTry(directive);
-		const parts = this.#splitContainer(directive);
+		const parts = splitContainer(directive, this.#source, this.#textReader);
 		if (name === "chart") return this.#readChart(directive, parts);
 		const hasGoal = name === "wait" || name === "task";
 		if (parts.text === "" && !hasGoal) this.#source.report(at, "expected a question");
@@ -249,11 +226,13 @@ export class BlockReader {
 					this.#textReader.validateCondition(attributes.check, this.#attributeReporter(directive, "check"));
 					this.#predictionChecks.set(attributes.id, attributes.check);
 				}
-				return attributes && { kind: "predict", id: attributes.id, text: parts.text, options: this.#readOptions(directive, parts, { rightMax: 1 }) };
+				return (
+					attributes && { kind: "predict", id: attributes.id, text: parts.text, options: readOptions(this.#source, { at, items: parts.items, rightMax: 1 }) }
+				);
 			}
 			case "choice": {
 				const attributes = this.#readAttributes(name, directive);
-				const options = this.#readOptions(directive, parts, { rightMax: lessonLimits.options });
+				const options = readOptions(this.#source, { at, items: parts.items, rightMax: lessonLimits.options });
 				if (attributes?.check !== undefined) {
 					this.#textReader.validateCondition(attributes.check, this.#attributeReporter(directive, "check"));
 					this.#addClaim(attributes.check, at);
@@ -285,6 +264,14 @@ export class BlockReader {
 				const attributes = this.#readAttributes(name, directive);
 				if (parts.quote === "") this.#source.report(at, "expected a model answer: lines that begin with >");
 				return attributes && { kind: "write", id: attributes.id, text: parts.text, start: attributes.start ?? "", model: parts.quote, criteria: itemTexts };
+			}
+			case "program": {
+				const attributes = this.#readAttributes(name, directive);
+				if (attributes === undefined) return undefined;
+				const { commands, ...setup } = this.#resolveSetup(directive, attributes);
+				this.#validator.validateExercise({ ...setup, commands }, attributes, this.#setupReporter(directive));
+				if (attributes.solution !== undefined) this.solutionFiles.set(attributes.id, attributes.solution);
+				return { kind: "program", id: attributes.id, text: parts.text, ...setup, file: attributes.file, hints: itemTexts, feedback: parts.quote };
 			}
 			case "select": {
 				const attributes = this.#readAttributes(name, directive);
@@ -339,7 +326,7 @@ export class BlockReader {
 		if (step === 0) this.#attributeReporter(directive, "step")(0, "expected a number above 0");
 		for (const { expression, at } of findPlaceholders(shows))
 			this.#textReader.validateValue(expression, attributeValueOffset(directive, "shows", this.#source.text) + at);
-		const parts = this.#splitContainer(directive);
+		const parts = splitContainer(directive, this.#source, this.#textReader);
 		if (parts.text === "") this.#source.report(directive.at, "expected a question");
 		const condition = this.#readGoalCondition(directive, attributes.condition);
 		return {
@@ -368,22 +355,6 @@ export class BlockReader {
 			return "";
 		}
 		return this.#textReader.readMarkdown(rangeOf(first).at, rangeOf(last).end);
-	}
-
-	/** Parses options such as `- [x] Two`. An item's further lines are that option's feedback. */
-	#readOptions({ at }: Directive, { items }: ContainerParts, { rightMax }: { readonly rightMax: number }): Extract<LessonBlock, { kind: "choice" }>["options"] {
-		const { report } = this.#source;
-		const options = items.map((item) => {
-			const match = /^\[([ xX])\][ \t]+/.exec(item.text);
-			if (match === null) report(item.at, "expected [ ] before a wrong answer, or [x] before a right one");
-			const [text = "", ...feedback] = item.text.slice(match?.[0].length ?? 0).split("\n");
-			return { text: text.trimEnd(), isRight: match !== null && match[1] !== " ", feedback: feedback.join("\n").trim() };
-		});
-		const rightCount = options.filter(({ isRight }) => isRight).length;
-		if (options.length < 2 || options.length > lessonLimits.options) report(at, `expected 2 to ${lessonLimits.options} answers: lines such as - [ ] Nobody`);
-		else if (rightCount === 0 || rightCount > rightMax)
-			report(at, rightMax === 1 ? "expected one right answer, with [x]" : "expected a right answer, with [x]");
-		return options;
 	}
 
 	/** Reads a chart, whose list items are its series: ``- Answers a second: `throughput of visit` ``. */

@@ -34,6 +34,9 @@ const numberString = (expected: string) =>
 const labError = "expected the id of a lab, or a file beside the lesson such as my-lab.yaml: small letters, digits and hyphens";
 const labName = z.string({ error: labError }).regex(/^(?:[a-z][a-z0-9-]{0,62}|(?:\.\/)?[a-z][a-z0-9-]{0,57}\.ya?ml)$/, { error: labError });
 
+/** The name of an exercise's solution file, as the source of a regular expression. */
+export const solutionNamePattern = String.raw`\w[\w.-]{0,99}\.[cm]?[jt]s`;
+
 const parameterValue = z.union([z.string(), z.number(), z.boolean()], { error: "expected a number, a text, true or false" }).transform(String);
 
 export const headSchema = fields({
@@ -151,6 +154,19 @@ export const containerSchemas = {
 		step: numberString("a number").optional(),
 		/** Template for the result displayed beside each tested value. */
 		shows: text("a text such as {errors of visit} errors", 1_000).optional(),
+	}),
+	program: fields({
+		id: questionId,
+		file: text("the program file that the student writes, such as broadcast.js").transform((path) => path.replace(/^\.\//, "")),
+		solution: z
+			.string()
+			.regex(new RegExp(`^(?:\\./)?${solutionNamePattern}$`), { error: "expected a file beside the lesson, such as solution.js" })
+			.transform((path) => path.replace(/^\.\//, ""))
+			.optional(),
+		lab: setupAttributes.lab,
+		variant: setupAttributes.variant,
+		parameters: setupAttributes.parameters,
+		seed: setupAttributes.seed,
 	}),
 	chart: fields({}),
 	note: fields({}),

@@ -11,6 +11,7 @@
  * - Restored work was imported from format 1, the legacy progress format, which stored a snapshot of the answers instead of a log.
  */
 import type { AnswerInput, RecoveredRun } from "./action-log.ts";
+import { codeStatus } from "./exercise.ts";
 import type { BlockOf, Lesson, LessonBlock, LessonStep } from "./lesson.ts";
 import { type BlockWork, emptyBlockWork, type LessonWork } from "./lesson-work.ts";
 import { checkAnswer, isRight, type Verdict } from "./marking.ts";
@@ -125,6 +126,8 @@ class ProgressDeriver {
 				return yield* this.#deriveTask(block, blockKey, blockWork);
 			case "try":
 				return yield* this.#deriveTry(block, blockWork);
+			case "program":
+				return this.#deriveProgram(block, blockWork);
 			case "predict":
 			case "choice":
 			case "number":
@@ -209,6 +212,13 @@ class ProgressDeriver {
 		}
 		if (nextPoint !== null) this.#startRun(nextPoint, blockWork.revision);
 		return { status, answer, verdict, trials, after: status === "open" ? (lastTrialPoint ?? before) : nextPoint };
+	}
+
+	/** In practice the code must pass the student's test. In an assignment, any change of the starter code is an answer. */
+	#deriveProgram(block: BlockOf<"program">, blockWork: BlockWork): BlockOutcome {
+		const { lesson, isAssigned } = this.#lessonCase;
+		const status = codeStatus(lesson, block, blockWork);
+		return { status: (isAssigned ? status !== "unchanged" : status === "passing") ? "done" : unsolvedStatus(blockWork) };
 	}
 
 	*#deriveQuestion(block: Question, blockWork: BlockWork): Simulated<BlockOutcome> {

@@ -48,6 +48,7 @@ export function blockTexts(block: LessonBlock): { readonly before: readonly stri
 			return { before: [block.text, ...block.hints], after: [] };
 		case "select":
 		case "task":
+		case "program":
 			return { before: [block.text, ...block.hints], after: [block.feedback] };
 		case "try":
 			return { before: [block.text], after: [block.shows, ...block.hints, block.feedback] };

@@ -9,6 +9,7 @@ import { QuorateError } from "../errors.ts";
 import type { Plan } from "../plan.ts";
 import { GrammarError } from "../scanner.ts";
 import { formatDurationUs } from "../units.ts";
+import { findFileProblem } from "./exercise-validation.ts";
 import { parseSelectionCondition } from "./selection.ts";
 
 export interface RunSetup {
@@ -23,7 +24,7 @@ export interface RunSetup {
 /** @throws QuorateError as the lab compiler does */
 export type PlanCompiler = (setup: RunSetup) => Plan;
 
-/** Texts of the lab files in a lesson's folder by file name, and of the library's labs by id. */
+/** Texts of the lab and solution files in a lesson's folder by file name, and of the library's labs by id. */
 export type LabFiles = { readonly [fileName: string]: string };
 
 type ErrorReporter = (position: number, message: string) => void;
@@ -83,6 +84,18 @@ export class LabValidator {
 		this.#isTimeUnknown = false;
 		this.#plan = undefined;
 		this.#atUs = 0;
+	}
+
+	/** Validates the lab and the files of a `program` block, without replacing the current run. */
+	validateExercise(
+		setup: RunSetup,
+		{ file, solution }: { readonly file: string; readonly solution?: string | undefined },
+		report: (field: string, message: string) => void,
+	): void {
+		if (this.#compile(setup, report) === undefined) return;
+		const solutionFile = solution === undefined ? undefined : { name: solution, text: this.#labFiles[solution] };
+		const problem = findFileProblem({ file }, { labText: this.labs.get(setup.lab), solution: solutionFile });
+		if (problem !== undefined) report(problem.attribute, problem.message);
 	}
 
 	/** Validates the setup of a run that is displayed beside the current one for comparison, without replacing the current run. */

@@ -8,6 +8,8 @@ import { inflectNoun } from "./noun-after-number.ts";
 
 const placeholderPattern = /(\\?)\{([^{}\n]{1,2000})\}/g;
 const placeholderAndWordPattern = new RegExp(`${placeholderPattern.source}(?:( )([a-z]+))?`, "g");
+/** A code span or fenced code block: text between two runs of backticks of equal length. */
+const codePattern = /(?<![`\\])(`{1,8})(?!`)[\s\S]*?(?<!`)\1(?!`)/g;
 /** Characters that must be escaped in Markdown or HTML. */
 const specialCharsPattern = /[\\`*_{}[\]()<>#+!|~&-]/g;
 
@@ -25,14 +27,28 @@ export function findPlaceholders(markdown: string): readonly Placeholder[] {
 	});
 }
 
+/** Returns a test for whether an offset of the text is inside code. */
+export function createCodeTest(markdown: string): (offset: number) => boolean {
+	const ranges = [...markdown.matchAll(codePattern)];
+	return (offset) => ranges.some(({ 0: code, index }) => offset > index && offset < index + code.length);
+}
+
+/** Escapes the braces in code, so that they are not placeholders. `fillPlaceholders` restores them. */
+export function escapeBracesInCode(markdown: string): string {
+	const isInCode = createCodeTest(markdown);
+	return markdown.replace(placeholderPattern, (raw, backslash: string, _, offset: number) => (backslash === "" && isInCode(offset) ? `\\${raw}` : raw));
+}
+
 /**
  * Replaces the placeholders.
  * @param getValueText returns an expression's value as plain text
  * @param lesson its language decides whether a noun after a value is inflected
  */
 export function fillPlaceholders(markdown: string, getValueText: (expression: string) => string, lesson: Pick<Lesson, "language"> = { language: "" }): string {
-	return markdown.replace(placeholderAndWordPattern, (raw, backslash: string, expression: string, space = "", word = "") => {
-		if (backslash !== "") return raw;
+	const isInCode = createCodeTest(markdown);
+	return markdown.replace(placeholderAndWordPattern, (raw, backslash: string, expression: string, space = "", word = "", offset = 0) => {
+		// Markdown removes the backslash everywhere but in code.
+		if (backslash !== "") return isInCode(offset) ? raw.slice(1) : raw;
 		const value = getValueText(expression.trim());
 		return value.replace(specialCharsPattern, "\\$&") + space + inflectNoun(value, word, lesson);
 	});

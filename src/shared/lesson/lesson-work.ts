@@ -4,7 +4,7 @@
  * input.
  * "Format 1" is the legacy progress format, which stored a snapshot instead of a log. Pure.
  */
-import type { ActionLog, ActionOf, AnswerInput, LessonAction, RecoveredRun, Votes } from "./action-log.ts";
+import { type ActionLog, type ActionOf, type AnswerInput, type LessonAction, logLimits, type RecoveredRun, type Votes } from "./action-log.ts";
 
 /** A student's action within a task: issuing a command to the simulation, or advancing simulation time. */
 export type Move = ActionOf<"command" | "advance">;
@@ -16,6 +16,9 @@ export interface BlockWork {
 	/** Submitted answers, oldest first. */
 	readonly attempts: readonly AnswerInput[];
 	readonly moves: readonly Move[];
+	/** The distinct versions of a `program` block's code, oldest first. The last is the current one. */
+	readonly codeVersions: readonly string[];
+	readonly tests: readonly ActionOf<"tested">[];
 	/**
 	 * The action that closed the block: executing its run, skipping it, or revealing its solution. Answers and solved tasks leave it
 	 * null.
@@ -46,7 +49,7 @@ export interface LessonWork {
 	readonly sessions: ReadonlySet<string>;
 }
 
-export const emptyBlockWork: BlockWork = { draft: null, attempts: [], moves: [], closedBy: null, restored: null, revision: 0 };
+export const emptyBlockWork: BlockWork = { draft: null, attempts: [], moves: [], codeVersions: [], tests: [], closedBy: null, restored: null, revision: 0 };
 
 /** Applies the log's actions in order, and returns the resulting state. */
 export function foldLog(log: ActionLog): LessonWork {
@@ -56,16 +59,23 @@ export function foldLog(log: ActionLog): LessonWork {
 }
 
 /**
- * Compacts the log for submitting an assignment. The result yields the same answers, but omits replaced drafts, changed answers and
- * restarted attempts. Scans from newest to oldest.
+ * Compacts the log for submitting an assignment. The result yields the same answers, but omits replaced drafts, changed answers,
+ * restarted attempts, earlier code and test results. Scans from newest to oldest.
  */
 export function compactLog(log: ActionLog): ActionLog {
 	const blocksWithLaterInput = new Set<string>();
 	const discardedBlocks = new Set<string>();
+	const blocksWithCode = new Set<string>();
 	const isNeeded = (action: LessonAction): boolean => {
 		if (action.kind === "restart") for (const blockKey of action.blocks) discardedBlocks.add(blockKey);
 		if (!("block" in action)) return action.kind !== "attach" && action.kind !== "back";
 		const { kind, block } = action;
+		if (kind === "tested") return false;
+		if (kind === "code") {
+			const isCurrent = !blocksWithCode.has(block);
+			blocksWithCode.add(block);
+			return isCurrent;
+		}
 		if (discardedBlocks.has(block) || (kind === "draft" && blocksWithLaterInput.has(block))) return false;
 		if (kind === "reopen" && blocksWithLaterInput.has(block)) discardedBlocks.add(block);
 		if (kind === "draft" || kind === "answer") blocksWithLaterInput.add(block);
@@ -99,8 +109,21 @@ class WorkReducer implements LessonWork {
 			case "answer":
 				this.#updateBlock(action.block, ({ attempts }) => ({ draft: null, attempts: [...attempts, toAnswerInput(action)], restored: null }));
 				break;
+			case "code":
+				this.#updateBlock(action.block, ({ codeVersions }) => ({
+					codeVersions: [...codeVersions.filter((code) => code !== action.text), action.text].slice(-logLimits.codeVersions),
+				}));
+				break;
+			case "tested":
+				this.#updateBlock(action.block, ({ tests }) => ({ tests: [...tests, action].slice(-logLimits.codeVersions) }));
+				break;
 			case "reopen":
-				this.#updateBlock(action.block, ({ draft, attempts }) => ({ ...emptyBlockWork, draft: attempts.at(-1) ?? draft }));
+				this.#updateBlock(action.block, ({ draft, attempts, codeVersions, tests }) => ({
+					...emptyBlockWork,
+					codeVersions,
+					tests,
+					draft: attempts.at(-1) ?? draft,
+				}));
 				break;
 			case "command":
 			case "advance":
@@ -112,7 +135,7 @@ class WorkReducer implements LessonWork {
 				this.#updateBlock(action.block, () => ({ closedBy: action.kind }));
 				break;
 			case "restart":
-				for (const blockKey of action.blocks) this.#updateBlock(blockKey, () => emptyBlockWork);
+				for (const blockKey of action.blocks) this.#updateBlock(blockKey, ({ codeVersions, tests }) => ({ ...emptyBlockWork, codeVersions, tests }));
 				break;
 			case "next":
 			case "back":

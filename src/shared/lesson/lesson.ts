@@ -10,8 +10,22 @@
 import { type Infer, list, text, timeUs, z } from "../contract/schema.ts";
 import { kind } from "../contract/views.ts";
 
-/** `blocks` is per step, `options` per question; `people` is the number of students who may work together as one learner. */
-export const lessonLimits = { fileChars: 65_536, fileLines: 2_000, steps: 40, blocks: 40, options: 12, textChars: 8_192, people: 3 } as const;
+export const lessonLimits = {
+	fileChars: 65_536,
+	fileLines: 2_000,
+	steps: 40,
+	/** Per step. */
+	blocks: 40,
+	/** Per question. */
+	options: 12,
+	textChars: 8_192,
+	/** Students who may work together as one learner. */
+	people: 3,
+	/** A lab's text together with its attached program files. */
+	labChars: 524_288,
+	/** The student's code for one `program` block. */
+	codeChars: 65_536,
+} as const;
 
 const id = z.string().regex(/^[a-z][a-z0-9-]{0,62}$/);
 const markdown = text(lessonLimits.textChars);
@@ -133,6 +147,21 @@ const block = z.discriminatedUnion("kind", [
 		hints: list(markdown, 5),
 		feedback: markdown,
 	}),
+	/**
+	 * A programming exercise. The student's code replaces `file`, one of the lab's attached program files, whose own text is the
+	 * starter code. Its runs are independent of the lesson's run.
+	 */
+	z.strictObject({
+		kind: z.literal("program"),
+		...questionFields,
+		lab: labSetup.lab,
+		variant: labSetup.variant,
+		parameters: labSetup.parameters,
+		seed: runFields.seed,
+		file: label,
+		hints: list(markdown, 5),
+		feedback: markdown,
+	}),
 	/** Shows a second run, with the same seed, next to the current one. */
 	z.strictObject({ kind: z.literal("compare"), button: label, ...runFields, heading: markdown }),
 	/** An aside, such as "Textbook and reality". */
@@ -176,8 +205,8 @@ export const lesson = z.strictObject({
 	 * displayed.
 	 */
 	recap: z.strictObject({ learned: list(markdown, 10), called: list(label, 10), realSystem: markdown }).optional(),
-	/** Texts of the lab files in the lesson's folder, by the id that its runs use. */
-	labs: z.record(id, text(lessonLimits.fileChars)).optional(),
+	/** Texts of the lab files in the lesson's folder, with their program files attached, by the id that its runs use. */
+	labs: z.record(id, text(lessonLimits.labChars)).optional(),
 });
 
 export type Lesson = Infer<typeof lesson>;

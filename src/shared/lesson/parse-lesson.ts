@@ -7,6 +7,8 @@ import { readShape } from "../lab/shape.ts";
 import { suggestionHint } from "../nearest.ts";
 import { BlockReader } from "./block-reader.ts";
 import { containerNames, headSchema, type LessonHead, leafNames } from "./directives.ts";
+import { normaliseCode, programBlocksOf } from "./exercise.ts";
+import { conflictsWithProgram } from "./exercise-validation.ts";
 import { type LabFiles, LabValidator, type PlanCompiler } from "./lab-validator.ts";
 import { type Lesson, type LessonBlock, type LessonStep, lessonLimits, lesson as lessonShape } from "./lesson.ts";
 import { findMalformedDirective, type LessonSource, type MarkdownNode, rangeOf, readLessonSource, toDirective } from "./lesson-source.ts";
@@ -52,6 +54,8 @@ export interface ParsedLesson {
 	readonly requiredWords: number;
 	/** The teacher's notes. Separate from `lesson`, so that they are never sent to a student's UI. */
 	readonly teacher: TeacherNotes | null;
+	/** The solution files of `program` blocks, by block id. Separate from `lesson` for the same reason. */
+	readonly solutions: ReadonlyMap<string, { readonly fileName: string; readonly code: string }>;
 }
 
 /** @throws QuorateError `lab-invalid` listing all errors */
@@ -62,13 +66,13 @@ export function parseLesson({ text: rawText, fileName, id, language, labFiles, c
 	// Without valid front matter the lab is unknown, so names are not validated.
 	const validator = new LabValidator(head === undefined ? undefined : compilePlan, labFiles);
 	const reader = new LessonReader(source, head ?? { title: "", summary: "", lab: "unknown" }, validator);
-	const { steps, lines } = reader.read();
+	const { steps, lines, solutionFiles } = reader.read();
 	const [earlierLessonId = "", earlierQuestionId = ""] = head?.repeats?.split(" ") ?? [];
 	const earlier = earlierLessonId === "" ? undefined : findEarlierQuestion?.(earlierLessonId, earlierQuestionId);
 	if (typeof earlier === "string") source.head.report(["repeats"], earlier);
 	checkDiscussionPrompts(source, head?.teacher, steps);
 	source.throwIfAny();
-	const { title, summary, lab = "", minutes = 10, number = null, chapter = "More lessons", goals = [], terms = {}, recap } = head as LessonHead;
+	const { title, summary, lab = "", minutes = 10, number = null, chapter = defaultChapter(steps), goals = [], terms = {}, recap } = head as LessonHead;
 	const lesson = {
 		id,
 		language,
@@ -85,8 +89,12 @@ export function parseLesson({ text: rawText, fileName, id, language, labFiles, c
 		...(validator.labs.size > 0 && { labs: Object.fromEntries(validator.labs) }),
 	};
 	checkLimits(source, lesson, lines);
-	return { lesson, lab: validator.labId(lab), claims: reader.claims, lines, requiredWords: countRequiredWords(lesson), teacher: head?.teacher ?? null };
+	const solutions = new Map([...solutionFiles].map(([block, name]) => [block, { fileName: name, code: normaliseCode(labFiles?.[name] ?? "") }]));
+	const teacher = head?.teacher ?? null;
+	return { lesson, lab: validator.labId(lab), claims: reader.claims, lines, requiredWords: countRequiredWords(lesson), teacher, solutions };
 }
+
+const defaultChapter = (steps: readonly LessonStep[]): string => (programBlocksOf(steps).length > 0 ? "Exercises" : "More lessons");
 
 /** Validates against the `Lesson` schema, so that any lesson that parses can be displayed. @throws QuorateError `lab-invalid` */
 function checkLimits(source: LessonSource, parsed: Lesson, lines: readonly (readonly number[])[]): void {
@@ -124,7 +132,7 @@ class LessonReader {
 		this.#blockReader = new BlockReader({ source, head, validator, textReader: this.#textReader, addClaim: (condition, at) => this.#addClaim(condition, at) });
 	}
 
-	read(): { readonly steps: readonly LessonStep[]; readonly lines: readonly (readonly number[])[] } {
+	read(): { readonly steps: readonly LessonStep[]; readonly lines: ParsedLesson["lines"]; readonly solutionFiles: ReadonlyMap<string, string> } {
 		const { body, report } = this.#source;
 		let prose: MarkdownNode[] = [];
 		const flushProse = (): void => {
@@ -149,7 +157,11 @@ class LessonReader {
 			report(Math.max(0, this.#source.text.trimEnd().length - 1), "expected a step, which begins with a heading such as ## What will happen?");
 		if (this.#steps.length > lessonLimits.steps) report(0, `expected at most ${lessonLimits.steps} steps`);
 		this.#blockReader.finish();
-		return { steps: this.#steps.map(({ heading, isOptional, blocks }) => ({ heading, isOptional, blocks })), lines: this.#steps.map(({ lines }) => lines) };
+		return {
+			steps: this.#steps.map(({ heading, isOptional, blocks }) => ({ heading, isOptional, blocks })),
+			lines: this.#steps.map(({ lines }) => lines),
+			solutionFiles: this.#blockReader.solutionFiles,
+		};
 	}
 
 	// --- steps and texts
@@ -181,6 +193,8 @@ class LessonReader {
 		const lastKind = step.blocks.at(-1)?.kind;
 		if (lastKind === "run" || lastKind === "continue" || lastKind === "compare")
 			this.#source.report(at, `a step ends where its run goes on; begin the next one with a heading such as ## What happened? before this`);
+		if (conflictsWithProgram(step.blocks, block))
+			this.#source.report(at, "a step with :::program has no other program, run, drawing or task; begin a new step with a heading before this");
 		if (step.blocks.length === lessonLimits.blocks) this.#source.report(at, `expected at most ${lessonLimits.blocks} texts and directives in a step`);
 		step.blocks.push(block);
 		step.lines.push(this.#lineNumberAt(at));

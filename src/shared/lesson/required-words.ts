@@ -27,6 +27,7 @@ function requiredTexts(block: LessonBlock): readonly string[] {
 		case "number":
 		case "select":
 		case "task":
+		case "program":
 			return [block.text, block.feedback];
 		case "show":
 			return [block.heading];

@@ -19,7 +19,7 @@ const expressions = list(expression, 2_000);
  * reproduces that state, in which every event strictly before `atUs` has happened.
  */
 const runPoint = z.strictObject({
-	setup: z.strictObject({ ...labSetup, labText: text(lessonLimits.fileChars).optional() }),
+	setup: z.strictObject({ ...labSetup, labText: text(lessonLimits.labChars).optional() }),
 	seed: z.int().min(0),
 	/** In the order given. They may be scheduled for after `atUs`. */
 	commands: timedCommands,

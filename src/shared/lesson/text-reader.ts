@@ -9,25 +9,30 @@ import type { LessonHead } from "./directives.ts";
 import type { LabValidator } from "./lab-validator.ts";
 import { lessonLimits } from "./lesson.ts";
 import type { LessonSource } from "./lesson-source.ts";
-import { findPlaceholders, mapPlaceholders } from "./lesson-text.ts";
+import { createCodeTest, escapeBracesInCode, findPlaceholders, mapPlaceholders } from "./lesson-text.ts";
 
 export class TextReader {
 	readonly #source: LessonSource;
 	readonly #head: LessonHead;
 	readonly #validator: LabValidator;
+	/** An exercise quotes JavaScript, so braces in its code are literal. In other lessons, code can contain placeholders. */
+	readonly #isExercise: boolean;
 
 	constructor(source: LessonSource, head: LessonHead, validator: LabValidator) {
 		this.#source = source;
 		this.#head = head;
 		this.#validator = validator;
+		this.#isExercise = source.body.some((node) => node.type === "containerDirective" && node.name === "program");
 	}
 
 	/** Returns a range of the file as Markdown, with named values expanded and without list or block quote markers. */
 	readMarkdown(at: number, end: number): string {
 		const rawText = this.#source.text.slice(at, end);
-		for (const placeholder of findPlaceholders(rawText)) this.validateValue(placeholder.expression, at + placeholder.at);
+		const isLiteral = this.#isExercise ? createCodeTest(rawText) : () => false;
+		for (const placeholder of findPlaceholders(rawText)) if (!isLiteral(placeholder.at)) this.validateValue(placeholder.expression, at + placeholder.at);
 		if (rawText.length > lessonLimits.textChars) this.#source.report(at, `expected at most ${lessonLimits.textChars} characters`);
-		return mapPlaceholders(stripBlockMarkers(rawText), (name) => this.expandNamedValue(name));
+		const markdown = stripBlockMarkers(rawText);
+		return mapPlaceholders(this.#isExercise ? escapeBracesInCode(markdown) : markdown, (name) => this.expandNamedValue(name));
 	}
 
 	/** Replaces a named value with its expression, keeping any comparison that follows it, as in `lost orders >= 1`. */

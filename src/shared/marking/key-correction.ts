@@ -51,6 +51,7 @@ function toQuestionVersion(block: GradableBlock): Infer<typeof questionVersion> 
 			return { ...base, answer: block.condition };
 		case "task":
 		case "try":
+		case "program":
 			return base;
 	}
 }
@@ -106,6 +107,7 @@ function withAnswer(block: GradableBlock, answer: string): GradableBlock {
 			return { ...block, condition: answer };
 		case "task":
 		case "try":
+		case "program":
 			return reject("The goal of a task cannot change, because students worked towards it. Change its points, or drop it");
 	}
 }

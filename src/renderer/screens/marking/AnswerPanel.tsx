@@ -4,6 +4,7 @@ import { type ReactElement, useEffect, useId, useRef } from "react";
 import type { Mark } from "../../../shared/marking/attempts.ts";
 import { studentLabel } from "../../../shared/marking/class-results.ts";
 import { type MarkValue, markingLimits } from "../../../shared/marking/records.ts";
+import { CodeText } from "../../parts/CodeText.tsx";
 import { useApp } from "../../parts/context.ts";
 import { isFocusLost } from "../../parts/focus.ts";
 import { PlainText } from "../../parts/PlainText.tsx";
@@ -42,6 +43,11 @@ export function AnswerPanel({ marking, state }: AnswerPanelProps): ReactElement 
 	const mark = attempt?.marks[open.question];
 	const isReadable = attempt?.result != null && (attempt.result.isMarked || !attempt.result.flags.some(({ kind }) => kind === "incomplete"));
 	const partners = attempt?.group.flatMap((member) => (member.student.id === student.id ? [] : member.student.name)) ?? [];
+	const hasFailingRun = mark?.test?.failure != null;
+	const openFailingRun = async (): Promise<void> => {
+		const session = attempt && mark && (await app.attempt(marking.importFailingRun(attempt, mark)));
+		if (session !== undefined) await app.openSession(session, 0);
+	};
 	const openRun = async (): Promise<void> => {
 		const run = attempt && (await app.attempt(marking.importRun(attempt, mark)));
 		if (run === undefined) return;
@@ -52,9 +58,9 @@ export function AnswerPanel({ marking, state }: AnswerPanelProps): ReactElement 
 		<section className="marking-one" aria-label={studentLabel(result)}>
 			<header>
 				<h2 id={studentElementId}>{studentLabel(result)}</h2>
-				{isReadable && (
-					<button type="button" className="button" onClick={() => void openRun()}>
-						{labels.openRun}
+				{isReadable && (mark?.kind !== "program" || hasFailingRun) && (
+					<button type="button" className="button" onClick={() => void (hasFailingRun ? openFailingRun() : openRun())}>
+						{hasFailingRun ? labels.openFailingRun : labels.openRun}
 					</button>
 				)}
 				<div className="marking-actions">
@@ -120,14 +126,45 @@ interface AnswerProps {
 	readonly answerId: string;
 }
 
-function Answer({ mark: { kind, asked, answer, expected, criteria }, number, questionCount, answerId }: AnswerProps): ReactElement {
-	const hasOptions = kind === "choice" || kind === "order";
+function Answer({ mark, number, questionCount, answerId }: AnswerProps): ReactElement {
 	return (
 		<>
 			<p className="soft">{labels.questionPosition(number, questionCount)}</p>
 			<div className="marking-asked">
-				<PlainText text={asked} />
+				<PlainText text={mark.asked} />
 			</div>
+			{mark.kind === "program" ? <ProgramAnswer mark={mark} answerId={answerId} /> : <WrittenAnswer mark={mark} answerId={answerId} />}
+		</>
+	);
+}
+
+function ProgramAnswer({ mark: { answer, test }, answerId }: Pick<AnswerProps, "mark" | "answerId">): ReactElement {
+	if (test === undefined)
+		return (
+			<blockquote id={answerId} className="marking-answer">
+				{labels.noAnswer}
+			</blockquote>
+		);
+	const faults = test.failure?.commands ?? [];
+	return (
+		<>
+			<div id={answerId} className="marking-expected marking-test">
+				<strong>{labels.test}</strong>
+				<p>{test.summary}</p>
+				{test.explanation !== "" && <p>{test.explanation}</p>}
+				{faults.length > 0 && <strong>{labels.faults}</strong>}
+				{faults.length > 0 && <CodeText code={faults.join("\n")} />}
+			</div>
+			<strong>{labels.program}</strong>
+			<CodeText code={answer} />
+		</>
+	);
+}
+
+function WrittenAnswer({ mark: { kind, answer, expected, criteria }, answerId }: Pick<AnswerProps, "mark" | "answerId">): ReactElement {
+	const hasOptions = kind === "choice" || kind === "order";
+	return (
+		<>
 			<blockquote id={answerId} className="marking-answer">
 				{answer === "" ? labels.noAnswer : hasOptions ? <PlainText text={answer} /> : answer}
 			</blockquote>

@@ -30,7 +30,7 @@ const suspiciousRatio = 0.25;
 
 /** Free-text answers are exempt: the teacher marks them, not the key. */
 const isSuspicious = ({ kind, rightRatio }: Pick<QuestionSummary, "kind" | "rightRatio">): boolean =>
-	kind !== "write" && rightRatio !== null && rightRatio < suspiciousRatio;
+	kind !== "write" && kind !== "program" && rightRatio !== null && rightRatio < suspiciousRatio;
 
 export function MarkTable({ marking, state }: MarkTableProps): ReactElement {
 	const app = useApp();

@@ -1,5 +1,5 @@
-/** The lesson path on the start screen: completed lessons, the current one, and a button to continue. */
-import { ArrowRight, Check, TriangleAlert } from "lucide-react";
+/** The lesson path on the start screen: completed lessons, the current one, and a button to continue. The exercises follow it. */
+import { ArrowRight, Check, Code, TriangleAlert } from "lucide-react";
 import type { ReactElement } from "react";
 import { useApp } from "../../parts/context.ts";
 import { Logo } from "../../parts/Logo.tsx";
@@ -20,7 +20,8 @@ export function Lessons(): ReactElement {
 	const invalid = useStore(app.store, (state) => state.invalidLessons);
 	const learner = useStore(app.learners.store, (state) => state.current);
 	const unreadable = useStore(app.learners.store, (state) => state.unreadable);
-	const lessons = lessonPath(unordered);
+	const lessons = lessonPath(unordered).filter(({ isExercise }) => !isExercise);
+	const exercises = lessonPath(unordered).filter(({ isExercise }) => isExercise);
 	const isDone = ({ id }: ListedLesson): boolean => app.learners.progressOf(id)?.isDone === true;
 	const doneCount = lessons.filter(isDone).length;
 	const lastOpenedLesson = lessons.find(({ id }) => id === learner?.lesson);
@@ -59,8 +60,38 @@ export function Lessons(): ReactElement {
 					</div>
 				)}
 			</nav>
+			{exercises.length > 0 && <Exercises exercises={exercises} isDone={isDone} />}
 			<FileProblems summary={labels.invalidLessons(invalid.map(({ file }) => file))} files={invalid} />
 		</section>
+	);
+}
+
+/** Exercises have no order, so they are a list rather than a path. */
+function Exercises({ exercises, isDone }: { readonly exercises: readonly ListedLesson[]; isDone(lesson: ListedLesson): boolean }): ReactElement {
+	const app = useApp();
+	return (
+		<nav className="exercises" aria-labelledby="exercises-title">
+			<header>
+				<h2 id="exercises-title">{labels.exercises}</h2>
+				<p className="soft">{labels.exercisesAbout}</p>
+			</header>
+			<ul>
+				{exercises.map((exercise) => (
+					<li key={exercise.id}>
+						<button type="button" className="shelf-row" title={exercise.summary} onClick={() => app.lessons.choose(exercise.id)}>
+							{isDone(exercise) ? <Check className="tone-good" aria-hidden="true" /> : <Code aria-hidden="true" />}
+							<span>
+								<strong>{exercise.title}</strong>
+								<small>
+									{isDone(exercise) ? labels.isDone : labels.minutes(exercise.minutes)}
+									{exercise.isOwn && ` · ${strings.building.inLibrary}`}
+								</small>
+							</span>
+						</button>
+					</li>
+				))}
+			</ul>
+		</nav>
 	);
 }
 

@@ -3,7 +3,7 @@
  * followed by those not written yet, and retries failed writes.
  */
 import { QuorateError } from "../../../shared/errors.ts";
-import type { ActionLog, LessonLogStore } from "../../../shared/lesson/action-log.ts";
+import type { ActionLog, ActionOf, LessonAction, LessonLogStore } from "../../../shared/lesson/action-log.ts";
 
 const retryDelayMs = 3_000;
 
@@ -18,6 +18,9 @@ export async function flushJournals(): Promise<boolean> {
 
 /** Whether closing the browser tab would lose actions. Writes already in flight complete without the tab. */
 export const hasPendingActions = (): boolean => [...unsavedJournals].some((journal) => journal.hasPending);
+
+const isTyping = (action: LessonAction | undefined): action is ActionOf<"draft" | "code"> =>
+	action?.kind === "draft" || (action?.kind === "code" && action.isKept === undefined);
 
 export class ActionJournal {
 	/** Why the pending actions are not stored; null if the last write succeeded. */
@@ -40,18 +43,27 @@ export class ActionJournal {
 		return [...this.#stored, ...this.#inFlight, ...this.#pending];
 	}
 
+	/** The actions that are on disk. */
+	get stored(): ActionLog {
+		return this.#stored;
+	}
+
+	get isSaved(): boolean {
+		return this.#inFlight.length + this.#pending.length === 0;
+	}
+
 	get hasPending(): boolean {
 		return this.#pending.length > 0;
 	}
 
 	/**
-	 * Adds the actions to `log` immediately; a draft replaces a directly preceding unsent draft for the same lesson block. Resolves
+	 * Adds the actions to `log` immediately; a draft or code replaces a directly preceding unsent one for the same lesson block. Resolves
 	 * when the actions are stored, or `error` is set.
 	 */
 	append(actions: ActionLog): Promise<void> {
 		const [lastPending, firstNew] = [this.#pending.at(-1), actions[0]];
-		const replacesLastDraft = lastPending?.kind === "draft" && firstNew?.kind === "draft" && lastPending.block === firstNew.block;
-		this.#pending = [...(replacesLastDraft ? this.#pending.slice(0, -1) : this.#pending), ...actions];
+		const replacesLast = isTyping(lastPending) && isTyping(firstNew) && lastPending.kind === firstNew.kind && lastPending.block === firstNew.block;
+		this.#pending = [...(replacesLast ? this.#pending.slice(0, -1) : this.#pending), ...actions];
 		unsavedJournals.add(this);
 		this.onChange();
 		return this.sync();

@@ -7,8 +7,9 @@
  * that still needs input. A run point (`RunPoint`) is a run's inputs plus a simulation time. An assigned lesson is graded later and
  * gives no feedback; any other is a practice lesson.
  */
-import type { ActionLog, AnswerInput, LessonAction, LessonLogStore } from "../../../shared/lesson/action-log.ts";
+import { type ActionLog, type AnswerInput, isProgramAction, type LessonAction, type LessonLogStore } from "../../../shared/lesson/action-log.ts";
 import { deriveProgress } from "../../../shared/lesson/engine.ts";
+import { codeStatus, type ProgramBlock, programBlocksOf } from "../../../shared/lesson/exercise.ts";
 import { foldLog } from "../../../shared/lesson/lesson-work.ts";
 import { findCorrectSelection } from "../../../shared/lesson/marking.ts";
 import { type BlockProgress, findOpenBlock, isTaskBlock, type LessonCase, type LessonProgress, stepAt } from "../../../shared/lesson/progress.ts";
@@ -21,6 +22,7 @@ import type { RunHost } from "../run-host.ts";
 import { Store } from "../store.ts";
 import { ActionJournal, flushJournals } from "./action-journal.ts";
 import { ClassView } from "./class-view.ts";
+import { ExerciseSource } from "./exercise-source.ts";
 import { HintTimer } from "./hint-timer.ts";
 import { chooseMainAction, currentInput, type LessonState } from "./lesson-state.ts";
 import { type Animation, RunPlayer } from "./run-player.ts";
@@ -30,8 +32,9 @@ import { displayedRunPoint, queryStepValues } from "./step-view.ts";
 /** How long an operation may take before the busy indicator appears. */
 const busyIndicatorDelayMs = 200;
 
-/** Counts the actions that can change the progress; drafts and votes cannot. */
-const countProgressActions = (log: ActionLog): number => log.filter(({ kind }) => kind !== "draft" && kind !== "vote").length;
+/** Counts the actions that can change the progress; drafts and votes cannot. Those of programs replace each other, and are not counted. */
+const countProgressActions = (log: ActionLog): number =>
+	log.filter((action) => action.kind !== "draft" && action.kind !== "vote" && !isProgramAction(action)).length;
 
 /** Chooses the part of a run to animate when a block changes from `previous` to its state in `progress`. Null if there is none. */
 function chooseAnimation(previous: BlockProgress, progress: LessonProgress): Animation | null {
@@ -44,12 +47,27 @@ function chooseAnimation(previous: BlockProgress, progress: LessonProgress): Ani
 	return block.kind === "run" || block.kind === "try" ? { slot: "run", kind: "segment", from: null, to } : null;
 }
 
+const codeStatuses = ({ lesson, work }: LessonState): string =>
+	programBlocksOf(lesson.steps)
+		.map((block) => codeStatus(lesson, block, work.blocks.get(block.id)))
+		.join();
+
+interface LessonControllerParts {
+	readonly journal: ActionJournal;
+	readonly logStore: LessonLogStore;
+	readonly simulation: SimulationClient;
+}
+
 export class LessonController {
 	readonly store: Store<LessonState>;
 	readonly player: RunPlayer;
 	readonly classView: ClassView;
 	readonly #host: RunHost;
 	readonly #journal: ActionJournal;
+	readonly #logStore: LessonLogStore;
+	/** By block id. */
+	readonly #codeSources = new Map<string, ExerciseSource>();
+	readonly #closing = new AbortController();
 	readonly #simulation: SimulationClient;
 	readonly #hintTimer: HintTimer;
 	/** Copies of the lesson's runs made by `explore`, keyed by their serialised `RunPoint`. */
@@ -60,11 +78,11 @@ export class LessonController {
 	#derivedActionCount = 0;
 	#hintedBlockKey = "";
 	#unwatchSelection: () => void = () => {};
-	#isClosed = false;
 
-	private constructor(host: RunHost, state: LessonState, { journal, simulation }: { readonly journal: ActionJournal; readonly simulation: SimulationClient }) {
+	private constructor(host: RunHost, state: LessonState, { journal, logStore, simulation }: LessonControllerParts) {
 		this.#host = host;
 		this.#journal = journal;
+		this.#logStore = logStore;
 		this.#simulation = simulation;
 		this.store = new Store(state);
 		this.player = new RunPlayer(this.store, host);
@@ -73,7 +91,7 @@ export class LessonController {
 			onHint: (shownHintCount) => this.store.set({ shownHintCount }),
 			onSolutionAvailable: () => this.store.set({ canShowSolution: !state.isAssigned }),
 		});
-		journal.onChange = () => this.store.set({ work: foldLog(journal.log), saveError: journal.error });
+		journal.onChange = () => this.#onLogChange();
 		void this.#enqueue(() => this.#apply([]));
 	}
 
@@ -106,7 +124,7 @@ export class LessonController {
 			classPage: null,
 			discussed: new Set(),
 		};
-		return new LessonController(host, state, { journal, simulation });
+		return new LessonController(host, state, { journal, logStore, simulation });
 	}
 
 	get state(): LessonState {
@@ -122,8 +140,20 @@ export class LessonController {
 		return this.#queue;
 	}
 
+	get #isClosed(): boolean {
+		return this.#closing.signal.aborted;
+	}
+
+	/** The same object for as long as the lesson is open, so that the workbench keeps its undo history and its run. */
+	codeSourceOf(block: ProgramBlock): ExerciseSource {
+		const dependencies = { host: this.#host, journal: this.#journal, logStore: this.#logStore, closed: this.#closing.signal };
+		const source = this.#codeSources.get(block.id) ?? new ExerciseSource(this.state, block, dependencies);
+		this.#codeSources.set(block.id, source);
+		return source;
+	}
+
 	close(): void {
-		this.#isClosed = true;
+		this.#closing.abort();
 		this.#hintTimer.stop();
 		this.#unwatchSelection();
 		this.player.close();
@@ -273,6 +303,13 @@ export class LessonController {
 				if (--this.#queuedInputCount === 0) this.store.set({ activity: "idle" });
 			});
 		return this.#queue;
+	}
+
+	#onLogChange(): void {
+		const statusesBefore = codeStatuses(this.state);
+		this.store.set({ work: foldLog(this.#journal.log), saveError: this.#journal.error });
+		for (const source of this.#codeSources.values()) source.update();
+		if (codeStatuses(this.state) !== statusesBefore) void this.#enqueue(() => this.#apply([]));
 	}
 
 	#reportError(error: unknown): void {

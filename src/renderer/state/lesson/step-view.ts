@@ -3,6 +3,7 @@
  * list of blocks (texts, questions, tasks, run buttons). A run point (`RunPoint`) identifies a simulation state by lab setup, seed,
  * commands and time. Pure.
  */
+import type { ProgramBlock } from "../../../shared/lesson/exercise.ts";
 import { expressionsInLesson } from "../../../shared/lesson/expressions.ts";
 import type { Lesson } from "../../../shared/lesson/lesson.ts";
 import { fillPlaceholders } from "../../../shared/lesson/lesson-text.ts";
@@ -26,6 +27,14 @@ export function openBlockIndex({ blocks }: StepProgress): number {
 	return index < 0 ? blocks.length : index;
 }
 
+/** The step's `program` block, once the questions before it are answered. */
+export function visibleProgram(step: StepProgress): ProgramBlock | undefined {
+	return step.blocks
+		.slice(0, openBlockIndex(step) + 1)
+		.map(({ block }) => block)
+		.find((block) => block.kind === "program");
+}
+
 /** The run point just before a block, which its text refers to. For the index past the last block, the point after that block. */
 export function runPointBefore({ before, blocks }: StepProgress, blockIndex: number): RunPoint | null {
 	return blocks[blockIndex]?.before ?? blocks[blockIndex - 1]?.after ?? before;
@@ -36,6 +45,8 @@ export function runPointBefore({ before, blocks }: StepProgress, blockIndex: num
  * texts describe. The lesson's last step is drawn after it.
  */
 export function displayedRunPoint(lessonCase: LessonCase, step: StepProgress): RunPoint | null {
+	// The workbench has runs of its own.
+	if (visibleProgram(step) !== undefined) return null;
 	const lastBlock = step.blocks.at(-1);
 	const endsWithRun = isRunBlock(lastBlock?.block) && step.index < lessonCase.lesson.steps.length - 1;
 	const openBlock = findOpenBlock(step);

@@ -1,0 +1,58 @@
+/** Tests code for a lesson's `program` block in the sandbox, on the calling thread. Limits are counts, so every computer gets the same verdict. */
+import type { SearchSpec } from "../../shared/batch/search-spec.ts";
+import type { TestVerdict } from "../../shared/batch/test-verdict.ts";
+import { QuorateError } from "../../shared/errors.ts";
+import { type ProgramBlock, starterCode } from "../../shared/lesson/exercise.ts";
+import type { Lesson } from "../../shared/lesson/lesson.ts";
+import type { ParsedLesson } from "../../shared/lesson/parse-lesson.ts";
+import { testInline } from "../batch/inline-test.ts";
+import { labWithCode } from "../run/lesson-exercise.ts";
+import type { Finding } from "../run/lesson-walk.ts";
+
+export interface CodeToTest {
+	readonly lesson: Pick<Lesson, "labs">;
+	readonly block: ProgramBlock;
+	readonly code: string;
+	/** Defaults to that of the lab's own test, which students run. */
+	readonly firstSeed?: number | undefined;
+}
+
+export function testOverrides({ block: { variant, parameters }, firstSeed }: CodeToTest): Partial<SearchSpec> {
+	return {
+		...(variant !== null && { variant }),
+		...(firstSeed !== undefined && { firstSeed }),
+		settings: Object.entries(parameters).map(([name, value]) => ({ name, value })),
+	};
+}
+
+/** Code that does not compile fails. @throws QuorateError `usage` if the lab cannot be tested */
+export function testCode(toTest: CodeToTest): TestVerdict {
+	try {
+		return testInline(labWithCode(toTest.lesson, toTest.block, toTest.code), testOverrides(toTest));
+	} catch (error) {
+		if (!(error instanceof QuorateError) || error.code !== "lab-invalid") throw error;
+		return { status: "failed", summary: "The program does not compile.", explanation: error.message, seed: null, commands: [] };
+	}
+}
+
+/** One line. */
+export function describeVerdict({ summary, explanation, commands }: TestVerdict): string {
+	return [summary, explanation, commands.length === 0 ? "" : `Faults: ${commands.join("; ")}`].join(" ").replaceAll(/\s+/g, " ").trim();
+}
+
+/** Reports each exercise whose starter code passes, or whose solution does not. */
+export function checkExercises({ lesson, lines, solutions }: ParsedLesson, firstSeed?: number): readonly Finding[] {
+	const findings: Finding[] = [];
+	for (const [stepIndex, { blocks }] of lesson.steps.entries())
+		for (const [blockIndex, block] of blocks.entries()) {
+			if (block.kind !== "program") continue;
+			const line = lines[stepIndex]?.[blockIndex] ?? 1;
+			const test = (code: string): TestVerdict => testCode({ lesson, block, code, firstSeed });
+			if (test(starterCode(lesson, block)).status === "passed") findings.push({ line, message: `the starter code ${block.file} passes the test already` });
+			const solution = solutions.get(block.id);
+			if (solution === undefined) continue;
+			const verdict = test(solution.code);
+			if (verdict.status !== "passed") findings.push({ line, message: `the solution ${solution.fileName} does not pass. ${describeVerdict(verdict)}` });
+		}
+	return findings;
+}

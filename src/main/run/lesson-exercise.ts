@@ -1,0 +1,65 @@
+/** Finds a programming exercise, which is a `program` block of a lesson, by the name that a command line gives. */
+import { lstatSync } from "node:fs";
+import { QuorateError } from "../../shared/errors.ts";
+import { labTextWithCode, type ProgramBlock, programBlocksOf, starterCode } from "../../shared/lesson/exercise.ts";
+import type { Lesson } from "../../shared/lesson/lesson.ts";
+import { fillPlaceholders } from "../../shared/lesson/lesson-text.ts";
+import { suggestionHint } from "../../shared/nearest.ts";
+import type { LabText } from "./lab-catalog.ts";
+import { allLessonIds, embeddedLab, listLessons, parseWithLabs, readNamedLessonText } from "./lesson-catalog.ts";
+
+const shippedPrefix = "exercise-";
+
+export interface Exercise extends Pick<ProgramBlock, "file" | "variant" | "parameters"> {
+	readonly title: string;
+	/** The texts of the exercise's step, as Markdown. */
+	readonly description: string;
+	/** With the starter code attached as `file`. */
+	readonly lab: LabText;
+	readonly starter: string;
+}
+
+/** The lab of a `program` block, with `code` in place of the starter code. */
+export const labWithCode = (lesson: Pick<Lesson, "labs">, block: ProgramBlock, code: string): LabText =>
+	embeddedLab(block.lab, labTextWithCode(lesson, block, code));
+
+/** The names that `readExercise` accepts, other than paths. */
+export function exerciseNames(library: string): readonly string[] {
+	const exercises = listLessons("en", { library }).lessons.filter(({ isExercise }) => isExercise);
+	return exercises.map(({ id, isOwn }) => (!isOwn && id.startsWith(shippedPrefix) ? id.slice(shippedPrefix.length) : id));
+}
+
+function resolveLessonName(name: string, library: string): string {
+	const ids = allLessonIds({ library });
+	// The prefixed name comes first: `broadcast` is also a lesson without a program.
+	const id = [`${shippedPrefix}${name}`, name].find((candidate) => ids.includes(candidate));
+	if (id !== undefined) return id;
+	if (lstatSync(name, { throwIfNoEntry: false }) !== undefined) return name;
+	const names = exerciseNames(library);
+	throw new QuorateError("lab-not-found", `Exercise not found: "${name}"${suggestionHint(name, names)}`, {
+		advice: `The exercises are: ${names.join(", ")}. For one of your own, give the path of its lesson.md.`,
+	});
+}
+
+/**
+ * @param name `broadcast` for the lesson `exercise-broadcast`, a lesson's id, or a lesson file. `NAME#BLOCK` selects one of several programs.
+ * @throws QuorateError `lab-not-found`, `lab-invalid`, `usage`
+ */
+export function readExercise(name: string, library: string): Exercise {
+	const [, lessonName = name, blockId] = /^(.+)#([a-z][a-z0-9-]*)$/.exec(name) ?? [];
+	const { lesson } = parseWithLabs(readNamedLessonText(resolveLessonName(lessonName, library), library));
+	const blocks = programBlocksOf(lesson.steps);
+	if (blocks.length === 0)
+		throw new QuorateError("usage", `The lesson "${lesson.title}" has no program to write`, {
+			advice: `The exercises are: ${exerciseNames(library).join(", ")}.`,
+		});
+	const [block, ...others] = blocks.filter(({ id }) => blockId === undefined || id === blockId);
+	if (block === undefined || others.length > 0)
+		throw new QuorateError("usage", `Name one program of "${lesson.title}": ${blocks.map(({ id }) => `${lessonName}#${id}`).join(", ")}`);
+	const stepBlocks = lesson.steps.find((step) => step.blocks.includes(block))?.blocks ?? [];
+	const texts = stepBlocks.slice(0, stepBlocks.indexOf(block) + 1).flatMap((candidate) => ("text" in candidate ? [candidate.text] : []));
+	const { file, variant, parameters } = block;
+	const starter = starterCode(lesson, block);
+	const description = fillPlaceholders(texts.join("\n\n"), () => "…");
+	return { title: lesson.title, description, lab: labWithCode(lesson, block, starter), file, variant, parameters, starter };
+}

@@ -1,0 +1,46 @@
+/** Collects the files that belong to a lesson: its labs, with their programs attached, and the solutions of its exercises. */
+import { lstatSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { QuorateError } from "../../shared/errors.ts";
+import { solutionNamePattern } from "../../shared/lesson/directives.ts";
+import type { LabFiles } from "../../shared/lesson/lab-validator.ts";
+import { lessonLimits } from "../../shared/lesson/lesson.ts";
+import { attachFiles } from "../../shared/program/attached-files.ts";
+import { normaliseText } from "../../shared/typed-text.ts";
+import { attachProgramFiles, collectProgramFiles } from "./program-files.ts";
+import { readTextFile } from "./text-file.ts";
+
+export const lessonFileBytesMax = 4 * lessonLimits.fileChars;
+
+const labNamePattern = /\blab\W{1,12}([a-z][a-z0-9-]{0,57}\.ya?ml)\b/g;
+const solutionAttributePattern = new RegExp(String.raw`\bsolution\W{1,12}(${solutionNamePattern})(?![\w.-])`, "g");
+const isLabName = (name: string): boolean => /\.ya?ml$/i.test(name);
+
+function checkLabSize(text: string, fileName: string): string {
+	if (text.length <= lessonLimits.labChars) return text;
+	throw new QuorateError("lab-invalid", `${fileName} and its programs are too long for a lesson: the limit is ${lessonLimits.labChars} characters`);
+}
+
+/** @throws QuorateError `lab-invalid`, `lab-not-found` */
+export function readLessonLab(path: string, fileName: string): string {
+	return checkLabSize(attachProgramFiles(readTextFile(path, { fileName, bytesMax: lessonFileBytesMax }), path, fileName), fileName);
+}
+
+/** Reads the files that a lesson names from its own folder. Links are not followed: the text goes into assignments. */
+export function readSiblingFiles(lessonPath: string, lessonText: string): LabFiles {
+	const { text } = normaliseText(lessonText);
+	const names = new Set([...text.matchAll(labNamePattern), ...text.matchAll(solutionAttributePattern)].map(([, name = ""]) => name));
+	const files = [...names].flatMap((name) => {
+		const path = join(dirname(lessonPath), name);
+		if (lstatSync(path, { throwIfNoEntry: false })?.isFile() !== true) return [];
+		return [[name, isLabName(name) ? readLessonLab(path, name) : readTextFile(path, { fileName: name, bytesMax: lessonFileBytesMax })] as const];
+	});
+	return Object.fromEntries(files);
+}
+
+/** Attaches the programs to the labs among files that were picked in the window. Those have no folders, so a program is found by its name. */
+export function attachPickedPrograms(picked: LabFiles): LabFiles {
+	const texts = new Map(Object.entries(picked));
+	const attach = (labText: string): string => attachFiles(labText, collectProgramFiles(labText, (path) => texts.get(path.split("/").at(-1) ?? "")).files);
+	return Object.fromEntries([...texts].map(([name, text]) => [name, isLabName(name) ? checkLabSize(attach(text), name) : text]));
+}

@@ -1,0 +1,47 @@
+/** The rules of a `program` block, in which the student writes one program file of a lab. Pure. */
+import { sha256 } from "@noble/hashes/sha2.js";
+import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";
+import { attachFiles, detachFiles } from "../program/attached-files.ts";
+import type { BlockOf, Lesson, LessonStep } from "./lesson.ts";
+import type { BlockWork } from "./lesson-work.ts";
+
+export type ProgramBlock = BlockOf<"program">;
+
+/** `unchanged`: still the starter code. The last two are the result that the student's own test gave for the current code. */
+export type CodeStatus = "unchanged" | "untested" | "failing" | "passing";
+
+export const programBlocksOf = (steps: readonly Pick<LessonStep, "blocks">[]): readonly ProgramBlock[] =>
+	steps.flatMap(({ blocks }) => blocks.filter((block) => block.kind === "program"));
+
+/** Editors differ in the line ends that they write, which is no change of the code. */
+export const normaliseCode = (code: string): string => code.replace(/^\ufeff/, "").replace(/\r\n?/g, "\n");
+
+export const codeDigest = (code: string): string => bytesToHex(sha256(utf8ToBytes(code))).slice(0, 32);
+
+const labTextOf = ({ labs = {} }: Pick<Lesson, "labs">, { lab }: ProgramBlock): string => (Object.hasOwn(labs, lab) ? (labs[lab] as string) : "");
+
+export function starterCode(lesson: Pick<Lesson, "labs">, block: ProgramBlock): string {
+	return normaliseCode(detachFiles(labTextOf(lesson, block)).files.get(block.file) ?? "");
+}
+
+/** The text of the exercise's lab, with `code` in place of the starter code. */
+export function labTextWithCode(lesson: Pick<Lesson, "labs">, block: ProgramBlock, code: string): string {
+	return attachFiles(labTextOf(lesson, block), new Map([[block.file, code]]));
+}
+
+export function currentCode(lesson: Pick<Lesson, "labs">, block: ProgramBlock, work: BlockWork | undefined): string {
+	return work?.codeVersions.at(-1) ?? starterCode(lesson, block);
+}
+
+export function codeStatus(lesson: Pick<Lesson, "labs">, block: ProgramBlock, work: BlockWork | undefined): CodeStatus {
+	const code = currentCode(lesson, block, work);
+	if (code.trim() === starterCode(lesson, block).trim()) return "unchanged";
+	const digest = codeDigest(code);
+	const test = work?.tests.findLast((candidate) => candidate.digest === digest);
+	return test === undefined ? "untested" : test.isPassed ? "passing" : "failing";
+}
+
+/** Whether releases without programs would misread the lesson. Files that embed such a lesson have a higher format version. */
+export function usesPrograms({ steps, labs = {} }: Pick<Lesson, "steps" | "labs">): boolean {
+	return programBlocksOf(steps).length > 0 || Object.values(labs).some((text) => detachFiles(text).files.size > 0);
+}
