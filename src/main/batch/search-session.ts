@@ -3,6 +3,7 @@ import { registry } from "../../os/registry.ts";
 import type { SearchFailure, SearchSpec } from "../../shared/batch/search-spec.ts";
 import { deserialiseError } from "../../shared/errors.ts";
 import type { LabOverrides } from "../../shared/lab/compile.ts";
+import type { Plan } from "../../shared/plan.ts";
 import { compile } from "../run/lab-catalog.ts";
 import { LabRun } from "../run/lab-run.ts";
 import { defaultTask, newSession } from "../run/options.ts";
@@ -15,13 +16,17 @@ export function failureOverrides(spec: SearchSpec, { commands, check, isAddedInv
 	return { ...labOverridesOf(spec), story: [...spec.story, ...commands], invariants: isAddedInvariant ? [check] : [] };
 }
 
-/** @throws QuorateError `session-exists`, `disk-full` */
+/**
+ * @param recordedPlan the plan of the failing run, if it holds the output of real processes and so cannot be compiled
+ * @throws QuorateError `session-exists`, `disk-full`
+ */
 export async function saveFailure(
 	{ lab, spec, limits }: SearchSetup,
 	failure: RunToSave,
 	{ path, replaces }: { readonly path: string; readonly replaces: boolean },
+	recordedPlan?: Plan,
 ): Promise<void> {
-	const { plan } = compile(lab, registry, failureOverrides(spec, failure));
+	const plan = recordedPlan ?? compile(lab, registry, failureOverrides(spec, failure)).plan;
 	const { seed } = failure;
 	const task = defaultTask({ plan, seed, executor: limits.watchdogMs === undefined ? {} : { watchdogMs: limits.watchdogMs } });
 	const session = newSession({ plan, seed, labText: lab.text, guide: lab.guide, detail: "full", executor: task.executor.name, createdMs: Date.now() });
