@@ -1,6 +1,6 @@
 /**
- * Vite plugin that builds the code of node threads in parts: `main.cjs` (the node runtime), one part per service module in
- * src/os/registry.ts, and shared parts. `parts.json` maps services to parts and lists each part's dependencies.
+ * Vite plugin that builds the code of node threads in parts: `main.cjs` (the node runtime), `sandbox.cjs`, one part per service
+ * module in src/os/registry.ts, and shared parts. `parts.json` maps services to parts and lists each part's dependencies.
  * src/main/threads/nodes/node-program.ts links only the parts that a lab uses, because each of up to 200 threads gets its own copy.
  */
 import { readFileSync } from "node:fs";
@@ -19,6 +19,9 @@ export interface NodeProgramOptions {
 	/** Output folder, relative to that of the main process. */
 	readonly folder: string;
 }
+
+const runtimeModules = /[\\/](src[\\/](core|shared|main)|node_modules)[\\/]/;
+const sandboxModules = /[\\/]src[\\/]main[\\/](sandbox[\\/]|threads[\\/]nodes[\\/]sandbox-part)/;
 
 interface ServiceModule {
 	/** File name of the part, without extension. */
@@ -61,7 +64,11 @@ export function nodeProgram({ root, target, external, folder }: NodeProgramOptio
 		apply: "build",
 		async buildStart() {
 			const modules = await serviceModules(root);
-			const inputs = [["main", resolve(root, "src/main/threads/enter-thread.ts")], ...modules.map(({ part, path }) => [part, path])];
+			const inputs = [
+				["main", resolve(root, "src/main/threads/enter-thread.ts")],
+				["sandbox", resolve(root, "src/main/threads/nodes/sandbox-part.ts")],
+				...modules.map(({ part, path }) => [part, path]),
+			];
 			const chunks = await bundleInMemory({
 				root,
 				target,
@@ -74,7 +81,7 @@ export function nodeProgram({ root, target, external, folder }: NodeProgramOptio
 					chunkFileNames: "shared-[name]-[hash].cjs",
 					minifyInternalExports: false,
 					// Keep the runtime in one part, so that its internal calls are direct.
-					codeSplitting: { groups: [{ name: "core", test: /[\\/](src[\\/](core|shared|main)|node_modules)[\\/]/ }] },
+					codeSplitting: { groups: [{ name: "core", test: (id) => runtimeModules.test(id) && !sandboxModules.test(id) }] },
 					// Strip only whitespace and comments; size matters because every thread gets a copy of the source.
 					minify: { mangle: false, compress: false, codegen: { removeWhitespace: true } },
 				},

@@ -24,8 +24,8 @@ const pinned = {
 	interpreter: { body: 231, dispatchLoop: 5, programCounter: 21 },
 } as const;
 
-/** Other loops overdraw by this much, so that the dispatch loop usually traps first: it knows the guest's line. */
-const overdraftFuel = 10_000;
+/** Other loops, such as the garbage collector's, may overdraw, so that the dispatch loop usually traps first: it knows the guest's line. */
+const overdraftFuel = 5_000_000;
 /** A bulk memory operation costs one unit of fuel per 16 bytes. */
 const bulkShift = 4;
 
@@ -75,7 +75,7 @@ function instrumentBody(body: Uint8Array, index: number, { parameterCount, resul
 	const codeStart = reader.offset;
 	let isLeaf = true;
 	while (isLeaf && !reader.isAtEnd) isLeaf = ![op.call, op.callIndirect].includes(reader.instruction() as typeof op.call);
-	const frameBytes = 96 + 8 * localCount;
+	const frameBytes = 160 + 8 * localCount;
 	const leave = isLeaf ? [] : add("frameBytesLeft", frameBytes);
 
 	const code = [...body.subarray(0, codeStart)];

@@ -3,12 +3,14 @@ import { app } from "electron";
 import { defaultLibraryFolder } from "./lab-service/library.ts";
 import { findSessionAndLabFiles } from "./lab-service/session-files.ts";
 import { ErrorLog } from "./run/error-log.ts";
+import { installSandbox } from "./threads/install-sandbox.ts";
 import { Desktop } from "./window/desktop.ts";
 import { FatalErrorHandler } from "./window/fatal-error-handler.ts";
 import { registerPageScheme } from "./window/page-scheme.ts";
 import { installQuitHandlers, quitFlag } from "./window/quit-handlers.ts";
 
 function startApp(): void {
+	installSandbox();
 	const fatalErrors = new FatalErrorHandler(new ErrorLog(defaultLibraryFolder()));
 	let desktop: Desktop | null = null;
 	/** Files requested before the app was ready. */

@@ -4,7 +4,10 @@ import { Terminal } from "./cli/terminal.ts";
 import { defaultLibraryFolder } from "./lab-service/library.ts";
 import { findSessionAndLabFiles } from "./lab-service/session-files.ts";
 import { ErrorLog } from "./run/error-log.ts";
+import { installSandbox } from "./threads/install-sandbox.ts";
 import { serve } from "./web/serve.ts";
+
+installSandbox();
 
 const exitInternal = 70;
 const exitUsage = 2;

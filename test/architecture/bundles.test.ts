@@ -59,6 +59,8 @@ describe("the build output", () => {
 		expect(pingCode).toContain("pingDefinition");
 		expect(pingCode).not.toContain("storeDefinition");
 		expect(fullCode).toContain("storeDefinition");
+		expect(pingCode).not.toContain("WebAssembly");
+		expect(fullCode).toContain("WebAssembly");
 		// Each of up to 200 threads loads its own copy. The base is the node runtime and the codec.
 		expect(baseCode.length).toBeLessThan(170 * kilobyte);
 		expect(pingCode.length - baseCode.length).toBeLessThan(16 * kilobyte);

@@ -29,8 +29,9 @@ const prelude = `(emit) => {
 	globalThis.quorateHost = { emit, onIdle() {}, onRejection(reason) { throw reason; } };
 	return (error) => stringify([text(error), text(error?.stack ?? "")]);
 }`;
-/** QuickJS collects cycles by the number of allocations, not their size, so each such growth of the heap also requests a collection. */
+/** QuickJS collects cycles by the number of allocations, not their size. If they are large, each step of the heap requests a collection. */
 const heapStepBytes = 1_048_576;
+const largeAllocationBytes = 256;
 /** For describing a stop. */
 const reserveFuel = 1_000_000;
 const reserveStackBytes = 65_536;
@@ -61,6 +62,8 @@ export class GuestCall implements InstanceHost {
 	#heapBytes: number;
 	readonly #output: string[] = [];
 	#outputBytes = 0;
+	/** No garbage is collected while a stop is described, because the trap may have interrupted a collection. */
+	#isDescribing = false;
 	/** By the address of the promise. Both values are retained, so that the address is not reused. */
 	#rejections: Map<number, { readonly promise: number; readonly reason: number }> | null = null;
 
@@ -117,7 +120,9 @@ export class GuestCall implements InstanceHost {
 		if (endAddress > limit) throw new Stopped("memory");
 		const { counters, words } = this.#instance;
 		counters.heapPages.value = Math.floor(Math.min(limit, endAddress + heapStepBytes) / pageBytes);
-		if (this.#guest.context !== 0) words[(this.#guest.runtime + runtimeOffsets.collectionThreshold) / 4] = 0;
+		const { runtime, context } = this.#guest;
+		const hasLargeAllocations = endAddress - addresses.stackTop > largeAllocationBytes * (words[(runtime + runtimeOffsets.allocationCount) / 4] as number);
+		if (context !== 0 && hasLargeAllocations && !this.#isDescribing) words[(runtime + runtimeOffsets.collectionThreshold) / 4] = 0;
 	}
 
 	#runUntilIdle(): void {
@@ -194,7 +199,9 @@ export class GuestCall implements InstanceHost {
 
 	/** The text and stack of an error. Empty if that fails too: it can run the guest's getters, on a heap that a trap has interrupted. */
 	#describe(createError: () => number): readonly string[] {
-		const { counters } = this.#instance;
+		const { counters, words } = this.#instance;
+		this.#isDescribing = true;
+		words[(this.#guest.runtime + runtimeOffsets.collectionThreshold) / 4] = -1;
 		counters.fuel.value = reserveFuel;
 		counters.frameBytesLeft.value = reserveStackBytes;
 		counters.stackPointer.value = counters.stackLow.value - 1_024;

@@ -17,7 +17,7 @@ export const sandboxLimits = {
 	/** Shared equally by a lab's sandboxes. */
 	labHeapBytes: 1_024 * 1_048_576,
 	/** Estimated native stack. Node's main thread has 984 KiB. */
-	frameBytes: 512 * 1_024,
+	frameBytes: 576 * 1_024,
 	/** The stack in linear memory, which holds arguments and local variables. */
 	stackBytes: 1_048_576,
 	/** Per call. */

@@ -63,6 +63,7 @@ describe("a limit", () => {
 		["fuel", "a catastrophic regular expression", `\n/(a+)+$/.test("a".repeat(50) + "b");`],
 		["fuel", "endless bulk copies", "const bytes = new Uint8Array(8e6);\nfor (;;) bytes.fill(1);"],
 		["memory", "a growing list", "\nfor (;;) state.push(new ArrayBuffer(1e5));"],
+		["memory", "many small objects", "\nfor (;;) state.push({ index: state.length });"],
 		["memory", "one huge buffer", "\nnew ArrayBuffer(2e9);"],
 		["stack", "an endless recursion", "const f = () =>\n [f()]; f();"],
 		["stack", "a recursion in the JSON parser", `\nJSON.parse("[".repeat(1e5));`],

@@ -11,7 +11,7 @@ export const pageBytes = 65_536;
 /** Linear memory holds the static data, then the stack, which grows downwards, then the heap. */
 export const addresses = { heapEndVariable: 96_576, dataEnd: 99_952, stackTop: 5_342_832 } as const;
 
-export const runtimeOffsets = { collectionThreshold: 116, currentFrame: 156, rejectionTracker: 180 } as const;
+export const runtimeOffsets = { allocationCount: 20, collectionThreshold: 116, currentFrame: 156, rejectionTracker: 180 } as const;
 export const frameOffsets = { programCounter: 28 } as const;
 
 /** A `JSValue` is two words: the payload, then the tag. A tag outside `first` to `last` is part of a floating-point number. */

@@ -5,6 +5,7 @@
  */
 import { Worker, type WorkerOptions } from "node:worker_threads";
 import { assert } from "../../../shared/errors.ts";
+import { programService } from "../../../shared/program/program.ts";
 
 /** The contents of parts.json. */
 export interface PartsManifest {
@@ -23,6 +24,8 @@ interface CompiledProgram {
 
 /** Exports `enterThread`. */
 const mainPart = "main.cjs";
+/** Installs the sandbox engine when it is loaded. */
+const sandboxPart = "sandbox.cjs";
 
 const bootstrapSource = `
 	const { workerData } = require("node:worker_threads");
@@ -72,11 +75,13 @@ export function programText(location: URL, services: readonly string[]): string 
 		assert(entry !== undefined, `the service ${service} is part of the program`);
 		return { service, ...entry };
 	});
-	const files = dependencyClosure([mainPart, ...usedServices.map(({ part }) => part)], manifest.needs);
+	const hostParts = services.includes(programService) ? [sandboxPart] : [];
+	const files = dependencyClosure([mainPart, ...hostParts, ...usedServices.map(({ part }) => part)], manifest.needs);
 	return [
 		loader.head,
 		...files.map((file) => `${JSON.stringify(`./${file}`)}: function (require, exports) {${readFileSync(new URL(file, location), "utf8")}\n},`),
 		loader.tail,
+		...hostParts.map((part) => `load("./${part}");`),
 		`const services = { ${usedServices.map(({ service, part, name }) => `${JSON.stringify(service)}: () => load(${JSON.stringify(`./${part}`)}).${name}`).join(", ")} };`,
 		`return { main: load("./${mainPart}"), services: { get: (service) => Object.hasOwn(services, service) ? services[service]() : undefined } };`,
 		"})",
