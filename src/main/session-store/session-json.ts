@@ -93,7 +93,7 @@ const node = z.strictObject({
 const path = z.string().max(4_096);
 const program = z.strictObject({
 	entry: path,
-	modules: z.array(z.strictObject({ path, code: z.string(), imports: z.record(path, path) })).max(65_536),
+	modules: z.array(z.strictObject({ path, code: z.string(), imports: z.record(path, path), isAsync: z.literal(true).optional() })).max(65_536),
 });
 
 const planSchema = z
