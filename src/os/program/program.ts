@@ -1,10 +1,12 @@
 /** The service that runs a user's program in the sandbox. A lab names the program's file, and the compiler supplies this service's config. */
-import type { PlainValue, ServiceDefinition } from "../../core/node-api.ts";
+import type { PlainValue, Service, ServiceDefinition } from "../../core/node-api.ts";
 import { isConfigMap } from "../../shared/lab/settings.ts";
 import { programMessageName } from "../../shared/program/message.ts";
 import { type ProgramConfig, programService } from "../../shared/program/program.ts";
 import { judgeFailedFact, judgePassedFact } from "./fact-names.ts";
+import { timeoutName, timerName } from "./guest-port.ts";
 import { judgeInvariant } from "./judge.ts";
+import { RunningProgram } from "./running-program.ts";
 
 function readProgramConfig(given: PlainValue): ProgramConfig {
 	const { entry, config = {}, isJudge = false } = isConfigMap(given) ? given : ({} as { readonly [key: string]: PlainValue });
@@ -19,8 +21,12 @@ export const programDefinition: ServiceDefinition = {
 	// Output commit would hide a forgotten `sync`, which is a mistake that students should be able to make.
 	outputCommit: false,
 	summary: "Runs a JavaScript or TypeScript program in a sandbox.",
-	names: [programMessageName, "program.timer", "program.timeout", judgeFailedFact, judgePassedFact, judgeInvariant.name],
+	names: [programMessageName, timerName, timeoutName, judgeFailedFact, judgePassedFact, judgeInvariant.name],
+	bodies: { [programMessageName]: { body: { parts: ["type", "json", "src"] } } },
 	invariants: [judgeInvariant],
 	configure: readProgramConfig,
-	start: () => ({}),
+	start(ctx, config: ProgramConfig): Service {
+		const program = new RunningProgram(ctx, config);
+		return { boot: () => program.boot(), on: { [programMessageName]: (message) => program.receive(message) }, inspect: () => program.inspect() };
+	},
 };

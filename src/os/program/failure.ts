@@ -1,0 +1,53 @@
+/** Describes why a program stopped, in terms of its own files and of the message that it was handling. */
+import type { Program } from "../../shared/program/program.ts";
+import { formatProgramError, type SourceLine } from "../../shared/program/program-error.ts";
+import { shorten } from "./program-log.ts";
+
+/** What led to a step. Timers, calls and disk operations inherit the cause of the step that started them. */
+export interface Cause {
+	/** Null for the start of the node. */
+	readonly message: { readonly from: string; readonly type: string; readonly json: string } | null;
+	readonly isTimer: boolean;
+}
+
+export interface Failure {
+	readonly message: string;
+	/** In the sandbox's format. */
+	readonly stack?: string;
+}
+
+export const startCause: Cause = { message: null, isTimer: false };
+
+const messageLengthMax = 1_000;
+const bodyLengthMax = 200;
+const callersMax = 5;
+
+function describeCause({ message, isTimer }: Cause): string {
+	const prefix = isTimer ? "in a timer set " : "";
+	if (message === null) return `${prefix}while starting`;
+	const body = message.json === "" ? "" : `: ${shorten(message.json, bodyLengthMax)}`;
+	return `${prefix}while handling ${shorten(message.type, bodyLengthMax) || "a message"} from ${message.from}${body}`;
+}
+
+/** The distinct frames that are in the program's files, innermost first. */
+function findOwnFrames(stack: string, { modules }: Program): SourceLine[] {
+	const frames = new Map<string, SourceLine>();
+	for (const frame of stack.split("\n")) {
+		const position = /:(\d{1,9})(?::\d+)?\)?$/.exec(frame);
+		if (position === null) continue;
+		const place = frame.slice(0, position.index);
+		const module = modules.find(({ path }) => place.endsWith(`(${path}`) || place.trim() === `at ${path}`);
+		if (module !== undefined) frames.set(`${module.path}:${position[1]}`, { path: module.path, line: Number(position[1]) });
+	}
+	return [...frames.values()];
+}
+
+export function describeFailure({ message, stack = "" }: Failure, program: Program, cause: Cause): string {
+	const [innermost, ...callers] = findOwnFrames(stack, program);
+	return formatProgramError({
+		...(innermost ?? { path: program.entry, line: null }),
+		message: shorten(message, messageLengthMax),
+		context: describeCause(cause),
+		callers: callers.slice(0, callersMax),
+	});
+}

@@ -1,0 +1,78 @@
+/** The `Node` of resources/programs/quorate.d.ts. Arguments are `unknown` here, because programs are not type-checked. */
+import { uptimeMs, wallMs } from "../clock.ts";
+import { type Callback, reportError, requireFunction, UsageError } from "../errors.ts";
+import { format } from "../format.ts";
+import { emit } from "../host.ts";
+import { log } from "../output.ts";
+import { random } from "../random.ts";
+import { state } from "../state.ts";
+import { Timeout, waitFor } from "../timers.ts";
+import { toAddress, toBody, toDurationUs, toText } from "./arguments.ts";
+import { disk } from "./disk.ts";
+import { addHandler, finishStart, Refusal } from "./handlers.ts";
+import { show } from "./shown-state.ts";
+
+const defaultTimeoutMs = 1_000;
+
+const toType = (type: unknown): string => toText(type, "the type of a message");
+
+function startTimer(kind: "after" | "every", duration: unknown, action: unknown): { cancel(): void } {
+	const timer = new Timeout(kind, toDurationUs(duration), requireFunction(action, `the second argument of node.${kind}`));
+	return { cancel: () => void timer.close() };
+}
+
+function requireJudge(): void {
+	if (!state.info.isJudge) throw new UsageError("node.judge works only in a program that the lab marks with judge: true");
+}
+
+const judge = {
+	fail(explanation: unknown): void {
+		requireJudge();
+		emit(["judgeFail", format(explanation ?? "the judge failed the run")]);
+	},
+	pass(): void {
+		requireJudge();
+		emit(["judgePass"]);
+	},
+};
+
+/** None uses `this`, so programs may destructure them. */
+const methods = {
+	on: addHandler,
+	send: (to: unknown, type: unknown, body?: unknown): void => emit(["send", toAddress(to), toType(type), toBody(body, "body")]),
+	call: (to: unknown, type: unknown, body?: unknown, timeout: unknown = defaultTimeoutMs): Promise<unknown> =>
+		waitFor((id) => emit(["call", toAddress(to), toType(type), toBody(body, "body"), id, toDurationUs(timeout)])),
+	error: (code: unknown, text: unknown): Error => new Refusal(code, text),
+	sleep: (duration: unknown): Promise<void> => waitFor((id) => emit(["sleep", id, toDurationUs(duration)])),
+	after: (delay: unknown, action: unknown) => startTimer("after", delay, action),
+	every: (period: unknown, action: unknown) => startTimer("every", period, action),
+	now: wallMs,
+	uptime: uptimeMs,
+	random,
+	log: (...values: unknown[]): void => log("info", values),
+	show,
+};
+
+/** Without these traps, `node.call(...).ok` would be undefined, and `node.disk.get("n") + 1` a text. */
+function trapForgottenAwait(): void {
+	const refuse = (use: string) => (): never => {
+		throw new UsageError(`${use}. Did you forget await?`);
+	};
+	for (const field of ["ok", "body", "error"])
+		Object.defineProperty(Promise.prototype, field, { get: refuse(`a promise has no field "${field}"`), configurable: true });
+	Object.defineProperty(Promise.prototype, Symbol.toPrimitive, { value: refuse("a promise is used as a number or a text"), configurable: true });
+	Object.defineProperty(Promise.prototype, Symbol.iterator, { value: refuse("a promise is used as a list"), configurable: true });
+}
+
+export function startWithNode(main: Callback): void {
+	trapForgottenAwait();
+	const { id, nodes, config } = state.info;
+	const node = { id, peers: nodes.filter((name) => name !== id), nodes, config, disk, judge, ...methods };
+	try {
+		const result = main(node as never);
+		if (result instanceof Promise) result.then(finishStart, (error) => reportError(error, main));
+		else finishStart();
+	} catch (error) {
+		reportError(error, main);
+	}
+}

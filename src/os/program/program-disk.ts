@@ -1,0 +1,45 @@
+/** A program's disk: one file for each key on the node's first drive. Values are JSON texts. */
+import type { DiskResult, Drive, NodeContext, Task } from "../../core/node-api.ts";
+import { type GuestPort, timerName } from "./guest-port.ts";
+import { shorten } from "./program-log.ts";
+import type { DiskEffect } from "./protocol.ts";
+
+/** Keeps programs away from the files of other services on the node. */
+const pathPrefix = "program/";
+/** Read errors are transient. */
+const readAttemptsMax = 10;
+const keyLengthMax = 1_000;
+
+function* read(drive: Drive, path: string): Task<DiskResult<unknown>> {
+	let result = yield* drive.get(path);
+	for (let attempt = 1; attempt < readAttemptsMax && !result.ok && result.error === "readError"; attempt++) result = yield* drive.get(path);
+	return !result.ok && (result.error === "notFound" || result.error === "corrupt") ? { ok: true, value: undefined } : result;
+}
+
+function* perform(ctx: NodeContext, drive: Drive, effect: DiskEffect): Task<DiskResult<unknown>> {
+	switch (effect[0]) {
+		case "get":
+			return yield* read(drive, pathPrefix + effect[2]);
+		case "put":
+			return yield* drive.put(pathPrefix + effect[2], effect[3]);
+		case "remove":
+			return yield* drive.remove(pathPrefix + effect[2]);
+		case "sync":
+			return yield* drive.sync();
+		case "keys":
+			// Listing takes no time, but its result needs a step of its own.
+			yield* ctx.sleep(100, timerName);
+			return { ok: true, value: drive.list(pathPrefix).map((path) => path.slice(pathPrefix.length)) };
+	}
+}
+
+export function* runDiskOperation(ctx: NodeContext, guest: GuestPort, effect: DiskEffect): Task {
+	const { cause } = guest;
+	const [kind, id, key = ""] = effect;
+	const drive = ctx.drives[0] ?? guest.fail({ message: "this node has no disk, because the lab gives it drives: 0" });
+	if (key !== shorten(key, keyLengthMax)) guest.fail({ message: `a key on the disk is a well-formed text of at most ${keyLengthMax} characters` });
+	const result = yield* perform(ctx, drive, effect);
+	// Like the built-in services, stop the node when its disk is full or broken. This form of text does not count as a program error.
+	if (!result.ok) throw new Error(`program: disk.${kind} failed: ${result.error}`);
+	guest.step(result.value === undefined ? ["result", id] : ["result", id, result.value], cause);
+}

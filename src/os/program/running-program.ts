@@ -1,0 +1,189 @@
+/** One start of a program on one node: passes events into the sandbox and applies the effects that come out. */
+import type { Inspection, Message, NodeContext, Sandbox, SandboxStop, Timer } from "../../core/node-api.ts";
+import { fail } from "../../shared/errors.ts";
+import { nodesMax } from "../../shared/plan.ts";
+import type { MaelstromBody } from "../../shared/program/message.ts";
+import type { Program, ProgramConfig } from "../../shared/program/program.ts";
+import { ApiMessages } from "./api-messages.ts";
+import { isJsonObject, parseEffect, tryParseJson } from "./effects.ts";
+import { judgeFailedFact, judgePassedFact } from "./fact-names.ts";
+import { type Cause, describeFailure, type Failure, startCause } from "./failure.ts";
+import { type GuestPort, type Incoming, timeoutName } from "./guest-port.ts";
+import { type ForwardedMessage, Outbox } from "./outbox.ts";
+import { runDiskOperation } from "./program-disk.ts";
+import { ProgramLog, shorten } from "./program-log.ts";
+import { ProgramTimers } from "./program-timers.ts";
+import type { Effect, GuestEvent, GuestInput, ProgramMode, StartInfo } from "./protocol.ts";
+import { scriptsOf } from "./scripts.ts";
+import { StdioMessages } from "./stdio-messages.ts";
+
+/** As in Maelstrom. */
+const initTimeoutUs = 10_000_000;
+const explanationLengthMax = 2_000;
+const noEntryPoint = "the program neither exports a default function nor reads stdin. Start it with: export default function (node) { ... }";
+const noInitReply = "the program did not answer init with init_ok within 10 seconds. Does each message on stdout end with a newline?";
+
+function describeStart(ctx: NodeContext, { entry, config, isJudge }: ProgramConfig): StartInfo {
+	const addresses = ctx.nodes.map(({ name }) => name);
+	return {
+		entry,
+		id: ctx.self.name,
+		nodes: ctx.nodes.filter(({ program }) => program === entry).map(({ name }) => name),
+		addresses,
+		config,
+		isJudge,
+		seed: [0, 1, 2, 3].map(() => Math.floor(ctx.random.ratio() * 0x1_0000_0000)),
+		pid: ctx.incarnation * nodesMax + addresses.indexOf(ctx.self.name),
+	};
+}
+
+export class RunningProgram implements GuestPort {
+	cause: Cause = startCause;
+	readonly #ctx: NodeContext;
+	readonly #program: Program;
+	readonly #info: StartInfo;
+	readonly #sandbox: Sandbox;
+	readonly #log: ProgramLog;
+	readonly #outbox: Outbox;
+	readonly #timers: ProgramTimers;
+	readonly #api: ApiMessages;
+	readonly #stdio: StdioMessages;
+	/** Null until the program's top level has shown which kind it is. */
+	#mode: ProgramMode | null = null;
+	/** Messages that arrived before the program was ready; null once it is. */
+	#held: Incoming[] | null = [];
+	#startDeadline: Timer | null = null;
+	#isInitSent = false;
+	#clocks: readonly [monoUs: number, wallUs: number] = [0, 0];
+
+	constructor(ctx: NodeContext, config: ProgramConfig) {
+		this.#ctx = ctx;
+		this.#program = ctx.programs.find(({ entry }) => entry === config.entry) ?? fail(`program: the lab has no program ${config.entry}`);
+		this.#info = describeStart(ctx, config);
+		this.#sandbox = ctx.openSandbox(scriptsOf(this.#program));
+		this.#log = new ProgramLog(ctx);
+		this.#outbox = new Outbox(ctx);
+		this.#timers = new ProgramTimers(ctx, this);
+		this.#api = new ApiMessages(ctx, this);
+		this.#stdio = new StdioMessages(this, this.#info);
+	}
+
+	boot(): void {
+		this.step(["start", this.#info], startCause);
+		if (this.#held === null) return;
+		this.#startDeadline = this.#ctx.after(initTimeoutUs, timeoutName, () =>
+			this.fail({ message: this.#mode === null ? noEntryPoint : noInitReply }, startCause),
+		);
+	}
+
+	receive({ from, body: [type, json, src] }: Message<ForwardedMessage>): void {
+		const body = tryParseJson(json);
+		if (!isJsonObject(body)) return;
+		const message: Incoming = { from, src, body, cause: { message: { from, type, json }, isTimer: false } };
+		// A Maelstrom program may call a service before it answers `init`.
+		if (this.#held === null || (this.#isInitSent && body.in_reply_to !== undefined)) this.#deliver(message);
+		else this.#held.push(message);
+	}
+
+	inspect(): Inspection {
+		if (this.#mode !== "api") return {};
+		const input: GuestInput = [...this.#clocks, ["show"]];
+		const { output, stop } = this.#sandbox.peek(JSON.stringify(input));
+		const effects = output.map(parseEffect);
+		const failure = findFailure(effects, stop);
+		if (failure !== null) return { error: describeFailure(failure, this.#program, startCause).split("\n")[0] ?? "" };
+		return (effects.findLast((effect) => effect[0] === "shown")?.[1] ?? {}) as Inspection;
+	}
+
+	step(event: GuestEvent, cause: Cause): void {
+		this.cause = cause;
+		this.#clocks = [this.#ctx.monoUs(), this.#ctx.wallUs()];
+		const input: GuestInput = [...this.#clocks, event];
+		const { output, stop } = this.#sandbox.call(JSON.stringify(input));
+		const effects = output.map(parseEffect);
+		const failure = findFailure(effects, stop);
+		this.#log.beginStep();
+		if (failure !== null) this.#failStep(effects, failure);
+		for (const effect of effects) this.#apply(effect);
+		if (this.#held !== null) this.#continueStart(this.#held);
+	}
+
+	send(to: string, body: MaelstromBody, src?: string): void {
+		const problem = this.#outbox.send(to, body, src);
+		if (problem !== null) this.fail({ message: problem });
+	}
+
+	fail(failure: Failure, cause: Cause = this.cause): never {
+		return this.#ctx.crash(describeFailure(failure, this.#program, cause));
+	}
+
+	/** Of a step that failed, only the log lines before the error take effect. */
+	#failStep(effects: readonly Effect[], failure: Failure): never {
+		for (const effect of effects) {
+			if (effect[0] === "log") this.#apply(effect);
+			if (effect[0] !== "failed") continue;
+			// A handler that waited for a promise of the program's own resumes in a step with another cause.
+			const [, , , from, type] = effect;
+			const { message } = this.cause;
+			const isOtherMessage = from !== "" && (message?.from !== from || message.type !== type);
+			this.fail(failure, isOtherMessage ? { message: { from, type, json: "" }, isTimer: false } : this.cause);
+		}
+		return this.fail(failure);
+	}
+
+	#continueStart(held: readonly Incoming[]): void {
+		if (this.#mode === null) {
+			if (this.#timers.isIdle) this.fail({ message: noEntryPoint }, startCause);
+		} else if (this.#mode === "stdio" && !this.#isInitSent) {
+			this.#isInitSent = true;
+			this.#stdio.sendInit();
+		} else if (this.#mode === "api" || this.#stdio.isInitialised) {
+			this.#held = null;
+			this.#startDeadline?.cancel();
+			for (const message of held) this.#deliver(message);
+		}
+	}
+
+	#deliver(message: Incoming): void {
+		(this.#mode === "api" ? this.#api : this.#stdio).receive(message);
+	}
+
+	#apply(effect: Effect): void {
+		switch (effect[0]) {
+			case "send":
+			case "call":
+			case "reply":
+				return this.#api.apply(effect);
+			case "after":
+			case "every":
+			case "sleep":
+			case "cancel":
+				return this.#timers.apply(effect);
+			case "get":
+			case "put":
+			case "remove":
+			case "keys":
+			case "sync":
+				return this.#ctx.spawn(runDiskOperation(this.#ctx, this, effect));
+			case "stdout":
+				return this.#stdio.write(effect[1], effect[2]);
+			case "log":
+				return this.#log.write(effect[1], effect[2]);
+			case "judgeFail":
+			case "judgePass":
+				if (!this.#info.isJudge) this.fail({ message: "only a program with judge: true in the lab can decide a run" });
+				return effect[0] === "judgePass" ? this.#ctx.fact(judgePassedFact, true) : this.#ctx.fact(judgeFailedFact, shorten(effect[1], explanationLengthMax));
+			case "mode":
+				this.#mode ??= effect[1];
+				return;
+			case "shown":
+			case "failed":
+				return;
+		}
+	}
+}
+
+function findFailure(effects: readonly Effect[], stop: SandboxStop | null): Failure | null {
+	const failed = effects.find((effect) => effect[0] === "failed");
+	return failed === undefined ? stop : { message: failed[1], stack: failed[2] };
+}

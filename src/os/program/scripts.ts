@@ -1,0 +1,29 @@
+/** Turns a program into the scripts of a sandbox. They only define functions, so their result can be cached: the program runs at each start. */
+import type { SandboxScript } from "../../core/node-api.ts";
+import type { Program, ProgramModule } from "../../shared/program/program.ts";
+import { guestCode } from "./guest-code.ts";
+
+/** A false match costs only memory. */
+const nodeFeaturePattern = /\b(process|Buffer|crypto|TextEncoder|TextDecoder|AbortController)\b|\brequire\b(?!\(["'](\.|quorate["']))/;
+
+/** The wrapper starts on the first line, so that stack traces have the source's line numbers. Only the entry may use top-level await. */
+function wrapModule({ path, code, imports }: ProgramModule, isEntry: boolean): SandboxScript {
+	const header = `${isEntry && /\bawait\b/.test(code) ? "async " : ""}function (exports, require, module, __filename, __dirname)`;
+	const body = code.replace(/^#!/, "//");
+	return { name: path, code: `quorateHost.define(${header} {${body}\n}, ${JSON.stringify(path)}, ${JSON.stringify(imports)});` };
+}
+
+const scriptsByProgram = new WeakMap<Program, readonly SandboxScript[]>();
+
+export function scriptsOf(program: Program): readonly SandboxScript[] {
+	const cached = scriptsByProgram.get(program);
+	if (cached !== undefined) return cached;
+	const needsNode = program.modules.some(({ code }) => nodeFeaturePattern.test(code));
+	const scripts = [
+		{ name: "<quorate>", code: needsNode ? guestCode.withNode : guestCode.basic },
+		...program.modules.map((module) => wrapModule(module, module.path === program.entry)),
+		{ name: "<quorate>", code: "delete globalThis.quorateHost;" },
+	];
+	scriptsByProgram.set(program, scripts);
+	return scripts;
+}
