@@ -22,7 +22,7 @@ export const programDefinition: ServiceDefinition = {
 	outputCommit: false,
 	summary: "Runs a JavaScript or TypeScript program in a sandbox.",
 	names: [programMessageName, timerName, timeoutName, judgeFailedFact, judgePassedFact, judgeInvariant.name],
-	bodies: { [programMessageName]: { body: { parts: ["type", "json", "src"] } } },
+	bodies: { [programMessageName]: { body: { parts: ["type", "json"] } } },
 	invariants: [judgeInvariant],
 	configure: readProgramConfig,
 	start(ctx, config: ProgramConfig): Service {

@@ -6,11 +6,10 @@ import { guestCode } from "./guest-code.ts";
 /** A false match costs only memory. */
 const nodeFeaturePattern = /\b(process|Buffer|crypto|TextEncoder|TextDecoder|AbortController)\b|\brequire\b(?!\(["'](\.|quorate["']))/;
 
-/** The wrapper starts on the first line, so that stack traces have the source's line numbers. Only the entry may use top-level await. */
-function wrapModule({ path, code, imports }: ProgramModule, isEntry: boolean): SandboxScript {
-	const header = `${isEntry && /\bawait\b/.test(code) ? "async " : ""}function (exports, require, module, __filename, __dirname)`;
-	const body = code.replace(/^#!/, "//");
-	return { name: path, code: `quorateHost.define(${header} {${body}\n}, ${JSON.stringify(path)}, ${JSON.stringify(imports)});` };
+/** The wrapper starts on the first line, so that stack traces have the source's line numbers. */
+function wrapModule({ path, code, imports, isAsync }: ProgramModule): SandboxScript {
+	const header = `${isAsync ? "async " : ""}function (exports, require, module, __filename, __dirname)`;
+	return { name: path, code: `quorateHost.define(${header} {${code}\n}, ${JSON.stringify(path)}, ${JSON.stringify(imports)});` };
 }
 
 const scriptsByProgram = new WeakMap<Program, readonly SandboxScript[]>();
@@ -21,7 +20,7 @@ export function scriptsOf(program: Program): readonly SandboxScript[] {
 	const needsNode = program.modules.some(({ code }) => nodeFeaturePattern.test(code));
 	const scripts = [
 		{ name: "<quorate>", code: needsNode ? guestCode.withNode : guestCode.basic },
-		...program.modules.map((module) => wrapModule(module, module.path === program.entry)),
+		...program.modules.map(wrapModule),
 		{ name: "<quorate>", code: "delete globalThis.quorateHost;" },
 	];
 	scriptsByProgram.set(program, scripts);
