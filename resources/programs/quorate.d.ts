@@ -1,9 +1,9 @@
 /** The API of a Quorate program. A program's default export is a function that receives its `Node` at every start. */
 declare module "quorate" {
-	/** Milliseconds, or a text with a unit: `"500ms"`, `"2s"`. */
+	/** Milliseconds, or a text with a unit: `"500ms"`, `"2s"`. Anything shorter than a millisecond takes one. */
 	export type Duration = number | string;
 
-	/** The fields of a message. Only JSON can be sent: no Map, Set or function. */
+	/** The fields of a message. Only JSON can be sent: no Map, Set, function or NaN. Quorate sets `type`, `msg_id` and `in_reply_to`. */
 	// biome-ignore lint/suspicious/noExplicitAny: students' message fields are untyped
 	export type Body = { [field: string]: any };
 
@@ -11,7 +11,7 @@ declare module "quorate" {
 		/** The sender's name. */
 		readonly from: string;
 		readonly type: string;
-		/** The sender's number for a call; undefined for a message from `send`. A duplicate from the network has the same number. */
+		/** The sender's number for a call; undefined for a message from `send`. A duplicate from the network has the same number. No other call of that sender has it. */
 		readonly id: number | undefined;
 	}
 
@@ -31,7 +31,7 @@ declare module "quorate" {
 	export interface Disk {
 		/** Reads a value; undefined if there is none, or if a crash tore it. */
 		get(key: string): Promise<Body[string]>;
-		/** Writes a value. A crash before the next `sync` can lose or tear it. */
+		/** Writes a value. A crash before the next `sync` can lose the write, or tear it and so lose the earlier value too. */
 		put(key: string, value: unknown): Promise<void>;
 		/** Deletes a value. */
 		remove(key: string): Promise<void>;
@@ -63,7 +63,7 @@ declare module "quorate" {
 		/** Decides a run. Only for a program that the lab marks with `judge: true`. */
 		readonly judge: Judge;
 
-		/** Handles messages of a type. For a call, the returned value is the reply. Other handlers can run at each `await`. */
+		/** Handles messages of a type; each type that arrives needs one handler. For a call, the returned value is the reply. Other handlers can run at each `await`. */
 		on(type: string, handler: (body: Body, message: Message) => Body | void | Promise<Body | void>): void;
 		/** Sends a message. The network can lose, delay or duplicate it. */
 		send(to: string, type: string, body?: Body): void;
@@ -87,7 +87,7 @@ declare module "quorate" {
 
 		/** Writes a line to the run's log. */
 		log(...values: unknown[]): void;
-		/** Tells the window what to show as this node's state. */
+		/** Tells the window what to show as this node's state. Sets and maps are fine here. The function cannot change the run. */
 		show(state: () => Body): void;
 	}
 }
