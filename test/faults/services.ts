@@ -59,6 +59,7 @@ export const servicesNotTested: { readonly [service: string]: string } = {
 	"lww-kv": noGuarantees,
 	misbehaving: "fails on purpose",
 	ping: noGuarantees,
+	program: "runs users' code, whose guarantees are their own",
 	"seq-kv": "stores its values like lin-kv; tests in src/os/maelstrom check its order",
 	"web-server": noGuarantees,
 };

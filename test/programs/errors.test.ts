@@ -53,7 +53,7 @@ test.each([
 	['node.send("n1", "x", { clock: Math.max(1, undefined) })', "body.clock is NaN"],
 	['node.send("n1", "x", { time: node.now })', "body.time is a function"],
 	['node.send("n1", "x", { value: node.disk.get("a") })', "body.value is a promise. Did you forget await?"],
-	['const a = {}; a.a = a; node.send("n1", "x", a)', "a value contains itself"],
+	['const a = {}; a.a = a; node.send("n1", "x", a)', "body contains itself"],
 	['node.send("n1", "x", [1])', "a body must be an object with named fields"],
 	['node.send("n1", "x", { type: "y" })', 'a body cannot have a field called "type"'],
 	['node.call("n1", "x", { msg_id: 1 })', 'a body cannot have a field called "msg_id"'],

@@ -13,7 +13,7 @@ function ticketFailures(server: string): Set<string> {
 		["judge.ts", readExample("tickets/judge.ts")],
 	]);
 	const plan = labPlan("tickets", {}, attachFiles(readExample("tickets/lab.yaml"), files));
-	return new Set([1, 2, 3, 4, 5].flatMap((seed) => runPlan(plan, seed).failures));
+	return new Set([1, 2, 3, 4, 5, 6, 7, 8].flatMap((seed) => runPlan(plan, seed).failures));
 }
 
 test("the ticket server passes its judge, and fails without its sync", () => {

@@ -42,6 +42,8 @@ interface Problem {
 	readonly text: string;
 }
 
+const tooDeep: Problem = { path: "", text: `contains itself, or is nested more than ${jsonDepthMax} levels deep` };
+
 /** For objects whose content JSON would silently lose. */
 function describeClassProblem(value: object): string | null {
 	if (value instanceof Set) return "is a Set, which JSON cannot hold. Use an array: [...set]";
@@ -55,7 +57,7 @@ function findProblem(value: unknown, depth: number): Problem | null {
 	if (typeof value === "number") return Number.isFinite(value) ? null : { path: "", text: `is ${value}, which JSON cannot hold` };
 	if (typeof value === "string" || typeof value === "boolean" || value === undefined || value === null) return null;
 	if (typeof value !== "object") return { path: "", text: `is a ${typeof value}, which JSON cannot hold` };
-	if (depth === jsonDepthMax) throw new UsageError(`a value contains itself, or is nested more than ${jsonDepthMax} levels deep`);
+	if (depth === jsonDepthMax) return tooDeep;
 	if (Array.isArray(value)) {
 		for (let index = 0; index < value.length; index++) {
 			const problem = findProblem(value[index], depth + 1);
@@ -78,7 +80,7 @@ function findProblem(value: unknown, depth: number): Problem | null {
 /** @param role names the value in an error, such as `body` */
 export function requireJson(value: unknown, role: string): void {
 	const problem = findProblem(value, 0);
-	if (problem !== null) throw new UsageError(`${role}${problem.path} ${problem.text}`);
+	if (problem !== null) throw new UsageError(`${role}${problem.text === tooDeep.text ? "" : problem.path} ${problem.text}`);
 }
 
 export function toBody(body: unknown, role: "body" | "reply"): JsonObject {
