@@ -111,7 +111,9 @@ describe("disk", () => {
 
 describe("show", () => {
 	test("sets become lists, maps become objects, and long lists are cut", () => {
-		const [state] = runApi(`node.show(() => ({ seen: new Set([1, 2]), votes: new Map([["n1", true], [2, NaN]]), none: undefined, long: Array(300).fill(0) }));`).states;
+		const [state] = runApi(
+			`node.show(() => ({ seen: new Set([1, 2]), votes: new Map([["n1", true], [2, NaN]]), none: undefined, long: Array(300).fill(0) }));`,
+		).states;
 		expect(state).toEqual({ seen: [1, 2], votes: { n1: true, 2: "NaN" }, none: null, long: [...Array(200).fill(0), "… 100 more"] });
 	});
 

@@ -40,7 +40,11 @@ test("every start begins with init, and other messages wait for init_ok", () => 
 	const run = runProgram({ files: { "main.js": source, "client.js": client }, count: 2, story: ["1s crash n1", "2s restart n1"] });
 	const init = { src: "c0", dest: "n1", body: { type: "init", msg_id: 1, node_id: "n1", node_ids: ["n1", "n2"] } };
 	const lines = run.list.of("logLine", "n1");
-	expect(lines.map(({ body }) => JSON.parse(String(body)))).toEqual([init, { src: "c1", dest: "n1", body: { type: "echo", echo: "héllo 😀", msg_id: 1 } }, init]);
+	expect(lines.map(({ body }) => JSON.parse(String(body)))).toEqual([
+		init,
+		{ src: "c1", dest: "n1", body: { type: "echo", echo: "héllo 😀", msg_id: 1 } },
+		init,
+	]);
 	expect(lines[1]!.atUs - lines[0]!.atUs).toBe(300_000);
 });
 
@@ -116,7 +120,10 @@ describe("compared with Node", () => {
 		});`;
 
 	test("modules, globals and the order of callbacks give the same output", () => {
-		const expected = execFileSync(process.execPath, ["-"], { input: `process.stderr.write = (text) => process.stdout.write(text); ${source}`, encoding: "utf8" });
+		const expected = execFileSync(process.execPath, ["-"], {
+			input: `process.stderr.write = (text) => process.stdout.write(text); ${source}`,
+			encoding: "utf8",
+		});
 		const run = runProgram({ files: { "main.js": source } });
 		expect([run.crashes, run.log()]).toEqual([[], expected.trimEnd().split("\n")]);
 	});

@@ -153,26 +153,33 @@ export class RunningProgram implements GuestPort {
 			case "send":
 			case "call":
 			case "reply":
-				return this.#api.apply(effect);
+				this.#api.apply(effect);
+				return;
 			case "after":
 			case "every":
 			case "sleep":
 			case "cancel":
-				return this.#timers.apply(effect);
+				this.#timers.apply(effect);
+				return;
 			case "get":
 			case "put":
 			case "remove":
 			case "keys":
 			case "sync":
-				return this.#ctx.spawn(runDiskOperation(this.#ctx, this, effect));
+				this.#ctx.spawn(runDiskOperation(this.#ctx, this, effect));
+				return;
 			case "stdout":
-				return this.#stdio.write(effect[1], effect[2]);
+				this.#stdio.write(effect[1], effect[2]);
+				return;
 			case "log":
-				return this.#log.write(effect[1], effect[2]);
+				this.#log.write(effect[1], effect[2]);
+				return;
 			case "judgeFail":
 			case "judgePass":
 				if (!this.#info.isJudge) this.fail({ message: "only a program with judge: true in the lab can decide a run" });
-				return effect[0] === "judgePass" ? this.#ctx.fact(judgePassedFact, true) : this.#ctx.fact(judgeFailedFact, shorten(effect[1], explanationLengthMax));
+				if (effect[0] === "judgePass") this.#ctx.fact(judgePassedFact, true);
+				else this.#ctx.fact(judgeFailedFact, shorten(effect[1], explanationLengthMax));
+				return;
 			case "mode":
 				this.#mode ??= effect[1];
 				return;

@@ -1,7 +1,13 @@
 import { expect, test } from "vitest";
 import { formatProgramError, type ProgramError, parseProgramError } from "./program-error.ts";
 
-const error: ProgramError = { path: "lib/my lock.ts", line: 12, message: "Error: see a.js:3: b", context: "while starting", callers: [{ path: "a.js", line: 4 }] };
+const error: ProgramError = {
+	path: "lib/my lock.ts",
+	line: 12,
+	message: "Error: see a.js:3: b",
+	context: "while starting",
+	callers: [{ path: "a.js", line: 4 }],
+};
 
 test.each([error, { ...error, line: null, callers: [] }])("an error survives formatting and parsing: %j", (original) => {
 	expect(parseProgramError(formatProgramError(original))).toEqual(original);

@@ -44,17 +44,23 @@ function startProgram(info: StartInfo, { loadBuiltin }: Platform): void {
 function dispatch(event: GuestEvent, platform: Platform): void {
 	switch (event[0]) {
 		case "message":
-			return receiveMessage(event[4], { from: event[1], type: event[2], id: event[3] ?? undefined });
+			receiveMessage(event[4], { from: event[1], type: event[2], id: event[3] ?? undefined });
+			return;
 		case "result":
-			return deliverResult(event[1], event[2]);
+			deliverResult(event[1], event[2]);
+			return;
 		case "timer":
-			return Timeout.fire(event[1]);
+			Timeout.fire(event[1]);
+			return;
 		case "stdin":
-			return platform.receiveLine(event[1]);
+			platform.receiveLine(event[1]);
+			return;
 		case "start":
-			return startProgram(event[1], platform);
+			startProgram(event[1], platform);
+			return;
 		case "show":
-			return emitShownState();
+			emitShownState();
+			return;
 	}
 }
 

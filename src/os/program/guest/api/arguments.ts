@@ -21,7 +21,9 @@ function parseDurationUs(duration: unknown): number {
 export function toDurationUs(duration: unknown): number {
 	const us = typeof duration === "number" ? duration * 1_000 : (parsedDurations.get(duration) ?? parseDurationUs(duration));
 	if (us >= 0 && us <= delayUsMax) return Math.max(delayUsMin, Math.round(us));
-	throw new UsageError(`${inspect(duration)} is not a duration. Use milliseconds from 0 up to a year, such as 500, or a text with a unit, such as "500ms" or "2s"`);
+	throw new UsageError(
+		`${inspect(duration)} is not a duration. Use milliseconds from 0 up to a year, such as 500, or a text with a unit, such as "500ms" or "2s"`,
+	);
 }
 
 export function toAddress(to: unknown): string {
