@@ -45,3 +45,13 @@ export function padded(text: string, width: number, align: "left" | "right" = "l
 export function pluralise(count: number, singular: string, plural = `${singular}s`): string {
 	return `${formatCount(count)} ${count === 1 ? singular : plural}`;
 }
+
+/** Replaces control characters, with which the text of a lab or a program could take over the terminal. */
+export function printable(text: string): string {
+	return text.replaceAll(/[\p{Cc}\u202a-\u202e\u2066-\u2069]/gu, " ");
+}
+
+/** JSON in which the control characters that JSON allows are escaped too. */
+export function printableJson(value: unknown): string {
+	return JSON.stringify(value).replaceAll(/[\u007f-\u009f]/g, (character) => `\\u00${character.charCodeAt(0).toString(16)}`);
+}

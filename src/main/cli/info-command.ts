@@ -9,7 +9,7 @@ import { formatDurationUs } from "../../shared/units.ts";
 import type { Session } from "../session-store/reader.ts";
 import { checkStatusWidth } from "./check-status-style.ts";
 import { type ExitCode, exitCodes } from "./exit-codes.ts";
-import { formatCount, pluralise } from "./format.ts";
+import { formatCount, pluralise, printable } from "./format.ts";
 import { forEachSession } from "./session-batch.ts";
 import type { ReadFlags } from "./sessions.ts";
 import type { Terminal } from "./terminal.ts";
@@ -129,7 +129,7 @@ function branchLines(session: Session, branchNumber: number): string[] {
 		`              digest ${toHex(head.digest)}`,
 		...head.verdicts.map(
 			(verdict) =>
-				`              ${checkStatusLabel(verdict, head.finished)}  ${verdict.id}${typeof verdict.observed === "string" ? `: ${verdict.observed}` : ""}`,
+				`              ${checkStatusLabel(verdict, head.finished)}  ${verdict.id}${typeof verdict.observed === "string" ? `: ${printable(verdict.observed)}` : ""}`,
 		),
 		...commandLines,
 	];

@@ -7,7 +7,7 @@ import { formatFactorMilli } from "../../shared/quantities.ts";
 import { formatDurationUs } from "../../shared/units.ts";
 import type { RunStatus } from "../simulation/cluster-protocol.ts";
 import { checkStatusStyles, checkStatusWidth } from "./check-status-style.ts";
-import { bar, formatCount, formatPercent, formatSeconds, formatSpeed, padded } from "./format.ts";
+import { bar, formatCount, formatPercent, formatSeconds, formatSpeed, padded, printable } from "./format.ts";
 import type { Style } from "./terminal.ts";
 
 export type Paint = (text: string, ...styles: readonly Style[]) => string;
@@ -50,7 +50,7 @@ function nodeLine(node: NodeView, nameWidth: number, columns: number, paint: Pai
 	const wait = node.cpuWaitUs === 0 ? "" : `${(node.cpuWaitUs / 1_000).toFixed(1)} ms`;
 	const numbers = ` ${wait.padStart(9)} ${formatCount(node.messagesInPerSecond).padStart(8)} ${formatCount(node.messagesOutPerSecond).padStart(8)} ${String(node.incarnation).padStart(6)}  `;
 	const errorWidth = columns - head.length - 11 - load.length - numbers.length;
-	const error = errorWidth > 8 && node.lastErrorUs >= 0 ? padded(`${formatSeconds(node.lastErrorUs)} ${node.lastError}`, errorWidth).trimEnd() : "";
+	const error = errorWidth > 8 && node.lastErrorUs >= 0 ? padded(`${formatSeconds(node.lastErrorUs)} ${printable(node.lastError)}`, errorWidth).trimEnd() : "";
 	return head + paint(padded(stateText(node), 11), stateStyle(node)) + (utilisationRatio > 0.8 ? paint(load, "yellow") : load) + numbers + paint(error, "dim");
 }
 
@@ -87,7 +87,7 @@ function checkLines({ checks, mode }: RunStatus, paint: Paint): string[] {
 	return checks.map((check, index) => {
 		const checkStatus = checkStatusOf(check, mode === "ended");
 		const label = padded(index === 0 ? "checks" : "", labelWidth);
-		const detail = checkStatus === "undecided" ? check.reason : check.observed;
+		const detail = printable(checkStatus === "undecided" ? check.reason : check.observed);
 		return ` ${label}${paint(checkStatusLabels[checkStatus].padEnd(checkStatusWidth), ...checkStatusStyles[checkStatus])} ${check.id}: ${detail}`;
 	});
 }

@@ -5,7 +5,7 @@ import type { Plan } from "../../shared/plan.ts";
 import { eventText, formatTime } from "../../shared/projection/event-text.ts";
 import type { Session, StoredEvent } from "../session-store/reader.ts";
 import { type ExitCode, exitCodes } from "./exit-codes.ts";
-import { formatCount, padded, pluralise } from "./format.ts";
+import { formatCount, padded, pluralise, printable } from "./format.ts";
 import { type EventSelection, type FilterFlags, parseBranch, parseFilterFlags, type ReadFlags, withSession } from "./sessions.ts";
 import type { Terminal } from "./terminal.ts";
 
@@ -35,7 +35,7 @@ function formatEvent({ words, start }: StoredEvent, plan: Plan, nodeWidth: numbe
 	const event = decodeRecord(words, start);
 	if (typeof event === "string") return event;
 	const node = plan.nodes[event.node]?.name ?? "";
-	return `${formatTime(event.atUs).padStart(timeWidth)}  ${padded(node, nodeWidth)}  ${padded(event.kind, kindWidth)}  ${eventText(event, plan)}`;
+	return `${formatTime(event.atUs).padStart(timeWidth)}  ${padded(node, nodeWidth)}  ${padded(event.kind, kindWidth)}  ${printable(eventText(event, plan))}`;
 }
 
 async function printEvents(session: Session, branch: number, filter: EventSelection, terminal: Terminal): Promise<number> {

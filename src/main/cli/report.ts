@@ -10,7 +10,7 @@ import type { MessageCounts, NodeStatusView } from "../../shared/projection/snap
 import { formatDurationUs } from "../../shared/units.ts";
 import type { RunOutcome } from "../simulation/cluster-protocol.ts";
 import { checkStatusStyles, checkStatusWidth } from "./check-status-style.ts";
-import { formatCount, formatSpeed, formatWallTime, pluralise } from "./format.ts";
+import { formatCount, formatSpeed, formatWallTime, pluralise, printable } from "./format.ts";
 import type { Terminal } from "./terminal.ts";
 
 export interface RunIdentity {
@@ -78,10 +78,10 @@ function checkLines(terminal: Terminal, { checks }: RunIdentity, results: readon
 		const status = checkStatusOf(result, isFinished);
 		const statusLabel = terminal.style(checkStatusLabels[status].padEnd(checkStatusWidth), ...checkStatusStyles[status]);
 		const indent = " ".repeat(checkStatusWidth + 6);
-		const evidenceLines = evidence.map(({ index, atUs, text }) => `${indent}${formatTime(atUs)}  ${text} (event ${index})`);
+		const evidenceLines = evidence.map(({ index, atUs, text }) => `${indent}${formatTime(atUs)}  ${printable(text)} (event ${index})`);
 		return [
 			`    ${statusLabel}  ${id}: ${checkDescription(id, checks)}`,
-			`${indent}${expression}; ${reason === "" ? `observed: ${observed}` : reason}`,
+			`${indent}${expression}; ${reason === "" ? `observed: ${printable(observed)}` : reason}`,
 			...evidenceLines,
 		];
 	});

@@ -2,7 +2,7 @@
 import { faultKindInfo, faultKindWords } from "../../shared/batch/fault-kinds.ts";
 import type { SearchFailure, SearchResult, SearchTried } from "../../shared/batch/search-spec.ts";
 import { formatTime } from "../../shared/projection/event-text.ts";
-import { formatCount, pluralise } from "./format.ts";
+import { formatCount, pluralise, printable } from "./format.ts";
 
 /** Also the `--json` output. Its fields are documented: add, but never change or remove. */
 export interface SearchReport extends SearchResult {
@@ -61,7 +61,7 @@ function resultLines({ status, failure, tried, checks, command, saved }: SearchR
 export function searchReportLines(report: SearchReport): readonly string[] {
 	const leftOut = report.alreadyViolated.map((name) => `Note: ${name} was left out. The lab does not check it, and it fails without any added fault.`);
 	// Labs and parts can come from strangers.
-	return [...leftOut, ...resultLines(report)].map((line) => line.replaceAll(/\p{Cc}/gu, " "));
+	return [...leftOut, ...resultLines(report)].map(printable);
 }
 
 export function searchTitle({ seeds, kinds, nodes }: Pick<SearchResult, "kinds" | "nodes"> & { readonly seeds: number }): string {

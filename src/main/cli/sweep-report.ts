@@ -6,7 +6,7 @@ import { valueText } from "../../shared/check/value-text.ts";
 import { type Infer, z } from "../../shared/contract/schema.ts";
 import { joinShellWords } from "../../shared/shell-words.ts";
 import { runArguments } from "../run/run-arguments.ts";
-import { formatCount, pluralise } from "./format.ts";
+import { formatCount, pluralise, printable } from "./format.ts";
 import { ownCommand } from "./own-command.ts";
 
 /** Saved with each part, so that a merge needs no other input. */
@@ -86,5 +86,5 @@ export function sweepReportLines(summary: SweepSummary, details: SweepDetails): 
 	});
 	const lines = ["", ...tableLines(summary), "", ...(findings.length > 0 ? findings : ["No run failed. Other seeds or faults can still fail."])];
 	// Labs and parts can come from strangers.
-	return lines.map((line) => line.replaceAll(/\p{Cc}/gu, " "));
+	return lines.map(printable);
 }

@@ -6,7 +6,7 @@ import { type ChangedPart, changedParts } from "../run/parts.ts";
 import { type BranchVerification, obstacleMessages, overallResult, type VerifyResult, verifyBranch } from "../run/verify-session.ts";
 import type { Session } from "../session-store/reader.ts";
 import { type ExitCode, exitCodes } from "./exit-codes.ts";
-import { formatCount, pluralise } from "./format.ts";
+import { formatCount, pluralise, printable } from "./format.ts";
 import { executorNames, parseChoice } from "./run-flags.ts";
 import { forEachSession } from "./session-batch.ts";
 import type { Terminal } from "./terminal.ts";
@@ -98,7 +98,7 @@ function branchLines(session: Session, verification: BranchVerification, termina
 			const location = exact
 				? `first difference at event ${formatCount(index)}`
 				: `first difference between events ${formatCount(fromIndex)} and ${formatCount(index)} (not every event is in the file: detail ${session.header.detail})`;
-			return [`${failLabel}: ${location}`, `  saved     ${recorded ?? "nothing"}`, `  repeated  ${repeated ?? "nothing"}`];
+			return [`${failLabel}: ${location}`, `  saved     ${printable(recorded ?? "nothing")}`, `  repeated  ${printable(repeated ?? "nothing")}`];
 		}
 	}
 }
