@@ -5,7 +5,9 @@ import type { Command } from "commander";
 import { faultKinds, faultKindWords, parseFaultKinds } from "../../shared/batch/fault-kinds.ts";
 import { type Part, wholeBatch } from "../../shared/batch/part.ts";
 import { hasFailure, type SearchResult, type SearchSpec, type SeedResult, searchDefaults, searchLimits, seedResult } from "../../shared/batch/search-spec.ts";
+import { labSearchSpec } from "../../shared/batch/test-spec.ts";
 import { QuorateError } from "../../shared/errors.ts";
+import { describeLab } from "../../shared/lab/compile.ts";
 import { joinShellWords } from "../../shared/shell-words.ts";
 import { BatchPool } from "../batch/batch-pool.ts";
 import { type BatchIdentity, identifyBatch, identityDifference } from "../batch/identity.ts";
@@ -45,11 +47,11 @@ import type { Terminal } from "./terminal.ts";
 type SharedRunFlags = Pick<RunFlags, "variant" | "seed" | "until" | "set" | "at" | "scenario" | "exploreRaces" | "save" | "force" | "json">;
 
 interface SearchFlags extends PoolFlags, LibraryFlag, RunLimitFlags, SharedRunFlags {
-	readonly seeds: string;
+	readonly seeds?: string;
 	readonly check: readonly string[];
 	readonly faults: readonly string[];
 	readonly nodes: readonly string[];
-	readonly maxFaults: string;
+	readonly maxFaults?: string;
 	readonly maxDuration?: string;
 	readonly out?: string;
 }
@@ -60,11 +62,11 @@ export function addSearchCommand(program: Command, terminal: Terminal, finish: (
 		.argument("<lab>", "name of a lab, or path of your own lab file")
 		.description("run a lab with random faults until a check fails, and find the fewest faults that do it")
 		.option("--check <id>", "a check of the lab, or an invariant of its services; can be repeated (default: all)", collect, [])
-		.option("--seeds <n>", "number of seeds", String(searchDefaults.seeds))
+		.option("--seeds <n>", `number of seeds (default: that of the lab, or ${searchDefaults.seeds})`)
 		.option("--seed <n>", "first seed (default: 1)")
 		.option("--faults <kinds>", `all, or some of ${faultKindWords(faultKinds)} (default: usual ones that the services should survive)`, collect, [])
 		.option("--nodes <targets>", "nodes that faults hit, such as server-* or role:web; can be repeated (default: all except clients)", collect, [])
-		.option("--max-faults <n>", "faults in each run", String(searchDefaults.faultsMax))
+		.option("--max-faults <n>", `faults in each run (default: that of the lab, or ${searchDefaults.faultsMax})`)
 		.option("--max-duration <duration>", "longest fault or delay (default: an eighth of the run)")
 		.option("--no-scenario", "leave out the commands of the lab's scenario")
 		.option("--variant <name>", "variant of the lab")
@@ -80,9 +82,11 @@ export function addSearchCommand(program: Command, terminal: Terminal, finish: (
 	addRunLimitOptions(addPoolOptions(command, "seed")).action(async (lab: string, flags: SearchFlags) => finish(await searchCommand(lab, flags, terminal)));
 }
 
-function parseSpec(flags: SearchFlags): SearchSpec {
+/** @param defaults from the lab's `search` section */
+function parseSpec(flags: SearchFlags, defaults: SearchSpec): SearchSpec {
 	if (flags.seed === "random" && flags.out !== undefined) throw new QuorateError("usage", "A search with --out needs fixed seeds; give --seed a number");
 	return {
+		...defaults,
 		variant: flags.variant ?? "",
 		settings: Object.entries(parseSettings(flags.set)).map(([name, value]) => ({ name, value })),
 		story: flags.at,
@@ -90,12 +94,12 @@ function parseSpec(flags: SearchFlags): SearchSpec {
 		untilUs: flags.until === undefined ? null : parsePositiveDuration("--until", flags.until),
 		exploreRaces: flags.exploreRaces === true,
 		firstSeed: parseSeed(flags.seed),
-		seeds: parseWholeNumber("--seeds", flags.seeds, { min: 1, max: searchLimits.seeds }),
-		checks: flags.check,
-		kinds: flags.faults.length === 0 ? [] : parseFaultKinds(flags.faults.join(",")),
-		nodes: flags.nodes.flatMap((targets) => targets.split(",")),
-		faultsMax: parseWholeNumber("--max-faults", flags.maxFaults, { min: 1, max: searchLimits.faults }),
-		faultDurationUsMax: flags.maxDuration === undefined ? null : parsePositiveDuration("--max-duration", flags.maxDuration),
+		seeds: flags.seeds === undefined ? defaults.seeds : parseWholeNumber("--seeds", flags.seeds, { min: 1, max: searchLimits.seeds }),
+		checks: flags.check.length === 0 ? defaults.checks : flags.check,
+		kinds: flags.faults.length === 0 ? defaults.kinds : parseFaultKinds(flags.faults.join(",")),
+		nodes: flags.nodes.length === 0 ? defaults.nodes : flags.nodes.flatMap((targets) => targets.split(",")),
+		faultsMax: flags.maxFaults === undefined ? defaults.faultsMax : parseWholeNumber("--max-faults", flags.maxFaults, { min: 1, max: searchLimits.faults }),
+		faultDurationUsMax: flags.maxDuration === undefined ? defaults.faultDurationUsMax : parsePositiveDuration("--max-duration", flags.maxDuration),
 	};
 }
 
@@ -116,8 +120,9 @@ async function searchCommand(labName: string, flags: SearchFlags, terminal: Term
 		if (!force) requireNewSessionPath(save);
 	}
 	const workLimits = parseWorkLimits(flags);
-	const setup = prepareSearch(readLab(resolveLabName(labName, libraryOf(flags))), parseSpec(flags), parseRunLimits(flags));
-	const { lab, spec, limits, space } = setup;
+	const lab = readLab(resolveLabName(labName, libraryOf(flags)));
+	const setup = prepareSearch(lab, parseSpec(flags, labSearchSpec(describeLab(lab.text, lab.fileName).search)), parseRunLimits(flags));
+	const { spec, limits, space } = setup;
 	const identity = identifyBatch("search", { labText: lab.text, options: { spec, limits, workLimits: { ...workLimits, threads: undefined } } });
 	for (const warning of [...takenLabNameWarnings(labName, libraryOf(flags)), ...setup.warnings]) terminal.note(`Note: ${warning}`);
 	if (flags.json !== true && flags.merge !== true) terminal.line(searchTitle({ ...space, seeds: spec.seeds }));
