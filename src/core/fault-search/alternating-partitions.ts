@@ -29,11 +29,16 @@ function splitOff(nodes: readonly string[], count: number, choices: Choices): Sp
 function splitIntoRing(nodes: readonly string[], choices: Choices): Split {
 	const ring = shuffle(nodes, choices);
 	const reach = Math.ceil(Math.floor(ring.length / 2) / 2);
-	return ring.flatMap((a, i) => ring.flatMap((b, j): Split => (j - i > reach && ring.length - (j - i) > reach ? [{ kind: "cut", line: `cut ${a} ${b}` }] : [])));
+	return ring.flatMap((a, i) =>
+		ring.flatMap((b, j): Split => (j - i > reach && ring.length - (j - i) > reach ? [{ kind: "cut", line: `cut ${a} ${b}` }] : [])),
+	);
 }
 
 /** @param intervalUs the mean time between a split and its healing, and between that and the next split */
-export function drawAlternatingPartitions(space: Omit<FaultSpace, "plan">, { seed, intervalUs }: { readonly seed: number; readonly intervalUs: number }): readonly Fault[] {
+export function drawAlternatingPartitions(
+	space: Omit<FaultSpace, "plan">,
+	{ seed, intervalUs }: { readonly seed: number; readonly intervalUs: number },
+): readonly Fault[] {
 	const { nodes, fromUs, healUs, faultsMax = searchDefaults.faultsMax } = space;
 	const choices = new Choices(seed);
 	const drawUs = (belowUs: number): number => 1_000 * (1 + choices.below(Math.max(1, Math.floor(belowUs / 1_000))));

@@ -9,6 +9,7 @@ import { collect } from "./batch-flags.ts";
 import { benchCommand } from "./bench-command.ts";
 import { type CouplingFlags, couplingCommand } from "./coupling-command.ts";
 import { printRunError } from "./crash-report.ts";
+import { addExerciseCommand } from "./exercise-command.ts";
 import { type ExitCode, exitCodes } from "./exit-codes.ts";
 import { type ExportFlags, exportCommand } from "./export-command.ts";
 import { type InfoFlags, infoCommand } from "./info-command.ts";
@@ -25,6 +26,7 @@ import { type ServeFlags, serveCommand } from "./serve-command.ts";
 import type { FilterFlags, ReadFlags } from "./sessions.ts";
 import { addSweepCommand } from "./sweep-command.ts";
 import { Terminal } from "./terminal.ts";
+import { addTestCommand } from "./test-command.ts";
 import { type VerifyFlags, verifyCommand } from "./verify-command.ts";
 
 const about = `Run, break and replay distributed systems.
@@ -40,6 +42,7 @@ Examples:
   quorate run ping --at "3s cut client-1 server-1" add a fault
   quorate sweep split-brain --set guard=none,lease count failures over 100 seeds
   quorate search elections --save found.quorate    look for faults that make a check fail
+  quorate test echo.js --workload echo             test a program of your own
   quorate replay a.quorate --node web-3 --from 5s  list the events of web-3
   quorate verify a.quorate                         run again and compare all events
 
@@ -120,6 +123,8 @@ function buildProgram(terminal: Terminal, finish: (code: ExitCode) => void): Com
 
 	addSweepCommand(program, terminal, finish);
 	addSearchCommand(program, terminal, finish);
+	addTestCommand(program, terminal, finish);
+	addExerciseCommand(program, terminal, finish);
 
 	program
 		.command("replay")

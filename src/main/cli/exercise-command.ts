@@ -1,0 +1,49 @@
+/** `quorate exercise`: lists the programming exercises, or writes the starter files of one into a folder. */
+import { join } from "node:path";
+import type { Command } from "commander";
+import { joinShellWords } from "../../shared/shell-words.ts";
+import { starterFiles, writeNewFiles } from "../maelstrom/exercise-files.ts";
+import { listLessons } from "../run/lesson-catalog.ts";
+import { exerciseNames, readExercise } from "../run/lesson-exercise.ts";
+import { type ExitCode, exitCodes } from "./exit-codes.ts";
+import { printable } from "./format.ts";
+import { type LibraryFlag, libraryOf, libraryOption } from "./library-flag.ts";
+import { ownCommand } from "./own-command.ts";
+import type { Terminal } from "./terminal.ts";
+
+export function addExerciseCommand(program: Command, terminal: Terminal, finish: (code: ExitCode) => void): void {
+	program
+		.command("exercise")
+		.argument("[name]", "name of an exercise, or a lesson file")
+		.argument("[folder]", "folder for the files (default: the current folder)")
+		.description("list the programming exercises, or get the starter code of one; never replaces a file")
+		.option(...libraryOption)
+		.action((name: string | undefined, folder: string | undefined, flags: LibraryFlag) => {
+			const lines = name === undefined ? listLines(libraryOf(flags)) : startExercise({ name, folder: folder ?? "." }, flags);
+			for (const line of lines) terminal.line(printable(line));
+			finish(exitCodes.ok);
+		});
+}
+
+function listLines(library: string): readonly string[] {
+	const exercises = exerciseTitles(library);
+	const width = Math.max(...exercises.map(({ name }) => name.length));
+	return [...exercises.map(({ name, title }) => `${name.padEnd(width)}  ${title}`), "", "To get the starter code: quorate exercise NAME FOLDER"];
+}
+
+function startExercise({ name, folder }: { readonly name: string; readonly folder: string }, flags: LibraryFlag): readonly string[] {
+	const exercise = readExercise(name, libraryOf(flags));
+	const files = starterFiles(exercise);
+	const kept = writeNewFiles(folder, files);
+	const library = flags.library === undefined ? [] : ["--library", flags.library];
+	return [
+		exercise.title,
+		...[...files.keys()].map((path) => (kept.includes(path) ? `  kept   ${join(folder, path)} (it already exists)` : `  wrote  ${join(folder, path)}`)),
+		`To test your program: ${joinShellWords([...ownCommand(), "test", join(folder, exercise.file), "--exercise", name, ...library])}`,
+	];
+}
+
+function exerciseTitles(library: string): readonly { readonly name: string; readonly title: string }[] {
+	const titles = listLessons("en", { library }).lessons.filter(({ isExercise }) => isExercise);
+	return exerciseNames(library).map((name, index) => ({ name, title: titles[index]?.title ?? "" }));
+}

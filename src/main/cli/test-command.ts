@@ -1,0 +1,151 @@
+/** `quorate test`: tests a program with a Maelstrom workload, or against an exercise. Thread: main. */
+import type { Command } from "commander";
+import type { SearchResult } from "../../shared/batch/search-spec.ts";
+import { testVerdict } from "../../shared/batch/test-verdict.ts";
+import { programErrorsCheck } from "../../shared/check/check.ts";
+import { QuorateError } from "../../shared/errors.ts";
+import { joinShellWords } from "../../shared/shell-words.ts";
+import { BatchPool } from "../batch/batch-pool.ts";
+import { findFailure } from "../batch/search.ts";
+import type { SearchSetup } from "../batch/search-setup.ts";
+import { prepareExerciseTest } from "../maelstrom/exercise-files.ts";
+import { observeResult, saveRun, type TestOutcome, testInTurn } from "../maelstrom/test-run.ts";
+import { prepareWorkloadTest } from "../maelstrom/workload-lab.ts";
+import { readExercise } from "../run/lesson-exercise.ts";
+import { readProgram } from "../run/program-files.ts";
+import { requireNewSessionPath } from "../run/session-file.ts";
+import { parseWorkLimits, withBatchControls } from "./batch-flags.ts";
+import { type ExitCode, exitCodeOfChecks, exitCodes } from "./exit-codes.ts";
+import { pluralise, printable, printableJson } from "./format.ts";
+import { libraryOf } from "./library-flag.ts";
+import { ownCommand } from "./own-command.ts";
+import { Progress } from "./progress.ts";
+import type { Terminal } from "./terminal.ts";
+import { addTestOptions, labArguments, nemesisArguments, parseSpecOverrides, parseWorkloadOptions, type TestFlags } from "./test-flags.ts";
+import { type TestReport, testReportLines } from "./test-report.ts";
+
+export function addTestCommand(program: Command, terminal: Terminal, finish: (code: ExitCode) => void): void {
+	const command = program
+		.command("test")
+		.argument("[file...]", "your program in JavaScript or TypeScript; with --bin, the arguments of the command")
+		.description("test a program with a Maelstrom workload, or against an exercise");
+	addTestOptions(command).action(async (args: readonly string[], flags: TestFlags) => finish(await testCommand(args, flags, terminal)));
+}
+
+interface Test {
+	readonly setup: SearchSetup;
+	readonly title: string;
+	/** The arguments that repeat one run. */
+	repeatArguments(run: Pick<TestReport, "faults"> & { readonly seed: number }): readonly string[];
+}
+
+const atArguments = (lines: readonly string[]): readonly string[] => lines.flatMap((line) => ["--at", line]);
+
+function requireOneFile(args: readonly string[]): string {
+	const [file, other] = args;
+	if (file === undefined) throw new QuorateError("usage", "No program given", { advice: "Example: quorate test echo.js --workload echo" });
+	if (other !== undefined)
+		throw new QuorateError("usage", `Give one program; found ${args.join(", ")}`, { advice: "The files that it imports are found without naming them." });
+	return file;
+}
+
+function exerciseTest(args: readonly string[], name: string, flags: TestFlags): Test {
+	const [option] = [...labArguments(flags), ...nemesisArguments(flags), ...(flags.bin === undefined ? [] : ["--bin"])];
+	if (option !== undefined) throw new QuorateError("usage", `${option} cannot be used with --exercise, which has its own lab and runs in the sandbox`);
+	const file = requireOneFile(args);
+	const exercise = readExercise(name, libraryOf(flags));
+	const library = flags.library === undefined ? [] : ["--library", flags.library];
+	return {
+		setup: prepareExerciseTest(exercise, file, parseSpecOverrides(flags)),
+		title: `Testing ${file} against the exercise "${exercise.title}"`,
+		repeatArguments: ({ seed }) => [file, "--exercise", name, ...library, "--seed", String(seed), "--seeds", "1", ...atArguments(flags.at)],
+	};
+}
+
+function workloadTest(args: readonly string[], flags: TestFlags): Test {
+	const file = requireOneFile(args);
+	const options = parseWorkloadOptions(flags);
+	const { entry, files } = readProgram(file);
+	return {
+		setup: prepareWorkloadTest(options, { service: `./${entry}`, files }, parseSpecOverrides(flags)),
+		title: `Testing ${file} with the workload ${options.workload} on ${pluralise(options.nodeCount, "node")}`,
+		repeatArguments: ({ seed, faults }) => [file, ...labArguments(flags), "--seed", String(seed), ...atArguments([...flags.at, ...faults])],
+	};
+}
+
+function search(setup: SearchSetup, flags: TestFlags, terminal: Terminal): Promise<SearchResult> {
+	// The limit of events ends a run. The limit of time only guards against a bug in Quorate.
+	const pool = new BatchPool(parseWorkLimits({ ...flags, timeLimit: "1h", memoryMb: "2048" }));
+	const shrinking = new Progress(terminal, "faults removed");
+	return withBatchControls({ terminal, label: "seeds", pool }, ({ signal, progress }) => {
+		signal.addEventListener("abort", () => void pool.close());
+		const bars = { searching: progress, shrinking };
+		return findFailure(setup, { pool, signal, onProgress: ({ phase, done, total }) => flags.json !== true && bars[phase].show(done, total) }).finally(() =>
+			shrinking.end(),
+		);
+	});
+}
+
+async function execute({ setup }: Test, flags: TestFlags, terminal: Terminal): Promise<TestOutcome> {
+	if (setup.spec.seeds === 1 && setup.space.kinds.length === 0) return testInTurn(setup);
+	return observeResult(setup, await search(setup, flags, terminal), flags.save !== undefined);
+}
+
+function buildReport({ setup, repeatArguments }: Test, { result, run }: TestOutcome, flags: TestFlags): TestReport {
+	const verdict = testVerdict(result, setup.spec);
+	const seed = run?.seed ?? verdict.seed;
+	const faults = run?.commands ?? [];
+	const statistics = run === null || run.checked === null ? null : run.summary.statistics();
+	// Without the run, its faults are not known and must be drawn again.
+	const redraw = run === null && flags.nemesis !== undefined ? [...nemesisArguments(flags), "--seeds", "1"] : [];
+	const limit = flags.maxEvents === undefined ? [] : ["--max-events", flags.maxEvents];
+	return {
+		status: verdict.status,
+		summary: verdict.summary,
+		explanation: verdict.status === "overLimit" ? `${verdict.explanation} To allow more, use --max-events.` : verdict.explanation,
+		seedsTried: Math.max(result.tried.seeds, result.failure === null ? 0 : 1),
+		seed,
+		faults,
+		checks: run?.checked?.verdicts ?? [],
+		errors: run?.summary.errors ?? [],
+		statistics: statistics?.operations === 0 ? null : statistics,
+		digest: run?.checked?.digest ?? null,
+		saved: null,
+		command: seed === null ? null : joinShellWords([...ownCommand(), "test", ...redraw, ...limit, ...repeatArguments({ seed, faults })]),
+	};
+}
+
+function exitCodeOfTest({ status, checks }: TestReport, result: SearchResult): ExitCode {
+	switch (status) {
+		case "passed":
+			return exitCodes.ok;
+		case "failed":
+			return exitCodeOfChecks(checks);
+		case "overLimit":
+		case "undecided":
+			return exitCodes.checkUndecided;
+		case "incomplete":
+			return result.status === "cancelled" ? exitCodes.interrupted : exitCodes.internal;
+	}
+}
+
+async function testCommand(args: readonly string[], flags: TestFlags, terminal: Terminal): Promise<ExitCode> {
+	const { save, force = false, json = false } = flags;
+	const test = flags.exercise === undefined ? workloadTest(args, flags) : exerciseTest(args, flags.exercise, flags);
+	const { setup } = test;
+	if (save !== undefined && !force) requireNewSessionPath(save);
+	for (const warning of setup.warnings) terminal.note(printable(`Note: ${warning}`));
+	if (!json) terminal.line(printable(`${test.title}, ${pluralise(setup.spec.seeds, "seed")}.`));
+	const { result, run } = await execute(test, flags, terminal);
+	let report = buildReport(test, { result, run }, flags);
+	try {
+		if (save !== undefined && run !== null) {
+			await saveRun(setup, { result, run }, { path: save, replaces: force });
+			report = { ...report, saved: save };
+		}
+	} finally {
+		// A full disk must not cost the result of a long test.
+		for (const line of json ? [printableJson(report)] : testReportLines(report, result.failure?.check === programErrorsCheck.id)) terminal.line(line);
+	}
+	return exitCodeOfTest(report, result);
+}

@@ -1,0 +1,90 @@
+/** The text that `quorate test` prints: the verdict, the errors of programs, the statistics of one run, and how to repeat it. */
+import type { CheckVerdict } from "../../core/checks/check-fold.ts";
+import { timeText } from "../../os/maelstrom/history.ts";
+import type { Latencies } from "../../os/maelstrom/statistics.ts";
+import type { TestVerdict } from "../../shared/batch/test-verdict.ts";
+import { formatDurationText } from "../../shared/units.ts";
+import type { NodeError, RunStatistics } from "../maelstrom/run-summary.ts";
+import { formatCount, pluralise, printable } from "./format.ts";
+
+/** Also the `--json` output. Its fields are documented: add, but never change or remove. */
+export interface TestReport extends Pick<TestVerdict, "status" | "summary" | "explanation"> {
+	readonly seedsTried: number;
+	/** The remaining fields describe the run with this seed: the failing run, or else the last. */
+	readonly seed: number | null;
+	readonly faults: readonly string[];
+	readonly checks: readonly CheckVerdict[];
+	readonly errors: readonly NodeError[];
+	/** Null if the run did not finish, or has no clients of a workload. */
+	readonly statistics: RunStatistics | null;
+	readonly digest: string | null;
+	readonly saved: string | null;
+	/** The shell command that repeats the run. */
+	readonly command: string | null;
+}
+
+const labelWidth = 14;
+
+/** Only the first line has the label. */
+const labelled = (label: string, lines: readonly string[]): readonly string[] =>
+	lines.map((line, index) => `  ${(index === 0 ? label : "").padEnd(labelWidth)}${line}`);
+
+const millisecondsText = (us: number): string => `${us < 10_000 ? Number((us / 1_000).toFixed(1)) : formatCount(us / 1_000)} ms`;
+
+function latencyLines(latencies: Latencies | null, meaning: string): readonly string[] {
+	return latencies === null ? [] : [`median ${millisecondsText(latencies.medianUs)}, maximum ${millisecondsText(latencies.maxUs)} ${meaning}`];
+}
+
+function statisticsLines({ operations, succeeded, availability, latency, stableLatency, messages, messagesPerOperation }: RunStatistics): readonly string[] {
+	const perOperation = (kind: "all" | "servers"): string => `${messagesPerOperation?.[kind].toFixed(2)} per operation`;
+	// Rounded down, so that 100% means all.
+	const share = availability === null ? "" : ` (availability ${Math.floor(availability * 1_000) / 10}%)`;
+	return [
+		...labelled("operations", [`${formatCount(operations)}, of which ${formatCount(succeeded)} succeeded${share}`]),
+		...labelled("messages", [
+			`${perOperation("servers")} between servers (${formatCount(messages.servers)})`,
+			`${perOperation("all")} in all (${formatCount(messages.all)})`,
+		]),
+		...labelled("latency", [...latencyLines(latency, "until the reply"), ...latencyLines(stableLatency, "until every read has a value (stable latency)")]),
+	];
+}
+
+function errorLines([first, ...others]: readonly NodeError[]): readonly string[] {
+	if (first === undefined) return [];
+	// The error of a process already ends with its stderr.
+	const log = first.log.filter((line) => !first.error.includes(`\n${line}`));
+	const later = others.length === 0 ? [] : [`${pluralise(others.length, "other node")} stopped too: ${others.map(({ node }) => node).join(", ")}`];
+	return [
+		...labelled("error", [`${first.node} stopped at ${timeText(first.atUs)}`, ...first.error.trimEnd().split("\n"), ...later]),
+		...labelled(
+			`log of ${first.node} `,
+			log.flatMap((line) => line.split("\n")),
+		),
+	];
+}
+
+/** The calls that no order explains. The window draws them. */
+function historyLines(checks: readonly CheckVerdict[]): readonly string[] {
+	const calls = checks.find(({ history }) => history !== undefined)?.history?.calls.filter(({ isConflicting }) => isConflicting) ?? [];
+	return calls.map(({ client, label, calledUs, answeredUs }) => {
+		return `${client}: ${label}, from ${formatDurationText(calledUs)} ${answeredUs === null ? "without a reply" : `to ${formatDurationText(answeredUs)}`}`;
+	});
+}
+
+/** @param isProgramError the verdict's explanation is an error, which `errors` has in full */
+export function testReportLines(report: TestReport, isProgramError: boolean): readonly string[] {
+	const { status, summary, explanation, seed, faults, checks, errors, statistics, digest, saved, command } = report;
+	const isFailure = status === "failed" || status === "overLimit";
+	const optional = (text: string | null): readonly string[] => (text === null || text === "" ? [] : [text]);
+	return [
+		summary,
+		...labelled("reason", isProgramError && errors.length > 0 ? [] : optional(explanation)),
+		...labelled("requests", historyLines(checks)),
+		...errorLines(errors),
+		...(isFailure ? labelled("faults", faults) : labelled("last run", digest === null ? [] : [`seed ${seed}, ${pluralise(faults.length, "fault")}`])),
+		...(statistics === null ? [] : statisticsLines(statistics)),
+		...labelled("digest", optional(digest)),
+		...labelled("saved", optional(saved)),
+		...labelled("again", isFailure ? optional(command) : []),
+	].map(printable);
+}

@@ -1,0 +1,82 @@
+/** Collects what `quorate test` reports about one run: message counts, the clients' statistics, and the errors of programs. */
+import type { EventObserver } from "../../core/log-sink.ts";
+import { historyFacts } from "../../os/maelstrom/fact-names.ts";
+import { History } from "../../os/maelstrom/history.ts";
+import { type HistoryStatistics, measureHistory } from "../../os/maelstrom/statistics.ts";
+import { decode } from "../../shared/codec.ts";
+import { bodyOf, kindId, offsetOf, readUs, recordAtWord, recordNodeWord } from "../../shared/event-record.ts";
+import { crashReasons } from "../../shared/event-schema.ts";
+import type { Plan } from "../../shared/plan.ts";
+
+export interface RunStatistics extends HistoryStatistics {
+	/** Sent messages, delivered or not. `servers` leaves out those from and to clients. */
+	readonly messages: { readonly all: number; readonly servers: number };
+	/** Null without operations. */
+	readonly messagesPerOperation: { readonly all: number; readonly servers: number } | null;
+}
+
+export interface NodeError {
+	readonly node: string;
+	readonly atUs: number;
+	/** May have several lines. */
+	readonly error: string;
+	/** The node's last log lines before the error. */
+	readonly log: readonly string[];
+}
+
+const logLinesMax = 10;
+const [sentKind, factKind, logKind, crashKind] = [kindId("messageSent"), kindId("factStated"), kindId("logLine"), kindId("nodeCrashed")];
+const receiverOffset = offsetOf("messageSent", "to");
+const factNameOffset = offsetOf("factStated", "name");
+const crashReasonOffset = offsetOf("nodeCrashed", "reason");
+
+export class RunSummary implements EventObserver {
+	readonly kindIds: ReadonlySet<number> = new Set([sentKind, factKind, logKind, crashKind]);
+	/** The first error of each node, in the order of time. */
+	readonly errors: NodeError[] = [];
+	/** The time of the latest observed event. */
+	lastUs = 0;
+	readonly #plan: Plan;
+	readonly #isClient: readonly boolean[];
+	readonly #history = new History();
+	readonly #logs: readonly string[][];
+	readonly #messages = { all: 0, servers: 0 };
+
+	constructor(plan: Plan) {
+		this.#plan = plan;
+		this.#isClient = plan.nodes.map(({ role }) => role === "client");
+		this.#logs = plan.nodes.map(() => []);
+	}
+
+	onEvent(words: Int32Array, start: number): void {
+		const index = words[start + recordNodeWord] as number;
+		const node = this.#plan.nodes[index]?.name ?? "";
+		const log = this.#logs[index] ?? [];
+		const atUs = readUs(words, start + recordAtWord);
+		this.lastUs = atUs;
+		switch (words[start]) {
+			case sentKind:
+				this.#messages.all++;
+				if (!this.#isClient[index] && !this.#isClient[words[start + receiverOffset] as number]) this.#messages.servers++;
+				break;
+			case factKind: {
+				const name = this.#plan.names[words[start + factNameOffset] as number] ?? "";
+				if (historyFacts.includes(name)) this.#history.add({ node, name, atUs, value: decode(bodyOf(words, start)) });
+				break;
+			}
+			case logKind:
+				if (log.push(String(decode(bodyOf(words, start)))) > logLinesMax) log.shift();
+				break;
+			case crashKind:
+				if (crashReasons[words[start + crashReasonOffset] as number] === "command" || this.errors.some((error) => error.node === node)) break;
+				this.errors.push({ node, atUs, error: String(decode(bodyOf(words, start))), log: [...log] });
+		}
+	}
+
+	statistics(): RunStatistics {
+		const history = measureHistory(this.#history.operations);
+		const { all, servers } = this.#messages;
+		const { operations } = history;
+		return { ...history, messages: { all, servers }, messagesPerOperation: operations === 0 ? null : { all: all / operations, servers: servers / operations } };
+	}
+}

@@ -1,0 +1,106 @@
+/** Runs a test, and observes the one run that its report describes: the failing run, or else the last. Thread: main. */
+import { type PlannedRun, replayOf, runsOfSeed } from "../../core/fault-search/seed-runs.ts";
+import { registry } from "../../os/registry.ts";
+import { type Fault, scheduledFaultLine } from "../../shared/batch/fault-kinds.ts";
+import type { SearchResult, SeedResult } from "../../shared/batch/search-spec.ts";
+import { addSeed, nothingTried, sumByKind } from "../../shared/batch/search-tally.ts";
+import { testVerdict } from "../../shared/batch/test-verdict.ts";
+import { assert } from "../../shared/errors.ts";
+import type { Plan } from "../../shared/plan.ts";
+import { type HeadlessRun, runHeadless } from "../batch/headless-run.ts";
+import { describeFailure } from "../batch/search-failure.ts";
+import { type CheckedRun, checkedRun, failedVerdicts, overEventLimit } from "../batch/search-job.ts";
+import { saveFailure } from "../batch/search-session.ts";
+import { labOverridesOf, prepareSearch, type SearchSetup } from "../batch/search-setup.ts";
+import { compile } from "../run/lab-catalog.ts";
+import { RunSummary } from "./run-summary.ts";
+
+export interface ObservedRun {
+	readonly seed: number;
+	/** The drawn faults, as scenario lines. */
+	readonly commands: readonly string[];
+	/** Null if the run has too many events. */
+	readonly checked: CheckedRun | null;
+	readonly summary: RunSummary;
+	/** Only for real processes: the plan with their output. */
+	readonly recordedPlan: Plan | undefined;
+}
+
+export interface TestOutcome {
+	readonly result: SearchResult;
+	/** Null if it was not worth repeating. */
+	readonly run: ObservedRun | null;
+}
+
+/** Runs a plan with real processes, and returns a plan that plays their output back. */
+export type RecordRun = (run: Pick<HeadlessRun, "plan" | "seed">) => Promise<Plan>;
+
+async function observe(setup: SearchSetup, seed: number, planned: PlannedRun, record?: RecordRun): Promise<ObservedRun> {
+	const sequence = checkedRun(setup, seed, planned);
+	const start = sequence.next();
+	assert(start.done !== true, "a checked run yields one run");
+	const { plan, observers } = start.value;
+	const summary = new RunSummary(plan);
+	const recordedPlan = await record?.({ plan, seed });
+	const end = sequence.next(await runHeadless({ ...start.value, plan: recordedPlan ?? plan, observers: [...observers, summary] }));
+	assert(end.done === true, "a checked run yields one run");
+	return { seed, commands: planned.faults().map(scheduledFaultLine), checked: end.value, summary, recordedPlan };
+}
+
+function firstRunOfSeed(setup: SearchSetup, seed: number): PlannedRun {
+	const { plan } = compile(setup.lab, registry, labOverridesOf(setup.spec));
+	const [planned] = runsOfSeed({ ...setup.space, plan }, seed);
+	return planned ?? replayOf([]);
+}
+
+/**
+ * Repeats the run that the report of a finished search describes.
+ * @param includesOverLimit whether to repeat a run with too many events too
+ */
+export async function observeResult(setup: SearchSetup, result: SearchResult, includesOverLimit: boolean): Promise<TestOutcome> {
+	const { lab, spec, limits } = setup;
+	const { failure } = result;
+	if (failure !== null) {
+		const withFaults = prepareSearch(lab, { ...spec, story: [...spec.story, ...failure.commands] }, limits);
+		return { result, run: { ...(await observe(withFaults, failure.seed, replayOf([]))), commands: failure.commands } };
+	}
+	const { status, seed } = testVerdict(result, spec);
+	if (status === "incomplete" || (status === "overLimit" && !includesOverLimit)) return { result, run: null };
+	const lastSeed = seed ?? spec.firstSeed + spec.seeds - 1;
+	return { result, run: await observe(setup, lastSeed, firstRunOfSeed(setup, lastSeed)) };
+}
+
+function seedResultOf(setup: SearchSetup, checked: CheckedRun | null, faults: readonly Fault[]): SeedResult {
+	if (checked === null) return overEventLimit(setup);
+	const undecided = checked.verdicts.flatMap(({ id, result }) => (result === "undecided" ? [id] : []));
+	const undecidedRuns = undecided.length > 0 && failedVerdicts(checked).length === 0 ? 1 : 0;
+	return { status: "finished", runs: 1, faults: sumByKind(faults.map(({ kind }) => ({ kind, count: 1 }))), undecidedRuns, undecided, failure: null };
+}
+
+/** Runs each seed exactly once and does not shrink: for real processes, which cannot repeat a run, and for a single run without faults. */
+export async function testInTurn(setup: SearchSetup, record?: RecordRun): Promise<TestOutcome> {
+	const { spec, space, checks } = setup;
+	const watched = { checks: checks.map(({ id }) => id), alreadyViolated: [], kinds: [...space.kinds], nodes: [...space.nodes] };
+	let tried = nothingTried;
+	for (let seed = spec.firstSeed; ; seed++) {
+		const planned = firstRunOfSeed(setup, seed);
+		const run = await observe(setup, seed, planned, record);
+		const faults = planned.faults();
+		tried = addSeed(tried, seedResultOf(setup, run.checked, faults), seed);
+		const check = checks.find(({ id }) => failedVerdicts(run.checked).some((verdict) => verdict.id === id));
+		const failure = check === undefined ? null : describeFailure({ seed, check, faults }, run.checked, faults.length);
+		if (failure !== null || run.checked === null || tried.seeds === spec.seeds)
+			return { result: { status: failure === null ? "notFound" : "found", failure, ...watched, tried }, run };
+	}
+}
+
+/** A run with too many events is saved up to its limit. @throws QuorateError `session-exists`, `disk-full` */
+export function saveRun(
+	setup: SearchSetup,
+	{ result, run }: TestOutcome & { readonly run: ObservedRun },
+	target: Parameters<typeof saveFailure>[2],
+): Promise<void> {
+	const spec = run.checked === null ? { ...setup.spec, untilUs: Math.max(1, run.summary.lastUs) } : setup.spec;
+	const saved = result.failure ?? { seed: run.seed, commands: [...run.commands], check: "", isAddedInvariant: false };
+	return saveFailure({ ...setup, spec }, saved, target, run.recordedPlan);
+}
