@@ -1,5 +1,5 @@
 /** Lookup tables derived from a plan. Cached, so that all nodes on a thread share them. */
-import type { PeerPlan, ProgramPlan } from "../../shared/plan.ts";
+import { findProgramEntry, type NodePlan, type PeerPlan, type ProgramPlan } from "../../shared/plan.ts";
 import type { PeerInfo } from "../node-api.ts";
 
 export interface PlanTables {
@@ -24,7 +24,9 @@ export function planTables(plan: ProgramPlan): PlanTables {
 }
 
 function peerInfo(plan: ProgramPlan, index: number): PeerInfo {
-	const { name, role, region, services, program } = plan.nodes[index] as PeerPlan;
+	const node = plan.nodes[index] as PeerPlan;
+	// The inline executor passes the whole plan, which has the entry only in the service's config.
+	const { name, role, region, services, program = findProgramEntry(node as NodePlan) } = node;
 	const info = { name, role, region: plan.regions[region] ?? "", services: services.map(({ service }) => service) };
 	return program === undefined ? info : { ...info, program };
 }
