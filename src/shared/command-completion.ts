@@ -1,4 +1,5 @@
 /** Completion of partial command lines for the palette and the shell. Only suggests; the parser validates. Pure. */
+
 import { operators } from "./check/check.ts";
 import { selectNodes } from "./check/check-nodes.ts";
 import { linkProperties } from "./command.ts";
@@ -9,6 +10,7 @@ import { eventKinds } from "./event-schema.ts";
 import { hasLeaders } from "./leader-facts.ts";
 import type { Plan } from "./plan.ts";
 import { planIndexOf } from "./plan-index.ts";
+import { visibleNames } from "./projection/program-messages.ts";
 import { GrammarError } from "./scanner.ts";
 import { tryParseDurationUs } from "./units.ts";
 
@@ -149,10 +151,10 @@ function completeTrigger(words: readonly string[], plan: Plan): Clause {
 	if (last === "wait") return { candidates: ["1us", ...durations] };
 	if (isCondition(words.length)) return { candidates: words.includes("wait") ? ["then"] : ["then", "wait"] };
 	if (["of", "to", "from", "at"].includes(last))
-		return { candidates: /^(errors|p\d)/.test(words.at(-2) ?? "") && last === "of" ? plan.names : patternCandidates(plan) };
+		return { candidates: /^(errors|p\d)/.test(words.at(-2) ?? "") && last === "of" ? visibleNames(plan) : patternCandidates(plan) };
 	if (operators.some((operator) => operator === last)) return { candidates: ["1"] };
 	if (words.length === 1 && last === "count") return { candidates: eventKinds };
-	if (words.length === 1 && !/^(crashes|errors|maxUtilisation|p\d)/.test(last)) return { candidates: plan.names };
+	if (words.length === 1 && !/^(crashes|errors|maxUtilisation|p\d)/.test(last)) return { candidates: visibleNames(plan) };
 	return { candidates: [...operators, "of"] };
 }
 

@@ -166,6 +166,8 @@ export interface DecodedEvent {
 	readonly fields: { readonly [field: string]: number | string };
 	/** Encoded body; decode with the codec. */
 	readonly body: Uint8Array;
+	/** The type of the program message that the event sends, delivers or drops. Not in the record: see projection/message-types.ts. */
+	readonly messageType?: string | undefined;
 }
 
 /**

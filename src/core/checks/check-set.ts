@@ -2,9 +2,11 @@
  * Creates a fold (an incremental evaluator) for each check of a plan and feeds them a live or recorded log. Runs on the kernel's
  * thread.
  */
+
 import { type Check, programErrorsCheck } from "../../shared/check/check.ts";
 import { parseCheck } from "../../shared/check/check-grammar.ts";
 import type { CheckPlan, Plan } from "../../shared/plan.ts";
+import type { MessageTypes } from "../../shared/projection/message-types.ts";
 import { collectInvariants } from "../invariants.ts";
 import type { EventObserver } from "../log-sink.ts";
 import type { ServiceRegistry } from "../node-api.ts";
@@ -26,8 +28,11 @@ export function createCheckFold(checkPlan: CheckPlan, plan: Plan, services: Serv
 	return createFoldForCheck(parseCheck(checkPlan.expression, plan), checkPlan, plan, services);
 }
 
-/** Creates the fold for an already parsed check. */
-export function createFoldForCheck(check: Check, checkPlan: CheckPlan, plan: Plan, services: ServiceRegistry): CheckFold {
+/**
+ * Creates the fold for an already parsed check.
+ * @param messageTypes for a fold that starts in the middle of a log: the types of the messages sent before
+ */
+export function createFoldForCheck(check: Check, checkPlan: CheckPlan, plan: Plan, services: ServiceRegistry, messageTypes?: MessageTypes | null): CheckFold {
 	const { subject } = check;
 	switch (subject.kind) {
 		case "invariant":
@@ -48,7 +53,7 @@ export function createFoldForCheck(check: Check, checkPlan: CheckPlan, plan: Pla
 		case "latest":
 			return new StateFold(checkPlan, { ...check, subject }, plan);
 		default:
-			return new CountFold(checkPlan, { ...check, subject }, plan, services);
+			return new CountFold(checkPlan, { ...check, subject }, plan, services, messageTypes);
 	}
 }
 

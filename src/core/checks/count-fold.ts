@@ -2,8 +2,11 @@
  * Incrementally evaluates checks that count events (requests, deliveries, drops, errors, facts, events of a kind) and checks on
  * throughput, the rate of successful spans.
  */
+
 import { type Check, compare } from "../../shared/check/check.ts";
+import { eventKindById } from "../../shared/event-schema.ts";
 import type { CheckPlan, Plan } from "../../shared/plan.ts";
+import { MessageTypes } from "../../shared/projection/message-types.ts";
 import { usPerSecond } from "../../shared/units.ts";
 import type { ServiceRegistry } from "../node-api.ts";
 import { ActiveIntervals } from "./active-intervals.ts";
@@ -21,6 +24,8 @@ export class CountFold implements CheckFold {
 	readonly #services: ServiceRegistry;
 	readonly #check: Check & { readonly subject: CountedSubject };
 	readonly #isRate: boolean;
+	/** Null unless the check counts messages in a lab with programs. */
+	readonly #messageTypes: MessageTypes | null;
 	#filter: CheckEventFilter;
 	#evidence = new EvidenceList();
 	/** One-based count from which matching events become evidence. */
@@ -30,21 +35,34 @@ export class CountFold implements CheckFold {
 	readonly #precondition: CountPrecondition | null;
 	#isPreconditionMet = false;
 
-	constructor({ id, expression }: CheckPlan, check: Check & { readonly subject: CountedSubject }, plan: Plan, services: ServiceRegistry) {
+	constructor(
+		{ id, expression }: CheckPlan,
+		check: Check & { readonly subject: CountedSubject },
+		plan: Plan,
+		services: ServiceRegistry,
+		messageTypes: MessageTypes | null = MessageTypes.forPlan(plan),
+	) {
 		this.id = id;
 		this.#expression = expression;
 		this.#plan = plan;
 		this.#services = services;
 		this.#check = check;
 		this.#isRate = check.subject.kind === "throughput";
-		this.#filter = new CheckEventFilter(createMatcher(check.subject, plan, services), new ActiveIntervals(check.when, plan));
-		this.#precondition = countPrecondition(check.subject, plan);
-		this.kindIds = new Set([...this.#filter.kindIds, ...(this.#precondition === null ? [] : [this.#precondition.kindId])]);
+		const matcher = createMatcher(check.subject, plan, services, messageTypes);
+		this.#messageTypes = eventKindById[matcher.kindId]?.startsWith("message") ? messageTypes : null;
+		this.#filter = new CheckEventFilter(matcher, new ActiveIntervals(check.when, plan));
+		this.#precondition = countPrecondition(check.subject, plan, messageTypes);
+		this.kindIds = new Set([
+			...this.#filter.kindIds,
+			...(this.#messageTypes?.kindIds ?? []),
+			...(this.#precondition === null ? [] : [this.#precondition.kindId]),
+		]);
 		const isCountLimit = isUpperBound(check.operator) && !this.#isRate;
 		this.#evidenceFrom = isCountLimit ? (check.operator === "<" ? check.value : check.value + 1) : Number.POSITIVE_INFINITY;
 	}
 
 	onEvent(words: Int32Array, start: number, index: number): void {
+		this.#messageTypes?.onEvent(words, start);
 		if (this.#filter.intervals.isResetBy(words, start)) {
 			this.#count = 0;
 			this.#isPreconditionMet = false;
@@ -55,11 +73,11 @@ export class CountFold implements CheckFold {
 		if (atUs < 0) return;
 		this.#count++;
 		if (this.#count < this.#evidenceFrom || this.#evidence.isFull) return;
-		this.#evidence.add({ index, atUs, text: describeRecord(words, start, this.#plan) });
+		this.#evidence.add({ index, atUs, text: describeRecord(words, start, this.#plan, this.#messageTypes?.typeOfRecord(words, start)) });
 	}
 
 	clone(): CountFold {
-		const copy = new CountFold({ id: this.id, expression: this.#expression, shows: "" }, this.#check, this.#plan, this.#services);
+		const copy = new CountFold({ id: this.id, expression: this.#expression, shows: "" }, this.#check, this.#plan, this.#services, this.#messageTypes);
 		copy.#filter = this.#filter.clone();
 		copy.#evidence = new EvidenceList(this.#evidence.items);
 		copy.#count = this.#count;

@@ -2,9 +2,11 @@
  * Activity that must occur before a count is meaningful: zero errors among zero requests proves nothing. Plain event counts
  * (crashes, requests, deliveries) have no precondition.
  */
+
 import type { NameFilter } from "../../shared/check/check.ts";
 import { readUs, recordAtWord } from "../../shared/event-record.ts";
 import type { Plan } from "../../shared/plan.ts";
+import type { MessageTypes } from "../../shared/projection/message-types.ts";
 import type { ActiveIntervals } from "./active-intervals.ts";
 import type { Matcher } from "./matcher.ts";
 import { type CountedSubject, sentMatcher, spanMatcher } from "./matchers.ts";
@@ -26,13 +28,13 @@ function withinIntervals(matcher: Matcher, unmetReason: string): CountPreconditi
 }
 
 /** Returns null if a count of 0 is meaningful by itself. */
-export function countPrecondition(subject: CountedSubject, plan: Plan): CountPrecondition | null {
+export function countPrecondition(subject: CountedSubject, plan: Plan, types: MessageTypes | null): CountPrecondition | null {
 	const nameOrDefault = (nameIndex: NameFilter, fallback: string): string => (nameIndex < 0 ? fallback : (plan.names[nameIndex] ?? fallback));
 	switch (subject.kind) {
 		case "errors":
 			return withinIntervals(spanMatcher("spanFinished", subject, plan), `no ${nameOrDefault(subject.name, "request")} was finished`);
 		case "dropped":
-			return withinIntervals(sentMatcher(subject, plan), `no ${nameOrDefault(subject.name, "message")} was sent`);
+			return withinIntervals(sentMatcher(subject, plan, types), `no ${subject.type ?? nameOrDefault(subject.name, "message")} was sent`);
 		case "throughput": {
 			// Spans started before the active interval count too, because they may finish within it.
 			const { kindId, matches } = spanMatcher("spanStarted", subject, plan);

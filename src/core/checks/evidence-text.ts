@@ -1,16 +1,18 @@
 /** User-facing descriptions of evidence events. Called only a few times per run, so decoding cost does not matter. */
+
 import { decodeRecord } from "../../shared/event-record.ts";
 import type { Plan } from "../../shared/plan.ts";
 import { dropText, eventText } from "../../shared/projection/event-text.ts";
+import { eventName } from "../../shared/projection/program-messages.ts";
 import { formatDurationText } from "../../shared/units.ts";
 
 /** Returns a sentence without a full stop. */
-export function describeRecord(words: Int32Array, start: number, plan: Plan): string {
+export function describeRecord(words: Int32Array, start: number, plan: Plan, messageType?: string): string {
 	const event = decodeRecord(words, start);
 	if (typeof event === "string") return event;
 	const { kind, fields } = event;
 	const node = nodeName(plan, event.node);
-	const name = typeof fields.name === "number" ? (plan.names[fields.name] ?? "?") : "";
+	const name = typeof fields.name === "number" ? (eventName({ ...event, messageType }, plan) ?? "?") : "";
 	switch (kind) {
 		case "messageSent":
 			return `${node} sent ${name} to ${nodeName(plan, fields.to)} (${node}#${fields.sequence})`;

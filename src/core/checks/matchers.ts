@@ -2,11 +2,14 @@
  * Builds the matcher for each check subject (the quantity that a check measures): one event kind and a test on the encoded record. A
  * negative name index matches any name.
  */
-import type { Subject } from "../../shared/check/check.ts";
+
+import type { MessageFilter, Subject } from "../../shared/check/check.ts";
 import { unreachable } from "../../shared/errors.ts";
-import { kindId, offsetOf, recordNodeWord } from "../../shared/event-record.ts";
+import { bodyOf, kindId, offsetOf, recordNodeWord } from "../../shared/event-record.ts";
 import { dropReasons, messageExpectations, spanStatuses } from "../../shared/event-schema.ts";
 import type { Plan } from "../../shared/plan.ts";
+import type { MessageTypes } from "../../shared/projection/message-types.ts";
+import { programMessageIndex, readCallIds } from "../../shared/projection/program-messages.ts";
 import type { ServiceRegistry } from "../node-api.ts";
 import { factMatcher } from "./fact-matcher.ts";
 import type { Matcher } from "./matcher.ts";
@@ -30,18 +33,29 @@ export function namedMatcher(kind: "measured" | "spanFinished", { name, nodes }:
 	};
 }
 
-type Route = Pick<Extract<Subject, { kind: "requests" }>, "name" | "to" | "from">;
+/** Narrows a matcher to the program messages of one type. */
+function withType(matcher: Matcher, type: string | undefined, types: MessageTypes | null): Matcher {
+	if (type === undefined) return matcher;
+	return { kindId: matcher.kindId, matches: (words, start) => matcher.matches(words, start) && types?.typeOfRecord(words, start) === type };
+}
+
+/** A program message expects a reply if it has a `msg_id` and is not a reply itself. */
+function isProgramRequest(words: Int32Array, start: number): boolean {
+	const { id, inReplyTo } = readCallIds(bodyOf(words, start));
+	return id !== undefined && inReplyTo === undefined;
+}
 
 /** Matches sent messages by name, sender and receiver. */
-export function sentMatcher(route: Route, plan: Plan): Matcher {
+export function sentMatcher(route: MessageFilter, plan: Plan, types: MessageTypes | null): Matcher {
 	const [to, from, nameIndex] = [new NodeMask(route.to, plan.nodes.length), new NodeMask(route.from, plan.nodes.length), route.name];
-	return {
+	const matcher: Matcher = {
 		kindId: kindId("messageSent"),
 		matches: (words, start) =>
 			(nameIndex < 0 || words[start + sentOffsets.name] === nameIndex) &&
 			to.has(words[start + sentOffsets.to] as number) &&
 			from.has(words[start + recordNodeWord] as number),
 	};
+	return withType(matcher, route.type, types);
 }
 
 /** Matches span starts or finishes of any status, by node and optionally by name. */
@@ -55,28 +69,35 @@ export function spanMatcher(kind: "spanStarted" | "spanFinished", subject: Named
 
 export type CountedSubject = Extract<Subject, { kind: "requests" | "delivered" | "dropped" | "errors" | "throughput" | "facts" | "count" | "programErrors" }>;
 
-/** @param services declare which exceptions are intentional (`stopsNode`) */
-export function createMatcher(subject: CountedSubject, plan: Plan, services: ServiceRegistry): Matcher {
+/**
+ * @param services declare which exceptions are intentional (`stopsNode`)
+ * @param types must have seen each event before the matcher does
+ */
+export function createMatcher(subject: CountedSubject, plan: Plan, services: ServiceRegistry, types: MessageTypes | null): Matcher {
 	const nodeCount = plan.nodes.length;
 	switch (subject.kind) {
 		case "requests": {
-			const { kindId: sentId, matches } = sentMatcher(subject, plan);
-			return { kindId: sentId, matches: (words, start) => words[start + sentOffsets.expects] === expectsReply && matches(words, start) };
+			const { kindId: sentId, matches } = sentMatcher(subject, plan, types);
+			const programName = programMessageIndex(plan);
+			const isRequest = (words: Int32Array, start: number): boolean =>
+				words[start + sentOffsets.expects] === expectsReply || (words[start + sentOffsets.name] === programName && isProgramRequest(words, start));
+			return { kindId: sentId, matches: (words, start) => matches(words, start) && isRequest(words, start) };
 		}
 		case "delivered": {
 			const [to, from, nameIndex] = [new NodeMask(subject.to, nodeCount), new NodeMask(subject.from, nodeCount), subject.name];
-			return {
+			const matcher: Matcher = {
 				kindId: kindId("messageDelivered"),
 				matches: (words, start) =>
 					(nameIndex < 0 || words[start + deliveredOffsets.name] === nameIndex) &&
 					to.has(words[start + recordNodeWord] as number) &&
 					from.has(words[start + deliveredOffsets.from] as number),
 			};
+			return withType(matcher, subject.type, types);
 		}
 		case "dropped": {
 			const [to, from, nameIndex] = [new NodeMask(subject.to, nodeCount), new NodeMask(subject.from, nodeCount), subject.name];
 			const reason = subject.reason === null ? -1 : dropReasons.indexOf(subject.reason);
-			return {
+			const matcher: Matcher = {
 				kindId: kindId("messageDropped"),
 				matches: (words, start) =>
 					(nameIndex < 0 || words[start + droppedOffsets.name] === nameIndex) &&
@@ -84,6 +105,7 @@ export function createMatcher(subject: CountedSubject, plan: Plan, services: Ser
 					to.has(words[start + droppedOffsets.to] as number) &&
 					from.has(words[start + recordNodeWord] as number),
 			};
+			return withType(matcher, subject.type, types);
 		}
 		case "errors":
 		case "throughput": {

@@ -3,10 +3,12 @@
  * comparison (`errors of visit`), a full check (`errors of visit >= 1`: 1 if currently true, else 0), or `not` plus a check (1 if
  * the check has failed).
  */
+
 import { compare, type Unit } from "../../shared/check/check.ts";
 import type { ParsedValue } from "../../shared/check/value-expression.ts";
 import { valueText } from "../../shared/check/value-text.ts";
 import type { Plan } from "../../shared/plan.ts";
+import type { MessageTypes } from "../../shared/projection/message-types.ts";
 import type { EventObserver } from "../log-sink.ts";
 import type { ServiceRegistry } from "../node-api.ts";
 import type { CheckFold } from "./check-fold.ts";
@@ -34,7 +36,8 @@ export class ValueFold implements EventObserver {
 	readonly #unit: Unit;
 	readonly #fold: CheckFold;
 
-	constructor(value: ParsedValue, plan: Plan, services: ServiceRegistry) {
+	/** @param messageTypes see `createFoldForCheck` */
+	constructor(value: ParsedValue, plan: Plan, services: ServiceRegistry, messageTypes?: MessageTypes | null) {
 		const { subject, unit, when, comparison } = value;
 		this.#expression = value;
 		this.#unit = displayUnit(value, plan);
@@ -43,6 +46,7 @@ export class ValueFold implements EventObserver {
 			{ id: "value", expression: "", shows: "" },
 			plan,
 			services,
+			messageTypes,
 		);
 		this.kindIds = this.#fold.kindIds;
 	}

@@ -79,7 +79,8 @@ export function* snapshotsAt(
 		);
 	};
 	let eventCount = 0;
-	for (const { words, start, index } of source.events({ branch })) {
+	for (const stored of source.events({ branch })) {
+		const { words, start, index } = stored;
 		if (++eventCount % 1_024 === 0) yield "";
 		const atUs = readUs(words, start + recordAtWord);
 		while (pending.length < timesUs.length && atUs > (timesUs[pending.length] as number)) takeSnapshot();
@@ -89,7 +90,7 @@ export function* snapshotsAt(
 		if (!hasAllSnapshots) projection.apply(words, start, index);
 		if (kind === "factStated" && !hasAllSnapshots) facts.onEvent(words, start, index);
 		if (kind === undefined || !isTracked(kind, hasAllSnapshots)) continue;
-		const event = decodeEvent({ words, start, index });
+		const event = decodeEvent(stored);
 		const ended = tracker.apply(event);
 		if (ended === undefined) continue;
 		for (const entry of pending) entry.end(ended, event);
@@ -115,5 +116,6 @@ function isTracked(kind: string, hasAllSnapshots: boolean): boolean {
 function toTopologyMessage({ from, to, name, sentUs, sent }: SentMessage, copy: number, end: IndexedEvent | undefined): TopologyMessage {
 	const isReply = Number(sent.fields.inReplyTo) > 0;
 	const fate = end === undefined ? "unknown" : end.kind === "messageDropped" ? "lost" : "delivered";
-	return { from, to, name, copy, isReply, link: -1, backward: false, enteredUs: sentUs, arrivesUs: end?.atUs ?? -1, fate };
+	const type = sent.messageType === undefined ? {} : { type: sent.messageType };
+	return { from, to, name, ...type, copy, isReply, link: -1, backward: false, enteredUs: sentUs, arrivesUs: end?.atUs ?? -1, fate };
 }

@@ -16,7 +16,7 @@ import { eventKinds, eventSchema } from "../../shared/event-schema.ts";
 import { NameResolver } from "../../shared/projection/named-fields.ts";
 import { csvTextCell, escapeFormulas, escapeJsonFormulas, quoted, quoteIfNeeded } from "./csv-cells.ts";
 import { buildMetadata } from "./metadata.ts";
-import { type ExportFilter, type ExportSource, filteredEvents, secondsText } from "./source.ts";
+import { type ExportFilter, type ExportSource, filteredEvents, type IndexedEvent, secondsText } from "./source.ts";
 import { bodyValue, valueJson } from "./value-json.ts";
 
 /** Distinct field names, in schema order. */
@@ -72,8 +72,8 @@ const excelDialect: Dialect = {
 };
 
 /** Strings are written as text, other values as JSON, which never starts like a formula (a negative number is still a number). */
-function bodyCell(body: Uint8Array, { text, number, json }: Dialect): string {
-	const value = bodyValue(body);
+function bodyCell(event: IndexedEvent, { text, number, json }: Dialect): string {
+	const value = bodyValue(event);
 	if (value === null) return "";
 	if (typeof value === "string") return text(value);
 	return typeof value === "number" && Number.isFinite(value) ? number(value) : json(valueJson(value));
@@ -94,7 +94,7 @@ function* tableRows(source: ExportSource, filter: ExportFilter, dialect: Dialect
 		const { index, atUs, kind, lamport } = event;
 		const fields = names.fields(event);
 		const head = [cell(index), cell(atUs), time(atUs), cell(names.node(event.node)), cell(kind), cell(lamport)];
-		yield `${[...head, ...fieldColumns.map((column) => cell(fields[column])), bodyCell(event.body, dialect), metadataCell].join(separator)}\r\n`;
+		yield `${[...head, ...fieldColumns.map((column) => cell(fields[column])), bodyCell(event, dialect), metadataCell].join(separator)}\r\n`;
 		metadataCell = "";
 	}
 }

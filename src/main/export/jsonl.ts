@@ -15,7 +15,7 @@ export function* jsonlText(source: ExportSource, filter: ExportFilter): Generato
 		}
 		const { index, atUs, kind, lamport } = event;
 		const head = { index, atUs, time: `${secondsText(atUs)}s`, node: names.node(event.node), kind, lamport, fields: names.fields(event) };
-		const body = eventSchema[kind].body === "none" ? "" : `,"body":${valueJson(bodyValue(event.body))}`;
+		const body = eventSchema[kind].body === "none" ? "" : `,"body":${valueJson(bodyValue(event))}`;
 		yield `${JSON.stringify(head).slice(0, -1)}${body}}\n`;
 	}
 }

@@ -15,26 +15,27 @@ const columns: { readonly [kind: string]: Column } = { messageSent: "sent", mess
 
 export class MessageTable {
 	readonly #names: NameResolver;
-	readonly #rows = new Map<number, { [column in Column]: number }>();
+	readonly #rows = new Map<string, { [column in Column]: number }>();
 	readonly #lossCountsByReason = new Map<string, number>();
 
 	constructor(names: NameResolver) {
 		this.#names = names;
 	}
 
-	add({ kind, fields }: IndexedEvent): void {
+	add(event: IndexedEvent): void {
+		const { kind, fields } = event;
 		const column = columns[kind];
 		if (column === undefined) return;
-		const nameId = Number(fields.name);
-		const row = this.#rows.get(nameId) ?? { sent: 0, delivered: 0, lost: 0 };
+		const name = this.#names.name(event) ?? "";
+		const row = this.#rows.get(name) ?? { sent: 0, delivered: 0, lost: 0 };
 		row[column]++;
-		this.#rows.set(nameId, row);
+		this.#rows.set(name, row);
 		if (column === "lost") this.#lossCountsByReason.set(String(fields.reason), (this.#lossCountsByReason.get(String(fields.reason)) ?? 0) + 1);
 	}
 
 	/** Sorted by sent count, descending. */
 	get rows(): readonly MessageRow[] {
-		const rows = [...this.#rows].map(([name, row]) => ({ name: String(this.#names.field("name", name) ?? ""), ...row }));
+		const rows = [...this.#rows].map(([name, row]) => ({ name, ...row }));
 		return rows.sort((a, b) => b.sent - a.sent || (a.name < b.name ? -1 : 1));
 	}
 

@@ -133,7 +133,7 @@ class PacketWriter {
 	}
 
 	#comment(event: IndexedEvent, message: SentMessage | undefined, route: { readonly from: number; readonly to: number }): string {
-		const name = this.#names.field("name", message?.name ?? event.fields.name ?? -1) ?? "message";
+		const name = this.#names.name(message?.sent ?? event) ?? "message";
 		const summary = `${name} ${this.#names.node(route.from) ?? "?"} -> ${this.#names.node(route.to) ?? "?"}`;
 		switch (event.kind) {
 			case "messageSent":
@@ -149,7 +149,7 @@ class PacketWriter {
 
 	/** The message as a JSON object. `body` is null if the send event is not in the log. */
 	#payload(event: IndexedEvent, message: SentMessage | undefined, from: number): Buffer {
-		const name = this.#names.field("name", message?.name ?? event.fields.name ?? -1);
+		const name = this.#names.name(message?.sent ?? event);
 		const inReplyTo = Number((message?.sent ?? event).fields.inReplyTo ?? 0);
 		const head = {
 			kind: name,
@@ -157,7 +157,7 @@ class PacketWriter {
 			...(Number(event.fields.copy ?? 0) > 0 ? { copy: Number(event.fields.copy) } : {}),
 			...(inReplyTo === 0 ? {} : { inReplyTo }),
 		};
-		const body = message === undefined ? "null" : valueJson(bodyValue(message.sent.body));
+		const body = message === undefined ? "null" : valueJson(bodyValue(message.sent));
 		const payload = Buffer.from(`${JSON.stringify(head).slice(0, -1)},"body":${body}}`, "utf8");
 		if (payload.length <= payloadBytesMax) return payload;
 		return Buffer.from(JSON.stringify({ ...head, body: { $tooLong: { bytes: payload.length, begin: body.slice(0, 8_192) } } }), "utf8");

@@ -1,12 +1,14 @@
 /** Input and filter of an export. Events are streamed, so memory does not grow with the log. */
+
 import { QuorateError } from "../../shared/errors.ts";
-import { type DecodedEvent, decodeRecord, readUs, recordAtWord, recordNodeWord } from "../../shared/event-record.ts";
+import { type DecodedEvent, readUs, recordAtWord, recordNodeWord } from "../../shared/event-record.ts";
 import { type EventKind, eventKindById } from "../../shared/event-schema.ts";
 import type { Plan } from "../../shared/plan.ts";
 import { eventText } from "../../shared/projection/event-text.ts";
 import { matchesSearch as matches, type SearchQuery } from "../../shared/search-query.ts";
 import type { RecordedCommand, SessionBranch, SessionDamage, SessionHead, SessionHeader, SessionNote } from "../../shared/session.ts";
 import type { EventQuery, StoredEvent } from "../session-store/reader.ts";
+import { decodeStoredEvent } from "../session-store/stored-event.ts";
 
 /** The part of a session that exports need. */
 export interface ExportSource {
@@ -84,8 +86,9 @@ export interface IndexedEvent extends DecodedEvent {
 }
 
 /** @throws QuorateError `session-damaged` if the words are not a valid event */
-export function decodeEvent({ index, words, start }: StoredEvent): IndexedEvent {
-	const event = decodeRecord(words, start);
+export function decodeEvent(stored: StoredEvent): IndexedEvent {
+	const { index } = stored;
+	const event = decodeStoredEvent(stored);
 	if (typeof event === "string") throw new QuorateError("session-damaged", `event ${index} cannot be read: ${event}`);
 	return { index, ...event };
 }

@@ -100,7 +100,8 @@ function toArrow(
 	end: IndexedEvent | undefined,
 ): DiagramArrow {
 	const fate = end === undefined ? "underWay" : end.kind === "messageDropped" ? "lost" : "delivered";
-	return { from, to, name, copy, sentIndex: sent.index, sentUs, endIndex: end?.index ?? -1, endUs: end?.atUs ?? -1, fate };
+	const type = sent.messageType === undefined ? {} : { type: sent.messageType };
+	return { from, to, name, ...type, copy, sentIndex: sent.index, sentUs, endIndex: end?.index ?? -1, endUs: end?.atUs ?? -1, fate };
 }
 
 class DensityMap {

@@ -2,7 +2,10 @@
  * Serialises any decoded value as JSON. Bytes become `{"$base64": "..."}`, non-finite numbers `{"$number": "NaN"}` and overly nested
  * values `{"$tooDeep": true}`.
  */
+
 import { decode } from "../../shared/codec.ts";
+import type { DecodedEvent } from "../../shared/event-record.ts";
+import { readMessageBody } from "../../shared/projection/program-messages.ts";
 
 const depthMax = 64;
 
@@ -27,11 +30,12 @@ export function valueJson(value: unknown): string {
 	return serialiseValue(value, 0);
 }
 
-/** @returns the decoded body, or `{ $undecodable: bytes }` for an invalid encoding */
-export function bodyValue(body: Uint8Array): unknown {
+/** @returns the decoded body (the JSON body of a program message), or `{ $undecodable: bytes }` for an invalid encoding */
+export function bodyValue({ body, messageType }: Pick<DecodedEvent, "body" | "messageType">): unknown {
 	if (body.length === 0) return null;
 	try {
-		return decode(body);
+		const value = decode(body);
+		return messageType === undefined ? value : readMessageBody(body);
 	} catch {
 		return { $undecodable: body.slice() };
 	}

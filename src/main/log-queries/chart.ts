@@ -1,9 +1,11 @@
 /** Evaluates expressions per time period of a log, for charts. Runs on the reader thread. */
+
 import { ValueFold } from "../../core/checks/value-fold.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
 import { type ParsedValue, parseValueExpression } from "../../shared/check/value-expression.ts";
 import type { CallReply, CallRequest } from "../../shared/contract/calls.ts";
 import type { Plan } from "../../shared/plan.ts";
+import { MessageTypes } from "../../shared/projection/message-types.ts";
 import { GrammarError } from "../../shared/scanner.ts";
 import { atUsOf, kindOf } from "../session-store/log-location.ts";
 import type { StoredEvent } from "../session-store/reader.ts";
@@ -38,10 +40,12 @@ class Curve {
 
 	constructor(value: ParsedValue, { plan, registry }: { readonly plan: Plan; readonly registry: ServiceRegistry }) {
 		this.value = value;
+		// Shared by all periods, because a message can arrive in a later period than it was sent in.
+		const messageTypes = MessageTypes.forPlan(plan);
 		this.isState = value.subject.kind === "nodes" || value.subject.kind === "latest" || value.subject.kind === "invariant";
 		this.#createFold = (fromUs, toUs) => {
 			const when = { from: { kind: "at", us: fromUs }, to: { kind: "at", us: toUs } } as const;
-			return new ValueFold(this.isState ? value : { ...value, when, subject: fitToPeriod(value.subject, toUs - fromUs) }, plan, registry);
+			return new ValueFold(this.isState ? value : { ...value, when, subject: fitToPeriod(value.subject, toUs - fromUs) }, plan, registry, messageTypes);
 		};
 		this.fold = this.#createFold(0, 0);
 	}
@@ -84,7 +88,8 @@ export async function computeChart(
 		for (const curve of validCurves) curve.begin(periodStartUs(period), Math.max(periodStartUs(period), periodStartUs(period + 1) - 1));
 	};
 	nextPeriod();
-	const range = { fromUs: validCurves.some(({ isState }) => isState) ? 0 : fromUs, toUs };
+	const needsHistory = validCurves.some(({ isState, value: { subject } }) => isState || "type" in subject);
+	const range = { fromUs: needsHistory ? 0 : fromUs, toUs };
 	await scanInSlices(context, range, (event) => {
 		while (period < points && atUsOf(event) >= periodStartUs(period + 1)) nextPeriod();
 		if (period === points) return true;

@@ -1,8 +1,10 @@
 /** Reconstructs messages from the log, from the send event to the outcome of each copy. Scans are bounded. */
+
 import type { Infer } from "../../shared/contract/schema.ts";
 import type { arrowView, flightView } from "../../shared/contract/views.ts";
 import { offsetOf } from "../../shared/event-record.ts";
 import { dropReasons } from "../../shared/event-schema.ts";
+import { isReplyType } from "../../shared/projection/program-messages.ts";
 import { atUsOf, idOf, kindOf, nodeOf, type OpenLog } from "../session-store/log-location.ts";
 import type { StoredEvent } from "../session-store/reader.ts";
 import { type ScanContext, scanInSlices } from "./sliced-scan.ts";
@@ -32,6 +34,12 @@ const duplicatedOffsets = { sequence: offsetOf("messageDuplicated", "sequence"),
 
 const readWord = ({ words, start }: StoredEvent, offset: number): number => words[start + offset] as number;
 const copyKey = (from: number, sequence: number, copy: number): string => `${from}:${sequence}:${copy}`;
+
+/** The name and type of the message that an event sends, and whether it is a reply. */
+export function identifySend(event: StoredEvent): Pick<Arrow, "name" | "type" | "isReply"> {
+	const [name, type] = [readWord(event, sentOffsets.name), event.messageType];
+	return type === undefined ? { name, isReply: readWord(event, sentOffsets.inReplyTo) !== 0 } : { name, type, isReply: isReplyType(type) };
+}
 
 /** Tracks in-flight messages. Sequence numbers are not reset on restart, so sender, sequence and copy identify a message uniquely. */
 export class MessageTracker {
@@ -76,8 +84,7 @@ export class MessageTracker {
 			to: readWord(event, sentOffsets.to),
 			sequence,
 			copy: 0,
-			name: readWord(event, sentOffsets.name),
-			isReply: readWord(event, sentOffsets.inReplyTo) !== 0,
+			...identifySend(event),
 			sentIndex: event.index,
 			sentUs: atUsOf(event),
 			endIndex: -1,
@@ -176,6 +183,7 @@ export function flightsAt(log: OpenLog, tracker: MessageTracker, nextIndex: numb
 			sequence: arrow.sequence,
 			copy: arrow.copy,
 			name: arrow.name,
+			...(arrow.type !== undefined && { type: arrow.type }),
 			isReply: arrow.isReply,
 			link: -1,
 			backward: false,

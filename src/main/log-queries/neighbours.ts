@@ -2,6 +2,7 @@
  * Finds the events related to an event: the previous and next one on its node, the other end of its message, and its request or
  * reply. Scans are bounded.
  */
+
 import type { CallReply } from "../../shared/contract/calls.ts";
 import { offsetOf } from "../../shared/event-record.ts";
 import { messageKey } from "../../shared/projection/causal-cone.ts";
@@ -9,6 +10,7 @@ import { atUsOf, idOf, iterateBackwards, kindOf, nodeOf, type OpenLog } from "..
 import type { StoredEvent } from "../session-store/reader.ts";
 import { deliveredMessageKey, readWord, sentMessageKey } from "./message-keys.ts";
 import { formatEventText } from "./pages.ts";
+import { findProgramCallCounterpart } from "./program-calls.ts";
 
 const inReplyToOffset = offsetOf("messageSent", "inReplyTo");
 const recipientOffset = offsetOf("messageSent", "to");
@@ -27,6 +29,12 @@ export function findNeighbours(log: OpenLog, origin: StoredEvent): readonly Neig
 	};
 	scanBackward(log, origin, add);
 	scanForward(log, origin, add);
+	const counterpart = findProgramCallCounterpart(log, origin);
+	if (counterpart !== undefined) {
+		const position = neighbours.findIndex(({ index }) => index === counterpart.index);
+		if (position >= 0) neighbours.splice(position, 1);
+		add(counterpart, counterpart.index < origin.index ? "request" : "reply");
+	}
 	return neighbours.sort((a, b) => a.index - b.index);
 }
 

@@ -1,11 +1,13 @@
 /** Pages through events, forwards or backwards, filtered by index, time, kind, node and text. The work per page is bounded. */
+
 import type { CallReply, CallRequest } from "../../shared/contract/calls.ts";
-import { decodeRecord, recordLengthWord } from "../../shared/event-record.ts";
+import { recordLengthWord } from "../../shared/event-record.ts";
 import { eventSchema } from "../../shared/event-schema.ts";
 import type { Plan } from "../../shared/plan.ts";
 import { eventText } from "../../shared/projection/event-text.ts";
 import { atUsOf, kindOf, nodeOf } from "../session-store/log-location.ts";
 import type { StoredEvent } from "../session-store/reader.ts";
+import { decodeStoredEvent } from "../session-store/stored-event.ts";
 import { type ScanContext, scanInSlices } from "./sliced-scan.ts";
 
 export type EventPage = CallReply<"log.events">;
@@ -19,16 +21,18 @@ const pageWordsMax = 1_048_576;
 class PageBuilder {
 	readonly indexes: number[] = [];
 	readonly #records: Int32Array[] = [];
+	readonly #messageTypes: (string | null)[] = [];
 	#wordCount = 0;
 
 	get isFull(): boolean {
 		return this.#wordCount >= pageWordsMax;
 	}
 
-	add({ index, words, start }: StoredEvent): void {
+	add({ index, words, start, messageType }: StoredEvent): void {
 		const length = words[start + recordLengthWord] as number;
 		this.indexes.push(index);
 		this.#records.push(words.slice(start, start + length));
+		this.#messageTypes.push(messageType ?? null);
 		this.#wordCount += length;
 	}
 
@@ -36,6 +40,7 @@ class PageBuilder {
 		if (backwards) {
 			this.indexes.reverse();
 			this.#records.reverse();
+			this.#messageTypes.reverse();
 		}
 		const words = new Int32Array(this.#wordCount);
 		let offset = 0;
@@ -43,7 +48,8 @@ class PageBuilder {
 			words.set(record, offset);
 			offset += record.length;
 		}
-		return { indexes: this.indexes, words: new Uint8Array(words.buffer), nextIndex, eventCount };
+		const page = { indexes: this.indexes, words: new Uint8Array(words.buffer), nextIndex, eventCount };
+		return this.#messageTypes.some((type) => type !== null) ? { ...page, messageTypes: this.#messageTypes } : page;
 	}
 }
 
@@ -54,8 +60,8 @@ export function singleEventPage(event: StoredEvent | undefined, eventCount: numb
 	return builder.page({ backwards: false, nextIndex: null, eventCount });
 }
 
-export function formatEventText({ words, start }: StoredEvent, plan: Plan): string {
-	const event = decodeRecord(words, start);
+export function formatEventText(stored: StoredEvent, plan: Plan): string {
+	const event = decodeStoredEvent(stored);
 	return typeof event === "string" ? event : eventText(event, plan);
 }
 

@@ -1,4 +1,5 @@
 /** Lists request traces and reconstructs the spans and messages of one trace. Scans are bounded. */
+
 import type { CallReply, CallRequest } from "../../shared/contract/calls.ts";
 import type { Infer } from "../../shared/contract/schema.ts";
 import type { arrowView, spanView, traceSummary } from "../../shared/contract/views.ts";
@@ -7,6 +8,7 @@ import { dropReasons, spanStatuses } from "../../shared/event-schema.ts";
 import { decodeOrNull } from "../../shared/projection/preview.ts";
 import { atUsOf, idOf, kindOf, nodeOf } from "../session-store/log-location.ts";
 import type { StoredEvent } from "../session-store/reader.ts";
+import { identifySend } from "./messages.ts";
 
 type Span = Infer<typeof spanView>;
 type Trace = Infer<typeof traceSummary>;
@@ -28,8 +30,6 @@ const finishedOffsets = {
 const sentOffsets = {
 	sequence: offsetOf("messageSent", "sequence"),
 	to: offsetOf("messageSent", "to"),
-	name: offsetOf("messageSent", "name"),
-	inReplyTo: offsetOf("messageSent", "inReplyTo"),
 	traceNode: offsetOf("messageSent", "traceNode"),
 	traceSequence: offsetOf("messageSent", "traceSequence"),
 };
@@ -164,8 +164,7 @@ export class SpanFold {
 			to: readWord(event, sentOffsets.to),
 			sequence,
 			copy: 0,
-			name: readWord(event, sentOffsets.name),
-			isReply: readWord(event, sentOffsets.inReplyTo) !== 0,
+			...identifySend(event),
 			sentIndex: event.index,
 			sentUs: atUsOf(event),
 			endIndex: -1,

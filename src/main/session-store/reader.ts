@@ -12,6 +12,7 @@ import type { JsonValue } from "../../shared/canonical-json.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { readUs, recordAtWord } from "../../shared/event-record.ts";
 import type { Plan } from "../../shared/plan.ts";
+import { programMessageIndex } from "../../shared/projection/program-messages.ts";
 import {
 	type DamagedPart,
 	guideFile,
@@ -35,13 +36,9 @@ import { recordLength } from "./record-check.ts";
 import { type BlockRow, blockRow, commandRow, partRecords, storedBranch } from "./rows.ts";
 import { sha256 } from "./seal.ts";
 import { readVerdicts } from "./session-json.ts";
+import { BranchMessageTypes, type StoredEvent } from "./stored-event.ts";
 
-/** A stored event. Retaining it retains the words of its whole block. */
-export interface StoredEvent {
-	readonly index: number;
-	readonly words: Int32Array;
-	readonly start: number;
-}
+export type { StoredEvent };
 
 export interface StoredBlock {
 	readonly block: number;
@@ -98,9 +95,11 @@ export class Session {
 	readonly #branches: ReadonlyMap<number, BranchView>;
 	readonly #file: ReadableFile;
 	readonly #checked: CheckedSession;
+	/** By branch; null for a lab without programs. */
+	readonly #messageTypes: Map<number, BranchMessageTypes> | null;
 
 	/** Use `openSession`. */
-	constructor(path: string, checked: CheckedSession, file: ReadableFile) {
+	constructor(path: string, checked: CheckedSession, file: ReadableFile, previous?: Session) {
 		this.path = path;
 		this.header = checked.header;
 		this.plan = checked.plan;
@@ -113,6 +112,7 @@ export class Session {
 		this.#database = file.database;
 		this.#file = file;
 		this.#checked = checked;
+		this.#messageTypes = previous !== undefined ? previous.#messageTypes : programMessageIndex(checked.plan) < 0 ? null : new Map();
 		const isIntact = checked.reasons.length === 0;
 		const views = [...checked.branches.values()].map((branch) => createBranchView(branch, isIntact)).filter((view) => view !== undefined);
 		this.#branches = new Map(views.map((view) => [view.branch, view]));
@@ -217,7 +217,15 @@ export class Session {
 	 * Stored events in order. Blocks outside the bounds are not read.
 	 * @throws QuorateError `session-damaged` if records fail their check
 	 */
-	*events(query: EventQuery = {}): Generator<StoredEvent> {
+	events(query: EventQuery = {}): Generator<StoredEvent> {
+		if (this.#messageTypes === null) return this.#records(query);
+		const { branch = 0 } = query;
+		const types = this.#messageTypes.get(branch) ?? new BranchMessageTypes(this.plan);
+		this.#messageTypes.set(branch, types);
+		return types.annotate(this.#records(query), (fromIndex, toIndex) => this.#records({ branch, fromIndex, toIndex }));
+	}
+
+	*#records(query: EventQuery): Generator<StoredEvent> {
 		const { branch = 0, fromUs = 0, toUs = Number.POSITIVE_INFINITY } = query;
 		const { readable } = this.#branch(branch);
 		const fromIndex = Math.max(query.fromIndex ?? 0, fromUs > 0 ? this.#findBlockByTime(branch, readable, fromUs) * blockEvents : 0);
@@ -246,7 +254,7 @@ export class Session {
 		try {
 			if (this.damage !== null || !this.#file.isCurrent()) return null;
 			const checked = this.#read(() => checkAppended(this.#database, this.#checked));
-			return checked === undefined ? null : new Session(this.path, checked, this.#file);
+			return checked === undefined ? null : new Session(this.path, checked, this.#file, this);
 		} catch {
 			return null; // reopening will report the error
 		}

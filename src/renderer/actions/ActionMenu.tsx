@@ -1,9 +1,11 @@
 /** Context menu of a node, link, message or group. Performs the chosen action and shows a rejection where the menu was opened. */
+
 import * as Menu from "@radix-ui/react-dropdown-menu";
 import { ChevronRight } from "lucide-react";
 import { Fragment, type ReactElement } from "react";
 import { createPortal } from "react-dom";
 import { planIndexOf } from "../../shared/plan-index.ts";
+import { messageLabel } from "../../shared/projection/program-messages.ts";
 import { returnFocus } from "../parts/focus.ts";
 import type { AppController } from "../state/app-controller.ts";
 import type { RunController } from "../state/run-controller.ts";
@@ -63,9 +65,13 @@ export function targetName(run: RunController, target: ActionTarget): string {
 			return link === undefined ? "" : `${names[link.a]} — ${names[link.b]}`;
 		}
 		case "message": {
-			const { from, to, name, sequence, copy } = target.flight;
+			const { from, to, sequence, copy } = target.flight;
 			const labels = strings.topology;
-			return labels.messageName(labels.messageNumber(plan.names[name] ?? "?", sequence, copy), plan.nodes[from]?.name ?? "?", plan.nodes[to]?.name ?? "?");
+			return labels.messageName(
+				labels.messageNumber(messageLabel(target.flight, plan) ?? "?", sequence, copy),
+				plan.nodes[from]?.name ?? "?",
+				plan.nodes[to]?.name ?? "?",
+			);
 		}
 		case "group":
 			return target.name;

@@ -1,9 +1,11 @@
 /** The requests view: recent requests, and the spans of the selected one as a waterfall. */
+
 import { CircleCheck, CircleDashed, CircleX } from "lucide-react";
 import { type ReactElement, useEffect, useState } from "react";
 import { traceOrders } from "../../shared/contract/log-calls.ts";
 import { shortDuration } from "../../shared/drawing/time-scale.ts";
 import type { ConeSide } from "../../shared/projection/causal-cone.ts";
+import { messageLabel } from "../../shared/projection/program-messages.ts";
 import { type Extent, layOutRequest } from "../maths/span-tree.ts";
 import { ConeSign } from "../parts/ConeSign.tsx";
 import { useApp, useRun, useRunState } from "../parts/context.ts";
@@ -148,7 +150,7 @@ function Waterfall({ spans, messages }: TraceDetail): ReactElement {
 						key={`message ${message.sentIndex}`}
 						{...step}
 						nodeLabel={`${nameOf(message.from)} \u2192 ${nameOf(message.to)}`}
-						name={plan.names[message.name] ?? ""}
+						name={messageLabel(message, plan) ?? ""}
 						durationText={message.fate === "delivered" ? durationText : labels.fates[message.fate]}
 						variant={message.fate}
 						hasSelectedEvent={causality !== null}

@@ -20,8 +20,10 @@
  * Optionally followed by `after T`, `before T` or `between T and T`, where T is `6s`, `end`, or an event with an offset: `crash
  * web-3 + 600ms`. Pure.
  */
+
 import { dropReasons, type EventKind, eventKinds } from "../event-schema.ts";
 import type { Plan } from "../plan.ts";
+import { normaliseType, programMessageIndex, visibleNames } from "../projection/program-messages.ts";
 import { tryParseRatio } from "../quantities.ts";
 import { Cursor } from "../scanner.ts";
 import { tryParseDurationUs } from "../units.ts";
@@ -29,6 +31,7 @@ import {
 	type Check,
 	type FactFilter,
 	type FieldCondition,
+	type MessageFilter,
 	type NameFilter,
 	type NodeFilter,
 	type Operator,
@@ -58,23 +61,34 @@ const windowStepUs = 100;
 const windowUsMax = 3_600_000_000;
 
 function takeName(cursor: Cursor, plan: Plan, expected: string): NameFilter {
-	const token = cursor.expectWord(expected, plan.names);
+	const token = cursor.expectWord(expected, visibleNames(plan));
 	const name = plan.names.indexOf(token.text);
-	if (name < 0) cursor.fail(token, expected, plan.names);
+	if (name < 0) cursor.fail(token, expected, visibleNames(plan));
 	return name;
 }
 
-/** `[NAME] [to NODES] [from NODES]`, the parts after the name in any order. */
-function takeRoute(cursor: Cursor, plan: Plan): { readonly name: NameFilter; readonly to: NodeFilter; readonly from: NodeFilter } {
+/**
+ * Programs compute their message types, so in a lab with programs any word that is not one of the plan's names is a type. So is any
+ * quoted text, for types such as "to".
+ */
+function takeMessageName(cursor: Cursor, plan: Plan): Pick<MessageFilter, "name" | "type"> {
 	const token = cursor.peek();
-	const hasName = token.kind === "word" && !["to", "from", "because", ...timeWords].includes(token.text);
-	const name = hasName ? takeName(cursor, plan, "the name of a message, to or from") : -1;
+	const isWord = token.kind === "word" && !["to", "from", "because", ...timeWords].includes(token.text);
+	const programName = programMessageIndex(plan);
+	if (programName >= 0 && (token.kind === "text" || (isWord && !plan.names.includes(token.text))))
+		return { name: programName, type: normaliseType(cursor.next().text) };
+	return { name: isWord ? takeName(cursor, plan, "the name of a message, to or from") : -1 };
+}
+
+/** `[NAME] [to NODES] [from NODES]`, the parts after the name in any order. */
+function takeRoute(cursor: Cursor, plan: Plan): MessageFilter {
+	const name = takeMessageName(cursor, plan);
 	let to: NodeFilter = null;
 	let from: NodeFilter = null;
 	for (;;) {
 		if (to === null && cursor.takeWord("to")) to = takeNodes(cursor, plan);
 		else if (from === null && cursor.takeWord("from")) from = takeNodes(cursor, plan);
-		else return { name, to, from };
+		else return { ...name, to, from };
 	}
 }
 

@@ -22,14 +22,23 @@ export interface FactFilter {
 	readonly fields: readonly FieldCondition[];
 }
 
+/** Selects messages by name, receiver and sender. */
+export interface MessageFilter {
+	readonly name: NameFilter;
+	/** Restricts program messages to one type. */
+	readonly type?: string;
+	readonly to: NodeFilter;
+	readonly from: NodeFilter;
+}
+
 export type Subject =
 	/** Peak CPU utilisation (0..1) of any of the nodes, over a sliding window of `overUs`. */
 	| { readonly kind: "utilisation"; readonly nodes: NodeFilter; readonly overUs: number }
 	/** Sent messages that expect a reply. */
-	| { readonly kind: "requests"; readonly name: NameFilter; readonly to: NodeFilter; readonly from: NodeFilter }
+	| ({ readonly kind: "requests" } & MessageFilter)
 	/** Messages that reached a program, replies included. */
-	| { readonly kind: "delivered"; readonly name: NameFilter; readonly to: NodeFilter; readonly from: NodeFilter }
-	| { readonly kind: "dropped"; readonly name: NameFilter; readonly to: NodeFilter; readonly from: NodeFilter; readonly reason: DropReason | null }
+	| ({ readonly kind: "delivered" } & MessageFilter)
+	| ({ readonly kind: "dropped"; readonly reason: DropReason | null } & MessageFilter)
 	/** Spans that ended in error, at these nodes. */
 	| { readonly kind: "errors"; readonly name: NameFilter; readonly nodes: NodeFilter }
 	/** Duration of finished spans, by nearest rank; 50 % is 50,000. */

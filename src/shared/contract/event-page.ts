@@ -17,14 +17,15 @@ function asWords(bytes: Uint8Array): Int32Array {
 }
 
 /** @throws QuorateError `internal` if a record is malformed */
-export function readEventPage({ indexes, words: bytes }: EventPage): readonly PagedEvent[] {
+export function readEventPage({ indexes, words: bytes, messageTypes }: EventPage): readonly PagedEvent[] {
 	const words = asWords(bytes);
 	const events: PagedEvent[] = [];
 	let start = 0;
 	for (const index of indexes) {
 		const event = decodeRecord(words, start);
 		if (typeof event === "string") throw new QuorateError("internal", `event ${index} cannot be read: ${event}`);
-		events.push({ index, ...event });
+		const messageType = messageTypes?.[events.length] ?? undefined;
+		events.push(messageType === undefined ? { index, ...event } : { index, ...event, messageType });
 		start += words[start + recordLengthWord] as number;
 	}
 	return events;

@@ -7,6 +7,7 @@ import { errorCodes } from "../errors.ts";
 import { dropReasons, type EventKind, eventKinds } from "../event-schema.ts";
 import type { Plan } from "../plan.ts";
 import type { FactEntry } from "../projection/latest-facts.ts";
+import { messageTypeCharsMax } from "../projection/program-messages.ts";
 import type { ProjectionSnapshot } from "../projection/snapshot.ts";
 import { sessionDetails } from "../session.ts";
 import { branchNumber, bytes, count, durationUs, index, list, nodeIndex, runId, sessionId, signedUs, text, timeUs, z } from "./schema.ts";
@@ -17,6 +18,7 @@ export const pageBytesMax = 8_388_608;
 
 export const kind = z.enum(eventKinds as readonly [EventKind, ...EventKind[]]);
 export const speed = z.union([z.number().min(0.01).max(100), z.literal("max")]);
+export const messageType = text(messageTypeCharsMax);
 export const detail = z.enum(sessionDetails);
 
 /** A serialised `QuorateError`. `kept` tells the user which data is safe; it is empty if none was at risk. */
@@ -145,6 +147,8 @@ export const flightView = z.strictObject({
 	copy: z.int(),
 	/** Index into the plan's names. */
 	name: z.int(),
+	/** The type of a program message. */
+	type: messageType.optional(),
 	/** The sender marked it as a reply; programs may also respond with plain messages. */
 	isReply: z.boolean(),
 	link: z.int(),
@@ -229,6 +233,8 @@ export const eventPage = z.strictObject({
 	indexes: list(index, 2_000),
 	/** The concatenated records: little-endian words as in event-record.ts. */
 	words: bytes(pageBytesMax),
+	/** The `messageType` of each record, or null. Absent if none has one. */
+	messageTypes: list(messageType.nullable(), 2_000).optional(),
 	/** Start of the next page in the same direction; null if there are no more matches. */
 	nextIndex: index.nullable(),
 	/** Total number of queryable events, regardless of the filter. */
@@ -243,6 +249,8 @@ export const arrowView = z.strictObject({
 	copy: z.int(),
 	/** Index into the plan's names. */
 	name: z.int(),
+	/** The type of a program message. */
+	type: messageType.optional(),
 	/** The sender marked it as a reply; see `flightView`. */
 	isReply: z.boolean(),
 	sentIndex: index,

@@ -1,6 +1,8 @@
 /** Positions and icons of in-flight messages on the topology, shared by the window and SVG exports. Pure; routes are cached. */
+
 import type { Plan } from "../plan.ts";
 import { planIndexOf } from "../plan-index.ts";
+import { isReplyType, messageLabel } from "../projection/program-messages.ts";
 import { distance, offsetFromLine, type Point, pointAlong, progressOf, Routes } from "./message-path.ts";
 
 /** An in-flight message, as reported by the lab service. */
@@ -9,6 +11,8 @@ export interface FlightInfo {
 	readonly to: number;
 	/** Index into the plan's names. */
 	readonly name: number;
+	/** The type of a program message. */
+	readonly type?: string | undefined;
 	/** 0 or absent for the original; positive for a duplicate made by a link. */
 	readonly copy?: number;
 	/** The sender marked it as a reply. */
@@ -38,6 +42,11 @@ export const isCopy = ({ copy }: { readonly copy?: number }): boolean => copy !=
 
 /** Recognises replies by name, because programs may also respond with plain messages. */
 const replyNamePattern = /respon|reply|ack|pong|answer|voted|result|granted/i;
+
+export function looksLikeReply(message: Pick<FlightInfo, "name" | "type" | "isReply">, plan: Pick<Plan, "names">): boolean {
+	return message.isReply === true || isReplyType(message.type) || replyNamePattern.test(messageLabel(message, plan) ?? "");
+}
+
 /** Keeps the messages of both directions apart. */
 const lineOffsetPx = 4;
 const endMarginPx = 21;
@@ -61,7 +70,7 @@ export class InFlightPositions {
 	formOf(flight: FlightInfo): MessageForm {
 		if (flight.fate === "lost") return "lost";
 		if (flight.arrivesUs < 0 && flight.link >= 0) return "held";
-		return flight.isReply === true || replyNamePattern.test(this.#plan.names[flight.name] ?? "") ? "reply" : "message";
+		return looksLikeReply(flight, this.#plan) ? "reply" : "message";
 	}
 
 	styleOf(flight: FlightInfo): MessageStyle {

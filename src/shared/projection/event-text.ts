@@ -14,9 +14,11 @@ import { powerCutPattern } from "../power-cut.ts";
 import { formatFactorMilli } from "../quantities.ts";
 import { formatCount, formatDurationText } from "../units.ts";
 import { decodeOrNull, oneLine, preview } from "./preview.ts";
+import { eventName, isProgramSend, programMessageIndex, readMessageFields } from "./program-messages.ts";
 
 /** Maximum number of partition groups, and of nodes per group, in one text. */
 const partitionItemsMax = 64;
+const programErrorCharsMax = 3_000;
 
 /** Formats a time with six decimals, so that columns line up: `6.000000s`. */
 export function formatTime(us: number): string {
@@ -54,8 +56,8 @@ class EventFieldTexts {
 		return this.#nodeName(this.number(field));
 	}
 
-	name(field: string): string {
-		return this.#plan.names[this.number(field)] ?? `name ${this.number(field)}`;
+	get name(): string {
+		return eventName(this.#event, this.#plan) ?? `name ${this.number("name")}`;
 	}
 
 	vertex(field: string): string {
@@ -101,6 +103,16 @@ class EventFieldTexts {
 	line(charsMax = 200): string {
 		const value = decodeOrNull(this.#event.body);
 		return typeof value === "string" ? oneLine(value, charsMax) : "";
+	}
+
+	/** The error of a crash. That of a user's program is kept whole, because it names the file, the line and the message being handled. */
+	error(): string {
+		const value = decodeOrNull(this.#event.body);
+		if (typeof value !== "string" || programMessageIndex(this.#plan) < 0) return this.line();
+		return oneLine(
+			value.slice(0, 2 * programErrorCharsMax).replace(/\s+/g, (gap) => (gap.includes("\n") ? "; " : " ")),
+			programErrorCharsMax,
+		);
 	}
 
 	groups(): string {
@@ -169,7 +181,7 @@ const formatters: { readonly [kind in EventKind]: (fields: EventFieldTexts) => s
 	commandApplied: (fields) => `${fields.origin}: ${fields.line()}`,
 	commandRefused: (fields) => `command without effect: ${fields.line()} (${fields.origin})`,
 	nodeBooted: (fields) => `${fields.self} started, incarnation ${fields.number("incarnation")}`,
-	nodeCrashed: (fields) => `${fields.self} ${crashText(fields.text("reason"), fields.line())}`,
+	nodeCrashed: (fields) => `${fields.self} ${crashText(fields.text("reason"), fields.error())}`,
 	nodeRestarting: (fields) => `${fields.self} is starting and will be up at ${formatTime(fields.number("readyUs"))}`,
 	nodePaused: (fields) => `${fields.self} paused`,
 	nodeResumed: (fields) => `${fields.self} resumed`,
@@ -209,15 +221,15 @@ const formatters: { readonly [kind in EventKind]: (fields: EventFieldTexts) => s
 
 	messageSent: (fields) => {
 		const requestSequence = fields.number("inReplyTo");
-		return `${fields.message(fields.self)} sent to ${fields.node("to")}: ${fields.name("name")}${textIf(requestSequence !== 0, `, reply to #${requestSequence}`)}, ${fields.body()}`;
+		return `${fields.message(fields.self)} sent to ${fields.node("to")}: ${fields.name}${textIf(requestSequence !== 0, `, reply to #${requestSequence}`)}, ${fields.body()}`;
 	},
-	messageDelivered: (fields) => `${fields.message(fields.node("from"))} delivered to ${fields.self} after ${fields.since("sentUs")}: ${fields.name("name")}`,
-	messageDropped: (fields) => `${fields.message(fields.self)} to ${fields.node("to")} lost: ${dropText(fields.text("reason"))} (${fields.name("name")})`,
+	messageDelivered: (fields) => `${fields.message(fields.node("from"))} delivered to ${fields.self} after ${fields.since("sentUs")}: ${fields.name}`,
+	messageDropped: (fields) => `${fields.message(fields.self)} to ${fields.node("to")} lost: ${dropText(fields.text("reason"))} (${fields.name})`,
 	messageDuplicated: (fields) => `${fields.message(fields.self)} duplicated on the link ${fields.link()}`,
 	messageHeld: (fields) => `${fields.message(fields.self)} held by the link ${fields.link()}`,
 	messageForwarded: (fields) => `${fields.message(fields.self)} forwarded by ${fields.vertex("vertex")}`,
 
-	timerFired: (fields) => `timer ${fields.name("name")} #${fields.number("timerSequence")} of ${fields.self} fired`,
+	timerFired: (fields) => `timer ${fields.name} #${fields.number("timerSequence")} of ${fields.self} fired`,
 	computeFinished: (fields) => {
 		const waitedUs = fields.number("startedUs") - fields.number("askedUs");
 		return `${fields.self} computed for ${fields.since("startedUs")}${textIf(waitedUs > 0, ` after a wait of ${formatDurationText(waitedUs)}`)}`;
@@ -227,25 +239,27 @@ const formatters: { readonly [kind in EventKind]: (fields: EventFieldTexts) => s
 	diskSynced: (fields) => `drive ${fields.number("drive")} of ${fields.self} synced up to #${fields.number("diskSequence")}`,
 	diskRead: (fields) => `${fields.self} read ${fields.line()} from drive ${fields.number("drive")}, ${formatCount(fields.number("bytes"), "byte")}`,
 	diskFailed: (fields) => `error on drive ${fields.number("drive")} of ${fields.self}: ${fields.text("reason")}, ${fields.line()}`,
-	spanStarted: (fields) => `${fields.self} started ${fields.name("name")} #${fields.number("spanSequence")}`,
+	spanStarted: (fields) => `${fields.self} started ${fields.name} #${fields.number("spanSequence")}`,
 	spanFinished: (fields) =>
-		`${fields.self} finished ${fields.name("name")} #${fields.number("spanSequence")}: ${fields.text("status")} after ${fields.since("startedUs")}, ${fields.body()}`,
+		`${fields.self} finished ${fields.name} #${fields.number("spanSequence")}: ${fields.text("status")} after ${fields.since("startedUs")}, ${fields.body()}`,
 	logLine: (fields) => `${fields.self} logged${textIf(fields.text("level") !== "info", ` (${fields.text("level")})`)}: ${fields.line()}`,
-	measured: (fields) => `${fields.self} measured ${fields.name("name")} = ${fields.number("value")}`,
+	measured: (fields) => `${fields.self} measured ${fields.name} = ${fields.number("value")}`,
 	answered: (fields) => `${fields.self} answered: ${fields.line()}`,
-	factStated: (fields) => `${fields.self} published ${fields.name("name")}: ${fields.body()}`,
+	factStated: (fields) => `${fields.self} published ${fields.name}: ${fields.body()}`,
 };
 
 /**
  * @param bodies shapes that name the parts of message bodies; unnamed parts are shown by position
- * @returns one line without the time, at most a few hundred characters
+ * @returns one line without the time, at most a few hundred characters unless it has a program's error
  */
 export function eventText(event: DecodedEvent, plan: Plan, bodies: MessageShapes = {}): string {
 	return formatters[event.kind](new EventFieldTexts(event, plan, bodies));
 }
 
 /** Decodes the body of an event. Message bodies are labelled with their service's field names. */
-export function decodeEventBody({ kind, fields, body }: DecodedEvent, { names }: Pick<Plan, "names">, bodies: MessageShapes): PlainValue {
+export function decodeEventBody(event: DecodedEvent, { names }: Pick<Plan, "names">, bodies: MessageShapes): PlainValue {
+	const { kind, fields, body } = event;
+	if (isProgramSend(event, { names })) return readMessageFields(body);
 	const value = decodeOrNull(body);
 	const name = kind === "messageSent" ? names[Number(fields.name)] : undefined;
 	if (name === undefined || !Object.hasOwn(bodies, name)) return value;

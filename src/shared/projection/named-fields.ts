@@ -1,8 +1,10 @@
 /** Resolves the indices in event fields to the plan's names, for exports and the inspector. Pure. */
+
 import type { DecodedEvent } from "../event-record.ts";
 import { eventSchema, type FieldType } from "../event-schema.ts";
 import type { Plan } from "../plan.ts";
 import { planIndexOf } from "../plan-index.ts";
+import { eventName } from "./program-messages.ts";
 
 /** A resolved field value; null for the index -1. */
 export type NamedValue = string | number | null;
@@ -36,10 +38,16 @@ export class NameResolver {
 		}
 	}
 
+	/** The `name` field of an event; for a program message, its type. */
+	name(event: DecodedEvent): string | null {
+		return this.#nameOrFallback(eventName(event, this.#plan), Number(event.fields.name ?? -1));
+	}
+
 	/** All fields of an event, resolved, in schema order. */
 	fields(event: DecodedEvent): { readonly [field: string]: NamedValue } {
 		const named: { [field: string]: NamedValue } = {};
-		for (const [field, type] of Object.entries<FieldType>(eventSchema[event.kind].fields)) named[field] = this.field(type, event.fields[field] ?? 0);
+		for (const [field, type] of Object.entries<FieldType>(eventSchema[event.kind].fields))
+			named[field] = type === "name" ? this.name(event) : this.field(type, event.fields[field] ?? 0);
 		return named;
 	}
 

@@ -1,9 +1,11 @@
 /** Inspector for a node: memory and drives with changes marked, timers and inbox. */
+
 import { type ReactElement, useEffect, useRef, useState } from "react";
 import { factorText } from "../../../shared/drawing/band-amounts.ts";
 import { nodeStateOf } from "../../../shared/drawing/node-state.ts";
 import { clockText, shortDuration } from "../../../shared/drawing/time-scale.ts";
 import { describeFaults } from "../../../shared/node-faults.ts";
+import { messageLabel } from "../../../shared/projection/program-messages.ts";
 import { formatDurationText } from "../../../shared/units.ts";
 import { useRun, useRunState } from "../../parts/context.ts";
 import { NodeStateText } from "../../parts/Icons.tsx";
@@ -163,7 +165,9 @@ function TimersAndInbox({ inspection }: { readonly inspection: NodeInspection })
 				<TitledList
 					title={labels.inbox}
 					omitted={inboxOmitted + Math.max(0, inbox.length - rowsMax)}
-					rows={inbox.slice(0, rowsMax).map(({ from, sequence, name }) => [`${plan.names[name] ?? "?"} #${sequence}`, plan.nodes[from]?.name ?? "?"] as const)}
+					rows={inbox
+						.slice(0, rowsMax)
+						.map(({ from, sequence, ...message }) => [`${messageLabel(message, plan) ?? "?"} #${sequence}`, plan.nodes[from]?.name ?? "?"] as const)}
 				/>
 			)}
 		</>

@@ -1,5 +1,7 @@
 /** Table of messages in flight. Collapsed by default, because it changes constantly. */
+
 import { type ReactElement, useState } from "react";
+import { messageLabel } from "../../../shared/projection/program-messages.ts";
 import { useRun, useRunState } from "../../parts/context.ts";
 import type { FlightView } from "../../state/contract-types.ts";
 import { isSameFlight } from "../../state/run-state.ts";
@@ -41,7 +43,7 @@ function Rows({ filter, onMenu }: TableProps): ReactElement {
 							key={`${flight.from} ${flight.to} ${flight.sequence} ${flight.copy} ${flight.link}`}
 							rowIndex={rowIndex}
 							target={{ kind: "message", flight }}
-							name={strings.topology.messageNumber(plan.names[flight.name] ?? "?", flight.sequence, flight.copy)}
+							name={strings.topology.messageNumber(messageLabel(flight, plan) ?? "?", flight.sequence, flight.copy)}
 							isSelected={selection?.kind === "message" && isSameFlight(selection.flight, flight)}
 							onMenu={onMenu}
 						>

@@ -1,4 +1,5 @@
 /** Aggregates recent messages into counts per link, direction and kind. Individual messages are too fast to see. Pure. */
+import { looksLikeReply } from "../../../shared/drawing/flights.ts";
 import { Routes } from "../../../shared/drawing/message-path.ts";
 import type { Plan } from "../../../shared/plan.ts";
 import { planIndexOf } from "../../../shared/plan-index.ts";
@@ -21,9 +22,6 @@ export interface LinkTraffic {
 	readonly count: number;
 }
 
-/** Recognises replies that programs send as plain messages. */
-const replyNamePattern = /respon|reply|ack|pong|answer|voted|result|granted/i;
-
 export function aggregateTraffic(plan: Plan, messages: readonly TrafficMessage[]): readonly LinkTraffic[] {
 	const routes = new Routes(
 		plan.nodes.length + plan.switches.length,
@@ -31,8 +29,9 @@ export function aggregateTraffic(plan: Plan, messages: readonly TrafficMessage[]
 	);
 	const { linkBetween } = planIndexOf(plan);
 	const counts = new Map<string, LinkTraffic>();
-	for (const { from, to, name, isReply, fate } of messages) {
-		const kind = fate === "lost" ? "lost" : isReply || replyNamePattern.test(plan.names[name] ?? "") ? "answer" : "request";
+	for (const message of messages) {
+		const { from, to, fate } = message;
+		const kind = fate === "lost" ? "lost" : looksLikeReply(message, plan) ? "answer" : "request";
 		const route = routes.between(from, to);
 		for (const [index, vertex] of route.slice(1).entries()) {
 			const previous = route[index] as number;

@@ -1,4 +1,5 @@
 /** Draws the timeline's messages as arrows styled by outcome, and indirect links through hidden lanes. Pure. */
+import { messageLabel } from "../../projection/program-messages.ts";
 import { doubleLineOffsetPx } from "../duplicate-icon.ts";
 import { isCopy } from "../flights.ts";
 import { arrowheadStroke, crossStrokes, type ShapeStyle, type Stroke, type Surface, textWithBackground } from "../surface.ts";
@@ -150,7 +151,7 @@ function drawNames(surface: Surface, { plan, palette, widthPx, lanes: { laneHeig
 		const ratio = namePositionRatio(ends, laneHeightPx);
 		const [x, y] = [ends.fromX + (ends.toX - ends.fromX) * ratio, ends.fromY + (ends.toY - ends.fromY) * ratio];
 		const style = { x, y: y + 3, sizePx: 11, weight: 550, anchor: "middle" as const, fill: palette.soft };
-		const text = plan.names[arrow.name] ?? "";
+		const text = messageLabel(arrow, plan) ?? "";
 		const halfWidth = surface.widthOf(text, style) / 2 + 4;
 		if (Math.abs(ends.toX - ends.fromX) < namedArrowWidthPxMin || x - halfWidth < nameColumnPx || x + halfWidth > widthPx) continue;
 		if (placedLabels.some((other) => Math.abs(other.x - x) < other.halfWidth + halfWidth && Math.abs(other.y - y) < nameHeightPx)) continue;

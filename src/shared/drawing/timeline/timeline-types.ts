@@ -23,6 +23,8 @@ export interface DiagramArrow {
 	readonly to: number;
 	/** Index into the plan's names. */
 	readonly name: number;
+	/** The type of a program message. */
+	readonly type?: string | undefined;
 	/** Positive for a duplicate made by a link. */
 	readonly copy?: number;
 	readonly sentIndex: number;
