@@ -5,10 +5,12 @@
  * Nodes have already run to the end of a window when the kernel sees its events. While a trigger waits, windows are therefore no
  * longer than its delay, and its command never falls into the window of its cause.
  */
+
 import { type Check, compare } from "../../shared/check/check.ts";
 import type { Trigger } from "../../shared/command-trigger.ts";
 import { readUs, recordAtWord, recordKindWord } from "../../shared/event-record.ts";
 import type { Plan } from "../../shared/plan.ts";
+import { MessageTypes } from "../../shared/projection/message-types.ts";
 import { ActiveIntervals } from "../checks/active-intervals.ts";
 import type { CheckFold } from "../checks/check-fold.ts";
 import { createFoldForCheck } from "../checks/check-set.ts";
@@ -19,6 +21,8 @@ export class Triggers {
 	readonly #plan: Plan;
 	readonly #log: EventLog;
 	readonly #facts: CurrentFacts;
+	/** Observed from the start, because a message can be in flight when a trigger is armed. */
+	readonly #messageTypes: MessageTypes | null;
 	readonly #waiting = new Set<Trigger>();
 	#windowUsMax = Number.POSITIVE_INFINITY;
 
@@ -26,6 +30,8 @@ export class Triggers {
 		this.#plan = plan;
 		this.#log = log;
 		this.#facts = facts;
+		this.#messageTypes = MessageTypes.forPlan(plan);
+		if (this.#messageTypes !== null) log.observe(this.#messageTypes);
 	}
 
 	/** The shortest delay of a waiting trigger, or Infinity. */
@@ -68,7 +74,7 @@ export class Triggers {
 
 	/** Counts start at zero. A condition on state starts from the facts that the nodes have published. */
 	#createFold(condition: Check): CheckFold {
-		const fold = createFoldForCheck(condition, { id: "trigger", expression: "", shows: "" }, this.#plan, new Map());
+		const fold = createFoldForCheck(condition, { id: "trigger", expression: "", shows: "" }, this.#plan, new Map(), this.#messageTypes);
 		const { subject } = condition;
 		if (subject.kind !== "nodes" && subject.kind !== "latest") return fold;
 		for (const fact of this.#facts.named(subject.name)) {

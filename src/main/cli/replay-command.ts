@@ -1,9 +1,11 @@
 /** `quorate replay`: lists the saved events. */
-import { decodeRecord, offsetOf, recordKindWord, recordNodeWord } from "../../shared/event-record.ts";
+
+import { offsetOf, recordKindWord, recordNodeWord } from "../../shared/event-record.ts";
 import { eventKindById, eventSchema } from "../../shared/event-schema.ts";
 import type { Plan } from "../../shared/plan.ts";
 import { eventText, formatTime } from "../../shared/projection/event-text.ts";
 import type { Session, StoredEvent } from "../session-store/reader.ts";
+import { decodeStoredEvent } from "../session-store/stored-event.ts";
 import { type ExitCode, exitCodes } from "./exit-codes.ts";
 import { formatCount, padded, pluralise, printable } from "./format.ts";
 import { type EventSelection, type FilterFlags, parseBranch, parseFilterFlags, type ReadFlags, withSession } from "./sessions.ts";
@@ -31,8 +33,8 @@ function matchesFilter({ words, start }: StoredEvent, { nodes, kinds }: EventSel
 	return peerOffset !== undefined && nodes.has(words[start + peerOffset] as number);
 }
 
-function formatEvent({ words, start }: StoredEvent, plan: Plan, nodeWidth: number): string {
-	const event = decodeRecord(words, start);
+function formatEvent(stored: StoredEvent, plan: Plan, nodeWidth: number): string {
+	const event = decodeStoredEvent(stored);
 	if (typeof event === "string") return event;
 	const node = plan.nodes[event.node]?.name ?? "";
 	return `${formatTime(event.atUs).padStart(timeWidth)}  ${padded(node, nodeWidth)}  ${padded(event.kind, kindWidth)}  ${printable(eventText(event, plan))}`;

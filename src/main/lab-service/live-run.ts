@@ -9,6 +9,7 @@ import type { Push } from "../../shared/contract/pushes.ts";
 import { flightsMax } from "../../shared/contract/views.ts";
 import { deserialiseError, QuorateError } from "../../shared/errors.ts";
 import type { Plan } from "../../shared/plan.ts";
+import type { NamedMessage } from "../../shared/projection/program-messages.ts";
 import type { NoteChange } from "../../shared/session.ts";
 import { LabRun } from "../run/lab-run.ts";
 import type { EventLine, ExecutorOptions, FromCluster, RenderState, RunOutcome, RunStatus, RunTask } from "../simulation/cluster-protocol.ts";
@@ -279,9 +280,9 @@ export class LiveRun {
 const emptyRenderState: RenderState = { wallClocksUs: [], flights: [], omitted: 0, lost: [] };
 
 function toFlightView(
-	{ from, to, sequence, copy, name, isReply, link, direction, enteredUs, arrivesUs }: InFlightSummary,
+	{ from, to, sequence, copy, name, type, isReply, link, direction, enteredUs, arrivesUs }: InFlightSummary & NamedMessage,
 	lostUs: number | null,
 ): CurrentView["flights"][number] {
-	const common = { from, to, sequence, copy, name, isReply, link, backward: direction === "backward", enteredUs };
+	const common = { from, to, sequence, copy, name, ...(type !== undefined && { type }), isReply, link, backward: direction === "backward", enteredUs };
 	return { ...common, arrivesUs: Number.isFinite(arrivesUs) ? arrivesUs : -1, fate: lostUs === null ? "unknown" : "lost", lostUs };
 }

@@ -2,6 +2,7 @@
  * Messages between the main thread and the cluster thread: a run's initial task, control requests and status reports. Plain data for
  * `postMessage`. Must not depend on threads, files or views.
  */
+
 import type { CheckVerdict } from "../../core/checks/check-fold.ts";
 import type { PendingTimer } from "../../core/executor.ts";
 import type { RecordedCommand } from "../../core/kernel.ts";
@@ -12,6 +13,7 @@ import type { SerialisedError } from "../../shared/errors.ts";
 import type { EventKind } from "../../shared/event-schema.ts";
 import type { Plan } from "../../shared/plan.ts";
 import type { FactQueryResult } from "../../shared/projection/latest-facts.ts";
+import type { NamedMessage } from "../../shared/projection/program-messages.ts";
 import type { ProjectionSnapshot } from "../../shared/projection/snapshot.ts";
 import type { NoteChange } from "../../shared/session.ts";
 import type { RecordingTarget } from "../session-store/recording.ts";
@@ -138,11 +140,11 @@ export interface RenderState {
 	/** Each node's simulated wall clock reading, in plan order. */
 	readonly wallClocksUs: readonly number[];
 	/** In-flight messages, in arrival order. */
-	readonly flights: readonly InFlightSummary[];
+	readonly flights: readonly (InFlightSummary & NamedMessage)[];
 	/** Number of in-flight messages beyond the limit of `flights`. */
 	readonly omitted: number;
 	/** Recently lost messages. */
-	readonly lost: readonly LostMessage[];
+	readonly lost: readonly (LostMessage & NamedMessage)[];
 }
 
 /** A notable event as readable text. */
@@ -190,6 +192,8 @@ export interface WaitingMessage {
 	readonly sequence: number;
 	/** Index into the plan's names. */
 	readonly name: number;
+	/** The type of a program message. */
+	readonly type?: string;
 	/** Arrival time. */
 	readonly atUs: number;
 }

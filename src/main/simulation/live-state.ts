@@ -2,9 +2,13 @@
  * Run state that only the UI needs: in-flight and lost messages, node clocks, latest facts and node contents. Headless runs skip it.
  * Read-only; runs on the cluster thread.
  */
+
 import type { Kernel } from "../../core/kernel.ts";
 import type { InFlightSummary } from "../../core/network/network.ts";
+import { programMessageName } from "../../shared/program/message.ts";
 import { type FactQueryResult, LatestFacts } from "../../shared/projection/latest-facts.ts";
+import { MessageTypes } from "../../shared/projection/message-types.ts";
+import { readMessageType } from "../../shared/projection/program-messages.ts";
 import type { NodeContents, RenderState } from "./cluster-protocol.ts";
 import { RecentLosses } from "./recent-losses.ts";
 
@@ -19,6 +23,7 @@ export class LiveState {
 	readonly #kernel: Kernel;
 	readonly #facts = new LatestFacts();
 	readonly #losses: RecentLosses;
+	readonly #messageTypes: MessageTypes | null;
 	/** In-flight messages of the previous report. */
 	#flights: readonly InFlightSummary[] = [];
 
@@ -27,6 +32,8 @@ export class LiveState {
 		this.#losses = new RecentLosses(kernel.plan);
 		kernel.log.observe(this.#facts);
 		kernel.log.observe(this.#losses);
+		this.#messageTypes = MessageTypes.forPlan(kernel.plan);
+		if (this.#messageTypes !== null) kernel.log.observe(this.#messageTypes);
 	}
 
 	/** @param paceRatio simulated seconds per wall second */
@@ -35,7 +42,12 @@ export class LiveState {
 		const lost = this.#losses.pruneAndList(nowUs - lossVisibleMs * 1_000 * paceRatio, this.#flights);
 		this.#flights = this.#kernel.inFlight(reportedFlightsMax);
 		const wallClocksUs = plan.nodes.map((_, node) => this.#kernel.wallUs(node));
-		return { wallClocksUs, flights: this.#flights, omitted: this.#kernel.inFlightCount - this.#flights.length, lost };
+		return { wallClocksUs, flights: this.#withTypes(this.#flights), omitted: this.#kernel.inFlightCount - this.#flights.length, lost: this.#withTypes(lost) };
+	}
+
+	#withTypes<Flight extends InFlightSummary>(flights: readonly Flight[]): readonly Flight[] {
+		const types = this.#messageTypes;
+		return types === null ? flights : flights.map((flight) => ({ ...flight, type: types.typeOf(flight.from, flight.sequence) }));
 	}
 
 	/**
@@ -52,7 +64,10 @@ export function inspectNodeContents(kernel: Kernel, node: number): NodeContents 
 	if (!Number.isInteger(node) || node < 0 || node >= kernel.plan.nodes.length) return emptyContents;
 	const { services, timers, timersOmitted } = kernel.inspectNode(node) ?? emptyContents;
 	const waiting = kernel.inbox(node);
-	const inbox = waiting.slice(0, reportedInboxMax).map(({ from, sequence, name, atUs }) => ({ from, sequence, name, atUs }));
+	const inbox = waiting.slice(0, reportedInboxMax).map(({ from, sequence, name, atUs, body }) => {
+		const isFromProgram = kernel.plan.names[name] === programMessageName;
+		return { from, sequence, name, atUs, ...(isFromProgram && { type: readMessageType(body.bytes.subarray(body.start, body.end)) }) };
+	});
 	const { nowUs: atUs } = kernel;
 	const inboxOmitted = waiting.length - inbox.length;
 	return { services, disks: kernel.inspectDisks(node), atUs, wallUs: kernel.wallUs(node), timers, timersOmitted, inbox, inboxOmitted };

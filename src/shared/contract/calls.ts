@@ -32,7 +32,7 @@ import {
 	uploadId,
 	z,
 } from "./schema.ts";
-import { detail, kind, messageShapes, plan, runView, speed } from "./views.ts";
+import { detail, kind, messageShapes, messageType, plan, runView, speed } from "./views.ts";
 
 export const contractVersion = 4;
 
@@ -223,7 +223,7 @@ export const calls = {
 			 * Messages queued for the node because it is paused, or the run stopped between simultaneous events. `atUs` is the arrival
 			 * time.
 			 */
-			inbox: list(z.strictObject({ from: z.int(), sequence: z.int(), name: z.int(), atUs: timeUs }), 10_000).nullable(),
+			inbox: list(z.strictObject({ from: z.int(), sequence: z.int(), name: z.int(), type: messageType.optional(), atUs: timeUs }), 10_000).nullable(),
 			inboxOmitted: count,
 		}),
 	},
