@@ -373,6 +373,7 @@ export class LabService {
 			"log.messages": (request, _, signal) => this.#queryLog("log.messages", request, { signal }),
 			"log.view": (request, _, signal) => this.#queryLog("log.view", request, { signal }),
 			"log.board": (request, _, signal) => this.#runs.facts(request, signal),
+			"log.step": (request, _, signal) => this.#queryLog("log.step", request, { signal }),
 			"log.traces": (request, _, signal) => this.#queryLog("log.traces", request, { signal }),
 			"log.spans": (request, _, signal) => this.#queryLog("log.spans", request, { signal }),
 			"log.xray": (request, _, signal) => this.#queryLog("log.xray", request, { signal }),

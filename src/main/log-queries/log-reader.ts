@@ -109,6 +109,8 @@ export class LogReader {
 			const { log, stateIndex } = await this.#advanceIndex(location, request.atUs ?? lastEventUs(this.#logs.open(location)), hooks);
 			return stateIndex.factsAt(log, request);
 		},
+		"log.step": ({ location, request }, hooks) =>
+			this.#logs.indexesFor(location, this.#logs.open(location)).programSteps.query(this.#scanContext(location, hooks), request),
 		"log.traces": async ({ location, request }, hooks) => {
 			requireValidRange(request);
 			const fold = new TraceFold(request);

@@ -9,6 +9,7 @@ import { fingerprintOf, type LogLocation, type OpenLog } from "../session-store/
 import { openSession, type Session } from "../session-store/reader.ts";
 import { DensityIndex } from "./density.ts";
 import { StateIndex } from "./state-index.ts";
+import { ProgramSteps } from "./steps/program-steps.ts";
 
 interface OpenFile {
 	readonly path: string;
@@ -20,6 +21,7 @@ interface LogIndexes {
 	readonly key: string;
 	readonly density: DensityIndex;
 	readonly stateIndex: StateIndex;
+	readonly programSteps: ProgramSteps;
 }
 
 const filesMax = 6;
@@ -66,14 +68,17 @@ export class OpenLogs {
 			key,
 			density: new DensityIndex(log.session.plan),
 			stateIndex: new StateIndex(log, this.#registry),
+			programSteps: new ProgramSteps(log.session.plan, this.#registry),
 		};
-		this.#indexes = [indexes, ...this.#indexes.filter((candidate) => candidate !== indexes)].slice(0, indexedLogsMax);
+		this.#indexes = [indexes, ...this.#indexes.filter((candidate) => candidate !== indexes)];
+		for (const evicted of this.#indexes.splice(indexedLogsMax)) evicted.programSteps.close();
 		return indexes;
 	}
 
 	forget(path: string): void {
 		for (const file of this.#files) if (file.path === path) file.session.close();
 		this.#files = this.#files.filter((file) => file.path !== path);
+		for (const { key, programSteps } of this.#indexes) if (key.endsWith(` ${path}`)) programSteps.close();
 		this.#indexes = this.#indexes.filter(({ key }) => !key.endsWith(` ${path}`));
 	}
 

@@ -2,10 +2,12 @@
  * Calls that query a run's log: event pages, causality, density, and the state at a given time. For a live run, a query sees all
  * events up to the time of the call. Pure.
  */
+
 import { bandKinds } from "../drawing/bands.ts";
 import { coneMessageSides, coneSides } from "../projection/causal-cone.ts";
 import { queryEntriesMax } from "../projection/latest-facts.ts";
 import { bytes, count, index, list, nodeIndex, runId, text, timeUs, z } from "./schema.ts";
+import { stepReply } from "./step-views.ts";
 import { arrowView, eventPage, factEntryView, kind, nodesMax, spanView, stateView, traceSummary } from "./views.ts";
 
 /** Sort orders of `log.traces`. */
@@ -123,6 +125,11 @@ export const logCalls = {
 		request: z.strictObject({ run: runId, atUs: timeUs.nullable(), names: list(index, 256) }),
 		reply: z.strictObject({ atUs: timeUs, entries: list(factEntryView, queryEntriesMax), omitted: count }),
 	},
+	/**
+	 * The latest step of a program at `atUs`, on `node` or on any node, and the states of all programs. If `index` names an event at
+	 * that time, later events at the same time are ignored. The first call for a time repeats the run up to it.
+	 */
+	"log.step": { request: z.strictObject({ run: runId, atUs: timeUs, index: index.nullable(), node: nodeIndex.nullable() }), reply: stepReply },
 	"log.traces": {
 		/** Selects requests that started in the range. `order` sorts them or restricts them to failed ones. */
 		request: z.strictObject({ run: runId, ...range, order: z.enum(traceOrders), limit: z.int().min(1).max(500) }),

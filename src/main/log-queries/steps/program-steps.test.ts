@@ -1,0 +1,171 @@
+import { afterEach, beforeEach, expect, test } from "vitest";
+import { TempFolder } from "../../../../test/support/command-line.ts";
+import { ProgramRecording, programError, programPlan, programRegistry } from "../../../../test/support/program-session.ts";
+import type { ServiceRegistry } from "../../../core/node-api.ts";
+import { type StepReply, stepJsonCharsMax, stepReply } from "../../../shared/contract/step-views.ts";
+import { QuorateError } from "../../../shared/errors.ts";
+import type { Plan } from "../../../shared/plan.ts";
+import type { SessionDetail } from "../../../shared/session.ts";
+import type { LogLocation } from "../../session-store/log-location.ts";
+import { OpenLogs } from "../open-logs.ts";
+import { toBoundedJson } from "./bounded-json.ts";
+import { ProgramSteps, type ProgramStepsOptions, type StepRequest } from "./program-steps.ts";
+
+let folder: TempFolder;
+let logs: OpenLogs;
+beforeEach(() => {
+	[folder, logs] = [new TempFolder(), new OpenLogs(programRegistry())];
+});
+afterEach(() => {
+	logs.forget(folder.file("run.quorate"));
+	folder.remove();
+});
+
+class Stepper {
+	location: LogLocation;
+	/** How often the client has been started, which counts the replays. */
+	replayCount = 0;
+	yieldControl = async (): Promise<void> => {};
+	readonly #steps: ProgramSteps;
+
+	constructor(location: LogLocation, options: ProgramStepsOptions = {}, registry: ServiceRegistry = programRegistry()) {
+		const client = registry.get("client");
+		if (client === undefined) throw new Error("no client");
+		const start: typeof client.start = (ctx, config) => {
+			this.replayCount++;
+			return client.start(ctx, config);
+		};
+		const counting = new Map(registry).set("client", { ...client, start });
+		this.location = location;
+		this.#steps = new ProgramSteps(logs.open(location).session.plan, counting, options);
+	}
+
+	async at(request: Partial<StepRequest>): Promise<StepReply> {
+		const context = { log: () => logs.open(this.location), sliceEvents: 50, yieldControl: () => this.yieldControl() };
+		return stepReply.parse(await this.#steps.query(context, { atUs: 0, index: null, node: null, ...request }));
+	}
+
+	/** Every step, from the last to the first. */
+	async walkBack(node: number | null = null): Promise<StepReply[]> {
+		const replies = [await this.at({ atUs: 1_000_000, node })];
+		for (let reply = replies[0]; reply?.previous != null; reply = replies.at(-1)) replies.push(await this.at({ ...reply.previous, node }));
+		return replies;
+	}
+}
+
+const record = (plan: Plan = programPlan(), detail: SessionDetail = "full"): LogLocation =>
+	new ProgramRecording(folder.file("run.quorate"), plan, detail).finish();
+const sums = ({ states }: StepReply): readonly (number | null)[] => states.map(({ state }) => (state === null ? null : JSON.parse(state).sum));
+
+test("a step has the message in, the state before and after, the messages out and the log", async () => {
+	const reply = await new Stepper(record(programPlan({ story: [[150_000, "partition {n2} {n0 n1 c1}"]] }))).at({ atUs: 240_000, node: 0 });
+	expect(reply).toMatchObject({ position: 3, count: 13, stateProblem: null });
+	expect(reply.step).toMatchObject({
+		node: 0,
+		cause: { kind: "message", from: 3, type: "add", body: '{"value":2,"msg_id":102}', sent: { atUs: 200_000 } },
+		before: '{"sum":1,"seen":[1],"ticks":0}',
+		after: '{"sum":3,"seen":[1,2],"ticks":0}',
+		sent: [
+			{ to: 1, type: "gossip", body: '{"value":2}', fate: "delivered" },
+			{ to: 2, type: "gossip", fate: "lost", reason: "partition" },
+			{ to: 3, type: "add_ok", fate: "delivered" },
+		],
+		lines: ["adding 2"],
+		error: null,
+	});
+	expect(sums(reply)).toEqual([3, 3, 1]);
+});
+
+test("a sent message leads to the step that handled it, and that step leads back", async () => {
+	const stepper = new Stepper(record());
+	const { step: sender } = await stepper.at({ atUs: 140_000, node: 0 });
+	const { step: receiver } = await stepper.at({ ...sender?.sent[1]?.end });
+	expect(receiver).toMatchObject({ node: 2, cause: { kind: "message", from: 0, type: "gossip" } });
+	expect((await stepper.at({ ...(receiver?.cause.kind === "message" && receiver.cause.sent) })).step).toEqual(sender);
+});
+
+test("simultaneous steps are visited one by one, with the states between them", async () => {
+	const stepper = new Stepper(record());
+	const last = await stepper.at({ atUs: 250_000 });
+	const middle = await stepper.at({ ...last.previous });
+	expect([last.step?.node, middle.step?.node, middle.step?.atUs, middle.step?.cause.kind]).toEqual([2, 1, 250_000, "timer"]);
+	expect(middle.states.map(({ state }) => JSON.parse(state ?? "").ticks)).toEqual([1, 1, 0]);
+});
+
+test("starts, crashes and errors are steps, and each step begins with the state that the previous one left", async () => {
+	const story = [
+		[150_000, "crash n1"],
+		[260_000, "restart n1"],
+		[350_000, 'ask c1 "explode"'],
+	] as const;
+	const stepper = new Stepper(record(programPlan({ story })));
+	const steps = (await stepper.walkBack(1)).map(({ step }) => step).reverse();
+	expect(steps.map((step) => [step?.cause.kind, step?.after && JSON.parse(step.after).sum, step?.error])).toEqual([
+		["boot", 0, null],
+		["message", 1, null],
+		["crash", null, null],
+		["boot", 0, null],
+		["message", 3, null],
+		["message", null, programError],
+	]);
+	expect(steps.map((step) => step?.before)).toEqual([null, ...steps.slice(0, -1).map((step) => step?.after)]);
+	expect(stepper.replayCount).toBe(1);
+});
+
+test("a short history needs more replays, but gives the same steps", async () => {
+	const location = record(programPlan({ story: [[150_000, "crash n1 for 200ms"]] }));
+	const expected = await new Stepper(location).walkBack();
+	expect(expected.map(({ position }) => position)).toEqual(expected.map((_, i) => expected.length - i));
+	for (const options of [{ lookBackSteps: 2 }, { historyCharsMax: 8 }]) {
+		const stepper = new Stepper(location, options);
+		expect(await stepper.walkBack()).toEqual(expected);
+		expect(stepper.replayCount).toBeGreaterThan(1);
+	}
+});
+
+test("the replay of a live run continues, with the commands given meanwhile", async () => {
+	const recording = new ProgramRecording(folder.file("run.quorate"), programPlan());
+	const stepper = new Stepper(recording.advance(150_000));
+	expect(sums(await stepper.at({ atUs: 900_000 }))).toEqual([1, 1, 1]);
+	recording.kernel.command("crash n2");
+	stepper.location = recording.finish();
+	expect(sums(await stepper.at({ atUs: 340_000 }))).toEqual([6, 6, null]);
+	expect(stepper.replayCount).toBe(1);
+});
+
+test("a cancelled query leaves a replay that the next query continues", async () => {
+	const stepper = new Stepper(record(programPlan({ untilUs: 5_000_000 })));
+	await stepper.at({ atUs: 0 });
+	stepper.yieldControl = () => Promise.reject(new QuorateError("cancelled", "Cancelled"));
+	await expect(stepper.at({ atUs: 4_990_000 })).rejects.toMatchObject({ code: "cancelled" });
+	stepper.yieldControl = async () => {};
+	expect(sums(await stepper.at({ atUs: 4_990_000 }))).toEqual([1_225, 1_225, 1_225]);
+	expect(stepper.replayCount).toBe(1);
+});
+
+test("a run that cannot be repeated has its steps, and states only until it diverges", async () => {
+	const location = record();
+	const stepper = new Stepper(location, {}, programRegistry("added"));
+	expect(await stepper.at({ atUs: 140_000, node: 0 })).toMatchObject({ stateProblem: "notRepeatable", states: [], step: { after: null, lines: ["adding 1"] } });
+	expect(sums(await stepper.at({ atUs: 50_000 }))).toEqual([0, 0, 0]);
+	const withoutService = new Map([...programRegistry()].filter(([name]) => name !== "program"));
+	expect((await new Stepper(location, {}, withoutService).at({ atUs: 140_000 })).stateProblem).toBe("notRepeatable");
+});
+
+test("a session of real processes has steps without states, and is never repeated", async () => {
+	const stepper = new Stepper(record(programPlan({}, "process")));
+	expect(await stepper.at({ atUs: 140_000, node: 0 })).toMatchObject({ stateProblem: "process", step: { cause: { type: "add" }, after: null } });
+	expect(stepper.replayCount).toBe(0);
+});
+
+test("a session without timers still has the steps of messages, with states", async () => {
+	const reply = await new Stepper(record(programPlan(), "messages")).at({ atUs: 340_000, node: 0 });
+	expect(reply).toMatchObject({ count: 10, step: { before: '{"sum":3,"seen":[1,2],"ticks":1}' } });
+});
+
+test("a large state keeps its small fields, and the size of the others", () => {
+	const json = toBoundedJson({ term: 3, log: Array(20_000).fill(1) });
+	expect(JSON.parse(json)).toEqual({ term: 3, log: expect.stringMatching(/^\[1, .* more\] \(40001 characters\)$/) });
+	const manyFields = Object.fromEntries(Array.from({ length: 5_000 }, (_, i) => [`field${i}`, i]));
+	expect(toBoundedJson(manyFields).length).toBeLessThanOrEqual(stepJsonCharsMax);
+});

@@ -1,0 +1,131 @@
+/** Answers `log.step` for one branch. Caches the steps' positions and one replay, which later queries continue. */
+import type { ServiceRegistry } from "../../../core/node-api.ts";
+import type { CallRequest } from "../../../shared/contract/calls.ts";
+import type { EventPlace, StepReply } from "../../../shared/contract/step-views.ts";
+import { QuorateError } from "../../../shared/errors.ts";
+import type { Plan } from "../../../shared/plan.ts";
+import { runsProcess } from "../../../shared/projection/program-nodes.ts";
+import { externalCommands } from "../../run/external-commands.ts";
+import { atUsOf, nodeOf, type OpenLog } from "../../session-store/log-location.ts";
+import { eventAt } from "../causality.ts";
+import type { ScanContext } from "../sliced-scan.ts";
+import { historyCharsMaxDefault, type NodeState } from "./state-history.ts";
+import { StateReplay } from "./state-replay.ts";
+import { readStep } from "./step-details.ts";
+import { countUpTo, type LogPoint, StepIndex, type StepSpan } from "./step-index.ts";
+
+export type StepRequest = Omit<CallRequest<"log.step">, "run">;
+
+export interface ProgramStepsOptions {
+	/** States are recorded for this many steps before a requested one, so that stepping back rarely needs another replay. */
+	readonly lookBackSteps?: number;
+	readonly historyCharsMax?: number;
+}
+
+interface States extends Pick<StepReply, "states" | "stateProblem"> {
+	readonly before: NodeState;
+	readonly after: NodeState;
+}
+
+const withoutStates = (stateProblem: StepReply["stateProblem"]): States => ({ before: null, after: null, states: [], stateProblem });
+const placeOf = (step: StepSpan | undefined): EventPlace | null => (step === undefined ? null : { index: step.index, atUs: step.atUs });
+
+export class ProgramSteps {
+	readonly #plan: Plan;
+	readonly #registry: ServiceRegistry;
+	readonly #options: Required<ProgramStepsOptions>;
+	readonly #index: StepIndex;
+	/** Null while a query uses it, so that an interleaved query starts its own. */
+	#idleReplay: StateReplay | null = null;
+	#isClosed = false;
+
+	constructor(plan: Plan, registry: ServiceRegistry, { lookBackSteps = 3_000, historyCharsMax = historyCharsMaxDefault }: ProgramStepsOptions = {}) {
+		this.#plan = plan;
+		this.#registry = registry;
+		this.#options = { lookBackSteps, historyCharsMax };
+		this.#index = new StepIndex(plan);
+	}
+
+	/** @throws QuorateError `cancelled` */
+	async query(context: ScanContext, request: StepRequest): Promise<StepReply> {
+		while (!this.#index.advance(context.log(), context.sliceEvents)) await context.yieldControl();
+		const point = this.#resolve(context.log(), request);
+		const steps = this.#index.stepsOf(request.node);
+		const position = countUpTo(steps, point);
+		const span = steps[position - 1];
+		const surroundings = { position, count: steps.length, previous: placeOf(steps[position - 2]), next: placeOf(steps[position]) };
+		const details = span === undefined ? null : await readStep(context, span);
+		const { before, after, ...states } = await this.#readStates(context, span, point);
+		return { step: details === null ? null : { ...details, before, after }, ...surroundings, ...states };
+	}
+
+	/** Releases the programs' sandboxes. */
+	close(): void {
+		this.#isClosed = true;
+		this.#idleReplay?.close();
+		this.#idleReplay = null;
+	}
+
+	/** An event inside a step stands for the whole step. */
+	#resolve(log: OpenLog, { atUs, index }: StepRequest): LogPoint {
+		const event = index === null ? undefined : eventAt(log, index);
+		if (event === undefined || atUsOf(event) !== atUs) return { atUs: Math.min(atUs, this.#index.lastUs), index: Number.POSITIVE_INFINITY };
+		const nodeSteps = this.#index.stepsOf(nodeOf(event));
+		const step = nodeSteps[countUpTo(nodeSteps, { atUs, index: event.index }) - 1];
+		return { atUs, index: step !== undefined && event.index <= step.lastIndex ? step.index : event.index };
+	}
+
+	async #readStates(context: ScanContext, step: StepSpan | undefined, point: LogPoint): Promise<States> {
+		if (this.#plan.nodes.some(runsProcess)) return withoutStates("process");
+		if (step === undefined && this.#index.stepsOf(null).length === 0) return withoutStates(null);
+		let replay: StateReplay | undefined;
+		try {
+			replay = this.#takeReplay(context.log(), [step?.atUs ?? point.atUs, point.atUs]);
+			let change: Pick<States, "before" | "after"> = { before: null, after: null };
+			if (step !== undefined) {
+				await this.#advance(context, replay, step.atUs);
+				const { node, atUs, index, lastIndex } = step;
+				change = { before: replay.history.stateAt(node, { atUs, index: index - 1 }), after: replay.history.stateAt(node, { atUs, index: lastIndex }) };
+			}
+			await this.#advance(context, replay, point.atUs);
+			if (replay.hasDivergedBy(point.atUs)) return withoutStates("notRepeatable");
+			const { history } = replay;
+			return { ...change, states: this.#index.nodes.map((node) => ({ node, state: history.stateAt(node, this.#endOfStep(node, point)) })), stateProblem: null };
+		} catch (error) {
+			if (error instanceof QuorateError && error.code === "cancelled") throw error;
+			replay?.close();
+			replay = undefined;
+			// Includes failed assertions: a plan from another version can lack services or names that this one relies on.
+			if (error instanceof QuorateError && !error.code.startsWith("session-")) return withoutStates("notRepeatable");
+			throw error;
+		} finally {
+			if (replay !== undefined) this.#giveBack(replay);
+		}
+	}
+
+	/** Moves a point to the end of the node's step that contains it. */
+	#endOfStep(node: number, point: LogPoint): LogPoint {
+		const steps = this.#index.stepsOf(node);
+		return { atUs: point.atUs, index: Math.max(point.index, steps[countUpTo(steps, point) - 1]?.lastIndex ?? -1) };
+	}
+
+	#takeReplay(log: OpenLog, timesUs: readonly number[]): StateReplay {
+		const idle = this.#idleReplay;
+		this.#idleReplay = null;
+		if (idle !== null && timesUs.every((atUs) => idle.canServe(atUs)) && idle.adoptCommands(externalCommands(log.session, log.branch))) return idle;
+		idle?.close();
+		return new StateReplay(log, { registry: this.#registry, nodes: this.#index.nodes, historyCharsMax: this.#options.historyCharsMax });
+	}
+
+	#giveBack(replay: StateReplay): void {
+		this.#idleReplay?.close();
+		this.#idleReplay = replay;
+		if (this.#isClosed) this.close();
+	}
+
+	async #advance({ log, yieldControl }: ScanContext, replay: StateReplay, toUs: number): Promise<void> {
+		const steps = this.#index.stepsOf(null);
+		const fromUs = steps[countUpTo(steps, { atUs: toUs, index: Number.POSITIVE_INFINITY }) - 1 - this.#options.lookBackSteps]?.atUs ?? 0;
+		while (!replay.advance(log(), { fromUs, toUs })) await yieldControl();
+	}
+}

@@ -1,0 +1,163 @@
+/**
+ * Repeats a recorded branch inline and inspects its programs after each handler, because their states are not in the log. Every
+ * repeated event is compared with the recorded one, so a state is never shown for a run that has diverged.
+ */
+import { InlineExecutor } from "../../../core/inline-executor.ts";
+import { Kernel, type RecordedCommand } from "../../../core/kernel.ts";
+import type { ServiceRegistry } from "../../../core/node-api.ts";
+import type { PlainValue } from "../../../shared/codec.ts";
+import { RecordBuffer, readUs, recordAtWord, recordKindWord, recordLengthWord, recordNodeWord } from "../../../shared/event-record.ts";
+import { programService } from "../../../shared/program/program.ts";
+import { externalCommands } from "../../run/external-commands.ts";
+import { atUsOf, idOf, type OpenLog } from "../../session-store/log-location.ts";
+import type { StoredEvent } from "../../session-store/reader.ts";
+import { toBoundedJson } from "./bounded-json.ts";
+import { type NodeState, StateHistory } from "./state-history.ts";
+import { type LogPoint, stepKindIds } from "./step-index.ts";
+
+/** Work per slice: some tens of milliseconds. */
+const windowsPerSlice = 64;
+const handlersPerSlice = 64;
+/** Comparing reads whole blocks, so it waits for this many events. */
+const comparedEventsMin = 4_096;
+
+export interface ReplayOptions {
+	readonly registry: ServiceRegistry;
+	readonly nodes: readonly number[];
+	readonly historyCharsMax: number;
+}
+
+/** The states to record: those from `fromUs` up to and including `toUs`. Earlier events run without inspection, which is faster. */
+export interface ReplayTarget {
+	readonly fromUs: number;
+	readonly toUs: number;
+}
+
+export class StateReplay {
+	readonly history: StateHistory;
+	readonly #nodes: ReadonlySet<number>;
+	readonly #kernel: Kernel;
+	#commandCount: number;
+	/** All events before this time have run. */
+	#reachedUs = 0;
+	#isRecording = false;
+	/** The latest handler, until its node has been inspected. */
+	#uninspected: { readonly node: number; readonly atUs: number } | null = null;
+	readonly #latestEvents = new Map<number, LogPoint>();
+	/** Repeated events that have not been compared yet. */
+	readonly #repeated = new RecordBuffer();
+	#repeatedStarts: number[] = [];
+	#divergedUs = Number.POSITIVE_INFINITY;
+
+	constructor({ session, branch }: OpenLog, { registry, nodes, historyCharsMax }: ReplayOptions) {
+		const commands = externalCommands(session, branch);
+		const executor = new InlineExecutor(registry, (node, _step, atUs) => this.#onHandlerStart(node, atUs));
+		this.history = new StateHistory(historyCharsMax);
+		this.#nodes = new Set(nodes);
+		this.#commandCount = commands.length;
+		this.#kernel = new Kernel({ plan: session.plan, seed: session.header.seed, executor, commands });
+		this.#kernel.log.observe({ onEvent: (words, start, index) => this.#onEvent(words, start, index) });
+	}
+
+	hasDivergedBy(atUs: number): boolean {
+		return atUs >= this.#divergedUs;
+	}
+
+	/** Whether the states at this time are recorded or still ahead. */
+	canServe(atUs: number): boolean {
+		return atUs >= this.#reachedUs || this.history.covers(atUs) || this.hasDivergedBy(atUs);
+	}
+
+	/** Takes the commands that a live run has received since. @returns false if the replay is already past one of them */
+	adoptCommands(commands: readonly RecordedCommand[]): boolean {
+		const added = commands.slice(this.#commandCount);
+		if (added.some(({ origin, atUs }) => origin !== "user" || atUs < Math.max(this.#reachedUs, this.#kernel.commandUs))) return false;
+		for (const { line, atUs } of added) this.#kernel.command(line, atUs);
+		this.#commandCount += added.length;
+		return true;
+	}
+
+	/** Runs one slice. @returns whether the target was reached, or the run has diverged before it */
+	advance(log: OpenLog, { fromUs, toUs }: ReplayTarget): boolean {
+		if (this.hasDivergedBy(toUs)) return true;
+		if (this.#reachedUs < fromUs && !this.#isRecording) this.#skipTowards(fromUs);
+		else if (this.#reachedUs <= toUs) this.#recordTowards(toUs + 1);
+		const isReached = this.#reachedUs > toUs;
+		if (isReached || this.#repeatedStarts.length >= comparedEventsMin) this.#compare(log);
+		return isReached;
+	}
+
+	close(): void {
+		this.#kernel.close();
+	}
+
+	#skipTowards(untilUs: number): void {
+		this.#kernel.advance({ untilUs, windowsMax: windowsPerSlice });
+		this.#reachedUs = Math.max(this.#reachedUs, this.#kernel.nowUs);
+	}
+
+	/** Periods begin and end only between two times, so `#isRecording` stays set if a slice ends among simultaneous events. */
+	#recordTowards(untilUs: number): void {
+		const kernel = this.#kernel;
+		for (let count = 0; count < handlersPerSlice && this.#reachedUs < untilUs; count++) {
+			if (!this.#isRecording && !this.history.canExtendAt(this.#reachedUs))
+				this.history.beginPeriod(this.#reachedUs, new Map([...this.#nodes].map((node) => [node, this.#inspect(node)])));
+			this.#isRecording = true;
+			const atUs = Math.max(this.#reachedUs, Math.min(kernel.nextUs, untilUs - 1));
+			const hasRun = kernel.step(atUs + 1);
+			this.#recordHandler();
+			if (hasRun && kernel.nextUs <= atUs) continue;
+			this.#isRecording = false;
+			this.#reachedUs = atUs + 1;
+			this.history.extendTo(this.#reachedUs);
+		}
+	}
+
+	/** One kernel step runs several handlers if they log nothing. */
+	#onHandlerStart(node: number, atUs: number): void {
+		this.#recordHandler();
+		if (this.#isRecording && this.#nodes.has(node)) this.#uninspected = { node, atUs };
+	}
+
+	#recordHandler(): void {
+		if (this.#uninspected === null) return;
+		const { node, atUs } = this.#uninspected;
+		this.#uninspected = null;
+		const latest = this.#latestEvents.get(node);
+		this.history.add(node, { atUs, index: latest?.atUs === atUs ? latest.index : -1 }, this.#inspect(node));
+	}
+
+	#inspect(node: number): NodeState {
+		const services = this.#kernel.inspect(node);
+		return services === null ? null : toBoundedJson((services[programService] ?? {}) as PlainValue);
+	}
+
+	#onEvent(words: Int32Array, start: number, index: number): void {
+		this.#repeatedStarts.push(this.#repeated.append(words, start, words[start + recordLengthWord] as number));
+		const [node, kind] = [words[start + recordNodeWord] as number, words[start + recordKindWord] as number];
+		if (!this.#isRecording || !this.#nodes.has(node) || !stepKindIds.has(kind)) return;
+		const point = { atUs: readUs(words, start + recordAtWord), index };
+		this.#latestEvents.set(node, point);
+		if (kind === idOf.nodeCrashed) this.history.add(node, point, null);
+	}
+
+	/** Also detects recorded events that the replay should have produced by now. */
+	#compare({ session, branch, eventCount }: OpenLog): void {
+		const fromIndex = this.#kernel.log.eventCount - this.#repeatedStarts.length;
+		for (const recorded of session.events({ branch, fromIndex, toIndex: eventCount - 1 })) {
+			const start = this.#repeatedStarts[recorded.index - fromIndex];
+			if (start !== undefined && isSameRecord(recorded, this.#repeated.words, start)) continue;
+			const atUs = Math.min(atUsOf(recorded), start === undefined ? Number.POSITIVE_INFINITY : readUs(this.#repeated.words, start + recordAtWord));
+			if (start !== undefined || atUs < this.#reachedUs) this.#divergedUs = Math.min(this.#divergedUs, atUs);
+			break;
+		}
+		this.#repeated.clear();
+		this.#repeatedStarts = [];
+	}
+}
+
+function isSameRecord({ words, start }: StoredEvent, other: Int32Array, otherStart: number): boolean {
+	const length = words[start + recordLengthWord] as number;
+	for (let i = 0; i < length; i++) if (words[start + i] !== other[otherStart + i]) return false;
+	return true;
+}
