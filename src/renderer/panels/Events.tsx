@@ -1,14 +1,17 @@
 /** The events panel: a virtualised, searchable list that highlights the causes and effects of the selected event. */
+
 import { useVirtualizer } from "@tanstack/react-virtual";
 import { type KeyboardEvent, type ReactElement, useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
 import { eventSchema } from "../../shared/event-schema.ts";
 import { formatTime } from "../../shared/projection/event-text.ts";
 import { completeSearch, isSearchError, parseSearch } from "../../shared/search-query.ts";
 import { useRun, useRunState } from "../parts/context.ts";
+import { Scroll } from "../parts/Scroll.tsx";
 import { EventFeed, type EventRow, type FeedTarget, lastAtOrBefore, lastUpTo } from "../state/event-feed.ts";
 import { isPlaying, shownUs } from "../state/run-state.ts";
 import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
+import { CrashError, crashErrorOf } from "./program/CrashError.tsx";
 
 const labels = strings.events;
 const rowHeightPx = 27;
@@ -98,6 +101,9 @@ function Rows({ feed }: { readonly feed: EventFeed }): ReactElement {
 	const selectedIndex = selection?.kind === "event" ? selection.index : -1;
 	const stopFollowing = useAutoScroll({ feed, rows, listRef, selectedIndex, scrollToRow: (row, align) => virtualizer.scrollToIndex(row, { align }) });
 	const selectedRow = selectedIndex < 0 ? -1 : rows.findIndex(({ event }) => event.index === selectedIndex);
+	// A row is too short for a program's error.
+	const selectedEvent = rows[selectedRow]?.event;
+	const error = selectedEvent !== undefined && run.programNodes.length > 0 ? crashErrorOf(selectedEvent) : "";
 	const select = (row: number): void => {
 		const target = rows[row];
 		if (target === undefined) return;
@@ -166,6 +172,11 @@ function Rows({ feed }: { readonly feed: EventFeed }): ReactElement {
 					})}
 				</div>
 			</div>
+			{error !== "" && (
+				<Scroll label={strings.programSteps.error} className="scroll events-error">
+					<CrashError error={error} />
+				</Scroll>
+			)}
 		</>
 	);
 }

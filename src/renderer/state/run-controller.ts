@@ -2,6 +2,7 @@
  * Controls one run in the window: playback, seeking, commands, branches and selection. Turns the lab service's pushes and replies
  * into `RunState`, which views read. No rendering.
  */
+
 import type { MessageShapes } from "../../shared/body-shape.ts";
 import type { CallName, CallReply, CallRequest } from "../../shared/contract/calls.ts";
 import type { LabClient } from "../../shared/contract/client.ts";
@@ -9,6 +10,7 @@ import { readEventPage } from "../../shared/contract/event-page.ts";
 import { isUnloggedBug } from "../../shared/errors.ts";
 import type { EventKind } from "../../shared/event-schema.ts";
 import type { Plan } from "../../shared/plan.ts";
+import { programNodesOf } from "../../shared/projection/program-nodes.ts";
 import { type Speed, toLiveSpeed } from "../maths/speed-scale.ts";
 import { strings } from "../strings.ts";
 import { CausalityRefresh } from "./causality-refresh.ts";
@@ -18,6 +20,7 @@ import { ignoreRejection } from "./ignore-rejection.ts";
 import { LayoutController } from "./layout-controller.ts";
 import { createMarksFeed } from "./marks-feed.ts";
 import { Playback } from "./playback.ts";
+import { ProgramStepFeed } from "./program-step-feed.ts";
 import { canAdvance, RunCommands } from "./run-commands.ts";
 import type { RunHost } from "./run-host.ts";
 import { RunNotes } from "./run-notes.ts";
@@ -53,6 +56,9 @@ export class RunController {
 	readonly arrangement: LayoutController;
 	readonly commands: RunCommands;
 	readonly notes: RunNotes;
+	/** The nodes that run users' programs. */
+	readonly programNodes: readonly number[];
+	readonly programSteps: ProgramStepFeed = new ProgramStepFeed(this);
 	readonly #host: RunHost;
 	readonly #playback: Playback;
 	readonly #causalityRefresh: CausalityRefresh;
@@ -71,6 +77,7 @@ export class RunController {
 		this.#host = host;
 		this.plan = plan;
 		this.bodies = bodies;
+		this.programNodes = programNodesOf(plan);
 		this.store = new Store(initialRunState(run, plan));
 		this.#causalityRefresh = new CausalityRefresh({
 			store: this.store,

@@ -1,10 +1,13 @@
 /** UI strings for the panels and views: events, inspector, checks, timeline, branches, charts, requests, notes. */
+
 import { branchOriginLabel } from "../../shared/common-labels.ts";
+import { programStepStrings } from "./program-steps.ts";
 import { plural } from "./words.ts";
 
 const rangePrefixes = { first: "the first ", last: "the last ", between: "" } as const;
 
 export const inspectionStrings = {
+	...programStepStrings,
 	events: {
 		label: "Events",
 		search: "Search events",

@@ -91,6 +91,9 @@ export function Topology(): ReactElement {
 		};
 	}, [run, toggleGroup]);
 
+	// The scene shows each program's state at its node.
+	useEffect(() => (run.programNodes.length > 0 ? run.programSteps.watch() : undefined), [run]);
+
 	const onKeyDown = (event: KeyboardEvent): void => {
 		const direction = directions[event.key];
 		const { selection } = run.state;

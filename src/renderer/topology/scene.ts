@@ -2,6 +2,7 @@
  * Paints the cluster at the displayed time on two canvases over the graph. The static layer is repainted when its appearance
  * changes, the message layer on every frame with movement. Driven by the shared frame loop.
  */
+
 import { InFlightPositions, isCopy } from "../../shared/drawing/flights.ts";
 import type { Point } from "../../shared/drawing/message-path.ts";
 import { messageSizePx } from "../../shared/drawing/topology/small-symbols.ts";
@@ -12,6 +13,7 @@ import { measureTextWidth, prepareCanvas } from "../drawing/canvas.ts";
 import { CanvasSurface } from "../drawing/canvas-surface.ts";
 import type { Drawing } from "../drawing/frame-scheduler.ts";
 import type { FlightView } from "../state/contract-types.ts";
+import { stateCaption } from "../state/program-state-text.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { isPlaying, isSameFlight, type RunState, shownUs } from "../state/run-state.ts";
 import { type Palette, prefersReducedMotion, readPalette } from "../state/theme.ts";
@@ -97,7 +99,7 @@ export class Scene implements Drawing {
 	repaintUrgency(): "now" | "soon" | false {
 		if (this.#graph.version !== this.#paintedVersion) return "now";
 		const { shown, selection, picked, causality, nodeRoles } = this.#run.state;
-		const inputs = [shown, selection, picked, causality, nodeRoles, readPalette()];
+		const inputs = [shown, selection, picked, causality, nodeRoles, this.#run.programSteps.store.get().reply, readPalette()];
 		if (!this.#isRepaintDue && !isShallowEqual(inputs, this.#staticInputs)) this.#isRepaintDue = appearanceKey(this.#describe()) !== this.#staticKey;
 		this.#staticInputs = inputs;
 		return this.#isRepaintDue ? "soon" : false;
@@ -118,8 +120,10 @@ export class Scene implements Drawing {
 		const { shown, selection, picked, causality, detail, nodeRoles } = this.#run.state;
 		if (shown === null) return null;
 		const scene = describeScene({ plan: this.#run.plan, view: shown.view, nodeRoles, skewsUs: shown.clocks.map(({ skewUs }) => skewUs) });
+		const captions = new Map(this.#run.programSteps.store.get().reply?.states.map(({ node, state }) => [node, stateCaption(state)]));
 		const nodes = scene.nodes.map((look, node) => ({
 			...look,
+			programState: captions.get(node),
 			...coneEmphasis(causality?.rings.ofNode(node)),
 			isSelected: (selection?.kind === "node" && selection.node === node) || (causality !== null && detail?.event.node === node),
 			isMarked: picked.has(node),

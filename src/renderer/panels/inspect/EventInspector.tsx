@@ -1,4 +1,5 @@
 /** Inspector for an event: its fields, causes and effects. */
+
 import { GitFork, Locate, StickyNote } from "lucide-react";
 import type { ReactElement } from "react";
 import type { PagedEvent } from "../../../shared/contract/event-page.ts";
@@ -9,6 +10,7 @@ import { Scroll } from "../../parts/Scroll.tsx";
 import type { EventNeighbour } from "../../state/contract-types.ts";
 import { causalEventsMax } from "../../state/event-detail.ts";
 import { strings } from "../../strings.ts";
+import { CrashError, crashErrorOf } from "../program/CrashError.tsx";
 import { DataTree } from "./DataTree.tsx";
 import { eventTitle } from "./event-title.ts";
 import { MessageCard, useMessageCard } from "./MessageCard.tsx";
@@ -25,6 +27,7 @@ export function EventInspector(): ReactElement | null {
 	const causality = useRunState((state) => state.causality);
 	if (detail === null) return null;
 	const { event, neighbours } = detail;
+	const error = run.programNodes.length > 0 ? crashErrorOf(event) : "";
 	const causes = neighbours.filter(({ relation }) => causeRelations.includes(relation));
 	const effects = neighbours.filter(({ relation }) => !causeRelations.includes(relation));
 	return (
@@ -36,6 +39,7 @@ export function EventInspector(): ReactElement | null {
 					</p>
 					<h2 className="event-title">{eventTitle(event, run.plan)}</h2>
 				</div>
+				<CrashError error={error} />
 				<div className="inspect-actions">
 					<button type="button" className="button" onClick={() => run.seek(event.atUs)}>
 						<Locate size={16} aria-hidden="true" /> {labels.goToTime}
@@ -56,7 +60,7 @@ export function EventInspector(): ReactElement | null {
 				{card === null ? (
 					<>
 						{causes.length > 0 && <RelatedEvents title={labels.received} items={causes} />}
-						<EventContents event={event} />
+						<EventContents event={event} showsBody={error === ""} />
 						{effects.length > 0 && <RelatedEvents title={labels.sent} items={effects} />}
 					</>
 				) : (
@@ -68,7 +72,7 @@ export function EventInspector(): ReactElement | null {
 }
 
 /** The event's fields and body. */
-function EventContents({ event }: { readonly event: PagedEvent }): ReactElement {
+function EventContents({ event, showsBody }: { readonly event: PagedEvent; readonly showsBody: boolean }): ReactElement {
 	const run = useRun();
 	const fields = Object.entries(new NameResolver(run.plan).fields(event)).filter(([, value]) => value !== null);
 	const body = decodeEventBody(event, run.plan, run.bodies);
@@ -79,7 +83,7 @@ function EventContents({ event }: { readonly event: PagedEvent }): ReactElement 
 			</header>
 			<div>
 				<DataTree value={{ kind: event.kind, ...Object.fromEntries(fields) }} />
-				{body !== null && body !== "" && (
+				{showsBody && body !== null && body !== "" && (
 					<>
 						<p className="label">{labels.body}</p>
 						<DataTree value={body} />

@@ -99,6 +99,12 @@ export class Line {
 	}
 }
 
+/** From the longest: all fields, fewer fields, then only the last word of the first, which is its value. */
+function abbreviations(programState: string): readonly string[] {
+	const fields = programState.split(" · ");
+	return [...fields.map((_, omitted) => fields.slice(0, fields.length - omitted).join(" · ")), fields[0]?.split(" ").at(-1) ?? ""];
+}
+
 /** @returns whether the label shows the queue */
 function paintLabel(painter: Painter, { label, side, item }: PlacedVertex, look: NodeLook): boolean {
 	const { style } = painter.layout;
@@ -119,6 +125,7 @@ function paintLabel(painter: Painter, { label, side, item }: PlacedVertex, look:
 	if (loadRatio !== null) loadLine.add(loadRun(painter, loadRatio, sizePx, loadLine.roomPx));
 	const showsQueue = queueLength > 0 && second.add(textRun(painter, drawingLabels.queue(queueLength), sizePx, "warning"));
 	if (state !== "suspected") second.add(suspicion);
+	if (look.programState) second.add(...abbreviations(look.programState).map((text) => textRun(painter, text, sizePx, "soft")));
 	// A single line stays next to the symbol.
 	const top = label.top + (second.runs.length > 0 ? 0 : (lineHeight(style) * (1 - labelSides[side].y)) / 2);
 	first.paint(label, top + lineHeight(style) * 0.5, side);

@@ -30,6 +30,8 @@ export interface NodeLook extends Emphasis {
 	/** Offset of its clock; empty if there is none. */
 	readonly skew: string;
 	readonly caption?: { readonly text: string; readonly tone: Tone | "soft" } | undefined;
+	/** The state of a user's program: fields separated by " · ", of which as many are shown as fit. */
+	readonly programState?: string | undefined;
 }
 
 export interface LinkLook extends Emphasis {

@@ -1,0 +1,33 @@
+import { expect, test } from "vitest";
+import { compareStates, fieldTexts, stateCaption } from "./program-state-text.ts";
+
+const compare = (before: object | null, after: object) =>
+	compareStates({ before: before === null ? null : JSON.stringify(before), after: JSON.stringify(after) });
+
+test("changed fields come first, and a changed object is listed by its changed fields", () => {
+	expect(compare({ term: 1, role: "follower", votes: { n1: true }, old: 1 }, { term: 1, role: "leader", votes: { n1: true, n2: true } })).toEqual([
+		{ name: "role", kind: "changed", before: '"follower"', text: '"leader"' },
+		{ name: "votes.n2", kind: "added", text: "true" },
+		{ name: "old", kind: "removed", text: "1" },
+		{ name: "term", kind: "same", text: "1" },
+	]);
+});
+
+test("a long list shows the items that were added and removed", () => {
+	const seen = Array.from({ length: 100 }, (_, i) => i);
+	expect(compare({ seen }, { seen: [...seen.slice(1), 99, 500] })).toEqual([{ name: "seen", kind: "items", added: "99, 500", removed: "0", length: 101 }]);
+});
+
+test("after a start, every field is new", () => {
+	expect(compare(null, { constructor: 1 })).toEqual([{ name: "constructor", kind: "added", text: "1" }]);
+});
+
+test("any field name and a state that is not an object are shown", () => {
+	expect(fieldTexts('{"__proto__":1}')).toEqual([{ name: "__proto__", text: "1" }]);
+	expect(fieldTexts("[1]")).toEqual([{ name: "", text: "[1]" }]);
+});
+
+test("a caption reduces lists and objects to their sizes", () => {
+	expect(stateCaption('{"role":"leader","seen":[1,2,3],"votes":{"a":1}}')).toBe("role leader · seen [3] · votes {1}");
+	expect(stateCaption(null)).toBe("");
+});
