@@ -74,6 +74,7 @@ export const windowActions = [
 	{ id: "showBranches", text: "Show branches", group: "views", keys: ["5"], line: "stage", needsRun: true },
 	{ id: "showCharts", text: "Show charts", group: "views", keys: ["6"], line: "stage", needsRun: true },
 	{ id: "showRequests", text: "Show requests", group: "views", keys: ["7"], line: "stage", needsRun: true },
+	{ id: "showSteps", text: "Show the steps of programs", group: "views", keys: ["8"], line: "stage", needsRun: true },
 	{ id: "showNodes", text: "Show nodes", group: "views", keys: ["n"], line: "side", needsRun: true },
 	{ id: "showEvents", text: "Show events", group: "views", keys: ["e"], line: "side", needsRun: true },
 	{ id: "showInspector", text: "Inspect", group: "views", keys: ["i"], line: "side", needsRun: true },

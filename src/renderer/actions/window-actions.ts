@@ -42,6 +42,7 @@ const showStage =
 	(stage: StageView): RunHandler =>
 	(run, app) => {
 		if (stage === "services" && viewsForPlan(run.plan).length === 0) app.notify("note", strings.services.none);
+		else if (stage === "steps" && run.programNodes.length === 0) app.notify("note", strings.programSteps.noPrograms);
 		else if (app.state.beside === null || comparisonStages.includes(stage)) run.setStage(stage);
 	};
 
@@ -106,6 +107,7 @@ const runHandlers: { readonly [id in RunActionId]: RunHandler } = {
 	showBranches: showStage("branches"),
 	showCharts: showStage("charts"),
 	showRequests: showStage("requests"),
+	showSteps: showStage("steps"),
 	showNodes: showSide("nodes"),
 	showEvents: showSide("events"),
 	showInspector: showSide("inspect"),

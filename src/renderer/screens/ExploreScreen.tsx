@@ -27,6 +27,7 @@ const Branches = lazy(async () => ({ default: (await import("../panels/Branches.
 const Charts = lazy(async () => ({ default: (await import("../panels/Charts.tsx")).Charts }));
 const ServicesStage = lazy(async () => ({ default: (await import("../panels/ServicesStage.tsx")).ServicesStage }));
 const Guide = lazy(async () => ({ default: (await import("../panels/guide/Guide.tsx")).Guide }));
+const ProgramStage = lazy(async () => ({ default: (await import("../panels/program/ProgramStage.tsx")).ProgramStage }));
 const Requests = lazy(async () => ({ default: (await import("../panels/Requests.tsx")).Requests }));
 
 export function ExploreScreen({ run }: { readonly run: RunController }): ReactElement {
@@ -242,6 +243,7 @@ const viewComponents: { readonly [view in Exclude<StageView, "split">]: Componen
 	branches: Branches,
 	charts: Charts,
 	requests: Requests,
+	steps: ProgramStage,
 };
 
 function View({ view }: { readonly view: Exclude<StageView, "split"> }): ReactElement {

@@ -6,6 +6,7 @@ import {
 	ChartGantt,
 	ChartLine,
 	ChartScatter,
+	Footprints,
 	GitFork,
 	List,
 	type LucideIcon,
@@ -40,6 +41,7 @@ const viewIcons: { readonly [view in StageView]: LucideIcon } = {
 	branches: GitFork,
 	charts: ChartLine,
 	requests: Route,
+	steps: Footprints,
 };
 const panelIcons: { readonly [tab in SidePanelTab]: LucideIcon } = {
 	nodes: Table2,
@@ -60,7 +62,8 @@ export function ToolList(): ReactElement {
 	const run = useRun();
 	const beside = useStore(useApp().store, (state) => state.beside);
 	const hasServices = useMemo(() => viewsForPlan(run.plan).length > 0, [run]);
-	const views = stageViews.filter((view) => (beside === null || comparisonStages.includes(view)) && (view !== "services" || hasServices));
+	const isOffered = (view: StageView): boolean => (view === "services" ? hasServices : view !== "steps" || run.programNodes.length > 0);
+	const views = stageViews.filter((view) => (beside === null || comparisonStages.includes(view)) && isOffered(view));
 	return (
 		<nav className="rail" aria-label={labels.tools}>
 			<h2 id="rail-views">{labels.mainViewsHeading}</h2>

@@ -17,7 +17,7 @@ export type Target =
 
 export type Selection = Target | { readonly kind: "event"; readonly index: number } | { readonly kind: "check"; readonly id: string } | null;
 
-export const stageViews = ["split", "topology", "timeline", "services", "branches", "charts", "requests"] as const;
+export const stageViews = ["split", "topology", "timeline", "services", "branches", "charts", "requests", "steps"] as const;
 export type StageView = (typeof stageViews)[number];
 
 export const sideTabs = ["nodes", "events", "inspect", "checks", "notes", "guide"] as const;

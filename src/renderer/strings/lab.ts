@@ -62,6 +62,7 @@ export const labStrings = {
 			branches: "Branches",
 			charts: "Charts",
 			requests: "Requests",
+			steps: "Steps",
 		},
 	},
 	/** The side-by-side comparison of two runs. */
@@ -141,7 +142,7 @@ export const labStrings = {
 		messageAlreadyLost: "This message is already lost. You can only inspect it.",
 		noAction: "This key has no action for the selected item. Press Shift+F10 to list its actions.",
 		lines: {
-			stage: "Split view, topology, timeline, services, branches, charts, requests",
+			stage: "Split view, topology, timeline, services, branches, charts, requests, steps",
 			side: "Panels: nodes, events, inspect, checks, notes, guide",
 			message: "Select a message in transit",
 		},
