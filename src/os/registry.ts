@@ -19,6 +19,11 @@ import { nameServiceDefinition } from "./edge/name-service.ts";
 import { originDefinition } from "./edge/origin.ts";
 import { playerDefinition } from "./edge/player.ts";
 import { electionsDefinition } from "./elections/elections.ts";
+import { backendDefinition, visitorDefinition } from "./exercises/balancing.ts";
+import { lamportJudgeDefinition } from "./exercises/lamport.ts";
+import { leadershipJudgeDefinition } from "./exercises/leadership.ts";
+import { bankDefinition, payerDefinition } from "./exercises/payments.ts";
+import { registerProbeDefinition } from "./exercises/register-probe.ts";
 import { blocksDefinition } from "./files/blocks/block-server.ts";
 import { stewardDefinition } from "./files/steward/steward.ts";
 import { filesUserDefinition } from "./files/user.ts";
@@ -67,6 +72,13 @@ const definitions: readonly ServiceDefinition[] = [
 	originDefinition,
 	playerDefinition,
 	electionsDefinition,
+	backendDefinition,
+	visitorDefinition,
+	lamportJudgeDefinition,
+	leadershipJudgeDefinition,
+	bankDefinition,
+	payerDefinition,
+	registerProbeDefinition,
 	blocksDefinition,
 	stewardDefinition,
 	filesUserDefinition,

@@ -1,0 +1,47 @@
+# yaml-language-server: $schema=../../lab.schema.json
+format: 1
+id: exercise-at-most-once
+title: At-most-once requests
+shows: Customers repeat a payment until the shop answers. The bank must not charge any payment twice.
+duration: 8s
+
+nodes:
+  - name: alice
+    role: client
+    services:
+      - service: exercise-customer
+        config: { shop: shop, settled: 2600ms }
+  - name: bob
+    role: client
+    services:
+      - service: exercise-customer
+        config: { shop: shop, settled: 2600ms }
+  - name: shop
+    role: server
+    services:
+      - service: ./at-most-once.js
+  - name: bank
+    role: database
+    services:
+      - service: exercise-bank
+
+links:
+  - between: [[alice, bob, bank], shop]
+    latency: 5ms
+    jitter: uniform 5ms
+
+checks:
+  - id: at-most-once
+    expression: holds payments.atMostOnce
+    shows: The bank charges each payment at most once, and customers get only their own receipts.
+  - id: answered
+    expression: holds payments.answered
+    shows: Every payment is answered. Without a fault, the answer is a receipt.
+
+search:
+  seeds: 100
+  faults: [crash, one-way, loss, duplicate, delay, drop]
+  nodes: [shop]
+  faultDuration: 500ms
+  faultsUntil: 2s
+  eventsMax: 30000

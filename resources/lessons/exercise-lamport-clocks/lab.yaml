@@ -1,0 +1,50 @@
+# yaml-language-server: $schema=../../lab.schema.json
+format: 1
+id: exercise-lamport-clocks
+title: Lamport clocks
+shows: Three nodes give timestamps to their events. A cause must get a lower timestamp than its effect.
+duration: 4s
+
+nodes:
+  - name: judge
+    role: client
+    services:
+      - service: exercise-lamport-judge
+        config: { nodes: [n1, n2, n3], settled: 2400ms }
+  - name: n1
+    role: server
+    clock: { offset: 3s, drift: 50000ppm }
+    services:
+      - service: ./lamport-clocks.js
+  - name: n2
+    role: server
+    services:
+      - service: ./lamport-clocks.js
+  - name: n3
+    role: server
+    clock: { offset: 1s, drift: -50000ppm }
+    services:
+      - service: ./lamport-clocks.js
+
+links:
+  - between: [judge, n*]
+    latency: 2ms
+  - between: [n*, n*]
+    latency: 10ms
+    jitter: uniform 30ms
+
+checks:
+  - id: answered
+    expression: holds lamport.answered
+    shows: A running node gives each event a timestamp, also during a partition.
+  - id: clock-condition
+    expression: holds lamport.clockCondition
+    shows: If one event happened before another, it has the lower timestamp.
+
+search:
+  seeds: 100
+  faults: [crash, partition, delay, drop]
+  spare: [judge]
+  faultDuration: 300ms
+  faultsUntil: 2s
+  eventsMax: 30000

@@ -1,0 +1,48 @@
+# yaml-language-server: $schema=../../lab.schema.json
+format: 1
+id: exercise-load-balancer
+title: A load balancer with health checks
+shows: A balancer shares requests among three backends, and avoids those that have crashed.
+duration: 5s
+
+nodes:
+  - name: visitor
+    role: client
+    services:
+      - service: exercise-visitor
+        config: { balancer: balancer, settled: 3200ms }
+  - name: balancer
+    role: balancer
+    services:
+      - service: ./load-balancer.js
+        config: { backends: [web-1, web-2, web-3] }
+  - name: web-{n}
+    count: 3
+    role: web
+    services:
+      - service: exercise-backend
+
+links:
+  - between: [[visitor, web-*], balancer]
+    latency: 2ms
+    jitter: uniform 1ms
+
+checks:
+  - id: answered
+    expression: holds balancing.answered
+    shows: While a backend is running, every request gets its result within 1 s.
+  - id: avoids-crashed
+    expression: holds balancing.avoidsCrashed
+    shows: From 500 ms after a crash, no request waits for the crashed backend.
+  - id: shared
+    expression: holds balancing.shared
+    shows: Running backends share the requests, and do each one once.
+
+search:
+  seeds: 60
+  faults: [crash]
+  nodes: [web-*]
+  faultsMax: 4
+  faultDuration: 2500ms
+  faultsUntil: 2500ms
+  eventsMax: 30000

@@ -1,0 +1,87 @@
+/**
+ * The exercise on load balancing. A visitor sends requests to the student's balancer. Each result of a backend is random, so an answer
+ * proves which backend did the work.
+ */
+import type { NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
+import type { LabContext } from "../../shared/lab/lab-context.ts";
+import type { Setting, SettingValues } from "../../shared/lab/settings.ts";
+import { type MaelstromBody, programMessageName, toProgramMessage } from "../../shared/program/message.ts";
+import { readSettings } from "../common/config/read-settings.ts";
+import { excerpt, jsonText } from "../maelstrom/json.ts";
+import { errorCodes, RpcClient, rpcNames } from "../maelstrom/rpc.ts";
+import { answerUsMax, balancingInvariants, settledRequests, workUs } from "./balancing-invariants.ts";
+import { visitEnded, workDone } from "./fact-names.ts";
+import { drawToken, judgeTimer, ms, settledSetting } from "./judging.ts";
+
+/** Short enough that several requests are open at once, so that a least-connections balancer needs every backend too. */
+const settledGapUs = 10 * ms;
+
+const visitorSettings = [
+	{ key: "balancer", label: "Balancer", help: "The node that runs the program.", type: { kind: "node" }, isRequired: true, isBasic: true },
+	settledSetting,
+] as const satisfies readonly Setting[];
+
+function startVisitor(ctx: NodeContext, { balancer, settled: settledUs }: SettingValues<typeof visitorSettings>): Service {
+	const rpc = new RpcClient(ctx);
+	let lastId = (ctx.incarnation - 1) * 1_000_000;
+
+	function* visit(isSettled: boolean): Task {
+		const id = ++lastId;
+		const askedUs = ctx.monoUs();
+		const reply = yield* rpc.call(balancer, { type: "request", id }, answerUsMax);
+		const result = reply.kind === "ok" ? excerpt(jsonText(reply.body.result)) : null;
+		ctx.fact(visitEnded, { id: String(id), ageUs: ctx.monoUs() - askedUs, result, problem: reply.kind === "ok" ? "" : reply.problem, isSettled });
+	}
+
+	function* boot(): Task {
+		// Leaves time for a first round of health checks.
+		yield* ctx.sleep(500 * ms, judgeTimer);
+		while (ctx.monoUs() < settledUs) {
+			ctx.spawn(visit(false));
+			yield* ctx.sleep(Math.min(1 + ctx.random.below(250 * ms), settledUs - ctx.monoUs()), judgeTimer);
+		}
+		for (let count = 0; count < settledRequests; count++) {
+			ctx.spawn(visit(true));
+			yield* ctx.sleep(settledGapUs, judgeTimer);
+		}
+	}
+
+	return { boot, on: rpc.on };
+}
+
+function startBackend(ctx: NodeContext): Service {
+	function* answer(from: string, { type, msg_id, id }: MaelstromBody): Task {
+		const reply = (type: string, fields: object = {}): void => {
+			if (typeof msg_id === "number") ctx.send(from, programMessageName, toProgramMessage({ type, ...fields, in_reply_to: msg_id }));
+		};
+		if (type === "health") return reply("health_ok");
+		if (type !== "work") return reply("error", { code: errorCodes.notSupported, text: "a backend knows only health and work" });
+		const result = `${ctx.self.name}:${drawToken(ctx)}`;
+		ctx.fact(workDone, { id: excerpt(jsonText(id)), result: jsonText(result) });
+		yield* ctx.sleep(workUs, judgeTimer);
+		reply("work_ok", { result });
+	}
+
+	return { on: new RpcClient(ctx, (from, body) => ctx.spawn(answer(from, body))).on };
+}
+
+export const visitorDefinition: ServiceDefinition = {
+	name: "exercise-visitor",
+	version: 1,
+	summary: "Sends requests to a program, and judges whether it shares them among the running backends.",
+	names: [...rpcNames, judgeTimer, visitEnded, workDone, ...balancingInvariants.map(({ name }) => name)],
+	invariants: balancingInvariants,
+	settings: visitorSettings,
+	configure: (config, lab?: LabContext) => readSettings("exercise-visitor", visitorSettings, config, lab).values,
+	start: startVisitor,
+};
+
+export const backendDefinition: ServiceDefinition = {
+	name: "exercise-backend",
+	version: 1,
+	summary: "Does work and answers health checks for a program.",
+	names: [programMessageName, judgeTimer, workDone],
+	settings: [],
+	configure: (config) => readSettings("exercise-backend", [], config).values,
+	start: startBackend,
+};

@@ -1,0 +1,96 @@
+/**
+ * Judges the exercise on Lamport clocks. It uses only the order that the judge has witnessed, and expects no particular numbers. Pure.
+ *
+ * @source Lamport: Time, Clocks, and the Ordering of Events in a Distributed System (1978), the Clock Condition
+ */
+import type { ClusterView, Fact, Invariant, InvariantFold } from "../../core/node-api.ts";
+import { isFact } from "../../shared/fact.ts";
+import { eventStamped, type StampedEvent, stampMissed } from "./fact-names.ts";
+import { ms, timeText } from "./judging.ts";
+
+/** After a restart, a program has this long to read its disk. */
+const startupUs = 50 * ms;
+
+type Witnessed = StampedEvent & { readonly askedUs: number; readonly reportedUs: number };
+
+const verbs = { local: "had the local event", send: "sent", receive: "received" } as const;
+const eventText = ({ node, kind, event, time, reportedUs }: Witnessed): string =>
+	`${node} ${verbs[kind]} ${event} with timestamp ${time} (reported at ${timeText(reportedUs)})`;
+
+function happenedBefore(first: Witnessed, second: Witnessed): boolean {
+	return first.event === second.event ? first.kind === "send" : first.node === second.node && first.reportedUs <= second.askedUs;
+}
+
+class ClockCondition implements InvariantFold {
+	readonly #cluster: ClusterView;
+	readonly #events: Witnessed[] = [];
+	#hasReceive = false;
+
+	constructor(cluster: ClusterView) {
+		this.#cluster = cluster;
+	}
+
+	onFact(fact: Fact): string | null {
+		if (!isFact(fact, eventStamped)) return null;
+		const latest = { ...fact.value, askedUs: fact.atUs - fact.value.ageUs, reportedUs: fact.atUs };
+		this.#hasReceive ||= latest.kind === "receive";
+		let violation: string | null = null;
+		// The most recent conflict is the easiest to understand.
+		for (const earlier of this.#events) violation = this.#conflict(earlier, latest) ?? violation;
+		this.#events.push(latest);
+		return violation;
+	}
+
+	#conflict(earlier: Witnessed, latest: Witnessed): string | null {
+		const [first, second] = happenedBefore(latest, earlier) ? [latest, earlier] : [earlier, latest];
+		if (!happenedBefore(first, second)) {
+			const isTie = first.node === second.node && first.time === second.time;
+			return isTie ? `${eventText(first)}, and ${eventText(second)}. Two events of one node need different timestamps` : null;
+		}
+		if (first.time < second.time) return null;
+		const bootUs = this.#cluster.bootOf(second.node)?.atUs ?? 0;
+		const restart = first.node === second.node && bootUs > first.reportedUs ? ` ${second.node} restarted at ${timeText(bootUs)}.` : "";
+		return `${eventText(first)}.${restart} Then ${eventText(second)}, which must be greater than ${first.time}`;
+	}
+
+	/** Keeps the view of the cluster current. */
+	onNodeEvent(): null {
+		return null;
+	}
+
+	undecided(): string | null {
+		return this.#hasReceive ? null : "no node has reported a received message";
+	}
+}
+
+function startStamped(cluster: ClusterView): InvariantFold {
+	let hasStamp = false;
+	return {
+		onFact(fact) {
+			hasStamp ||= isFact(fact, eventStamped);
+			if (!isFact(fact, stampMissed)) return null;
+			const { node, ageUs, problem, isExcusable } = fact.value;
+			const askedUs = fact.atUs - ageUs;
+			const boot = cluster.bootOf(node);
+			const wasDown = boot === null || (boot.incarnation > 1 && boot.atUs + startupUs > askedUs);
+			return isExcusable && wasDown ? null : `at ${timeText(askedUs)}, ${problem}`;
+		},
+		onNodeEvent: () => null,
+		undecided: () => (hasStamp ? null : "no event has got a timestamp"),
+	};
+}
+
+export const lamportInvariants: readonly Invariant[] = [
+	{
+		name: "lamport.clockCondition",
+		shows: "If one event happened before another, it has the lower timestamp.",
+		facts: [eventStamped],
+		start: (cluster) => new ClockCondition(cluster),
+	},
+	{
+		name: "lamport.answered",
+		shows: "A running node gives each event a timestamp, also during a partition.",
+		facts: [eventStamped, stampMissed],
+		start: startStamped,
+	},
+];

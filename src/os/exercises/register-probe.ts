@@ -1,0 +1,65 @@
+/**
+ * Progress in the exercise on a replicated register. Maelstrom's clients judge linearizability, which a single server would satisfy
+ * too. While the lab's scenario crashes one node after the other, this probe writes and reads a key of its own at the others.
+ */
+import type { Invariant, NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
+import { isFact } from "../../shared/fact.ts";
+import type { LabContext } from "../../shared/lab/lab-context.ts";
+import type { Setting, SettingValues } from "../../shared/lab/settings.ts";
+import { readSettings } from "../common/config/read-settings.ts";
+import { excerpt, jsonText } from "../maelstrom/json.ts";
+import { RpcClient, rpcNames } from "../maelstrom/rpc.ts";
+import { minorityProbed } from "./fact-names.ts";
+import { drawToken, judgeTimer, ms, nodesSetting, sleepUntil, timeText } from "./judging.ts";
+
+const answerTimeoutUs = 500 * ms;
+const key = "probe";
+
+const settings = [
+	nodesSetting,
+	{ key: "from", label: "First probe", help: "A time at which the first node is down.", type: { kind: "duration", from: "0us" }, default: "4s" },
+	{ key: "period", label: "Probe every", help: "The time until the next node is down instead.", type: { kind: "duration", from: "1s" }, default: "3s" },
+] as const satisfies readonly Setting[];
+
+function startProbe(ctx: NodeContext, { nodes, from: fromUs, period: periodUs }: SettingValues<typeof settings>): Service {
+	const rpc = new RpcClient(ctx);
+
+	/** @returns the problem; empty if there is none */
+	function* writeAndRead([writer = "", reader = writer]: readonly string[]): Task<string> {
+		const value = drawToken(ctx);
+		const write = yield* rpc.call(writer, { type: "write", key, value }, answerTimeoutUs);
+		if (write.kind !== "ok") return `a write at ${writer} ${write.problem}`;
+		const read = yield* rpc.call(reader, { type: "read", key }, answerTimeoutUs);
+		if (read.kind !== "ok") return `${writer} acknowledged a write of ${value}, but a read at ${reader} then ${read.problem}`;
+		return read.body.value === value ? "" : `${writer} acknowledged a write of ${value}, but a read at ${reader} then found ${excerpt(jsonText(read.body.value))}`;
+	}
+
+	function* boot(): Task {
+		for (const [index, down] of nodes.length > 1 ? nodes.entries() : []) {
+			const atUs = fromUs + index * periodUs;
+			yield* sleepUntil(ctx, atUs);
+			const problem = yield* writeAndRead(ctx.random.shuffle(nodes.filter((node) => node !== down)));
+			ctx.fact(minorityProbed, { problem: problem === "" ? "" : `at ${timeText(atUs)}, when only ${down} was down, ${problem}` });
+		}
+	}
+
+	return { boot, on: rpc.on };
+}
+
+const survivesOneCrash: Invariant = {
+	name: "register.survivesOneCrash",
+	shows: "While any one node is down, the others serve reads and writes.",
+	facts: [minorityProbed],
+	start: () => ({ onFact: (fact) => (isFact(fact, minorityProbed) && fact.value.problem !== "" ? fact.value.problem : null) }),
+};
+
+export const registerProbeDefinition: ServiceDefinition = {
+	name: "exercise-register-probe",
+	version: 1,
+	summary: "Writes and reads at nodes that run a program, while each of them is down in turn.",
+	names: [...rpcNames, judgeTimer, minorityProbed, survivesOneCrash.name],
+	invariants: [survivesOneCrash],
+	settings,
+	configure: (config, lab?: LabContext) => readSettings("exercise-register-probe", settings, config, lab).values,
+	start: startProbe,
+};
