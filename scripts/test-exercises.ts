@@ -1,0 +1,54 @@
+/**
+ * `node scripts/test-exercises.ts broadcast --seeds 2000` runs the reference solution of an exercise with many seeds, on one thread.
+ * `--alternatives` runs the other correct solutions instead, and `--mistakes` the wrong ones, with the share of seeds that catch each.
+ * Without a name it takes all exercises. Exits with 1 if a correct program fails or a wrong one passes.
+ */
+import { parseArgs } from "node:util";
+import { executeInline } from "../src/main/batch/headless-run.ts";
+import { testInline } from "../src/main/batch/inline-test.ts";
+import { runSeed } from "../src/main/batch/search-job.ts";
+import { prepareSearch } from "../src/main/batch/search-setup.ts";
+import type { LabText } from "../src/main/run/lab-catalog.ts";
+import { hasFailure } from "../src/shared/batch/search-spec.ts";
+import { testSpec } from "../src/shared/batch/test-spec.ts";
+import { describeLab } from "../src/shared/lab/compile.ts";
+import { alternatives } from "../test/exercises/alternatives.ts";
+import { alternativeOf, exerciseLab, exerciseNames, mistakeOf, solutionOf } from "../test/exercises/exercise-cases.ts";
+import { type ExerciseName, mistakes } from "../test/exercises/mistakes.ts";
+
+const { values, positionals } = parseArgs({
+	allowPositionals: true,
+	options: { seeds: { type: "string", default: "100" }, alternatives: { type: "boolean" }, mistakes: { type: "boolean" } },
+});
+const seeds = Number(values.seeds);
+if (!Number.isSafeInteger(seeds) || seeds < 1) throw new Error(`--seeds takes a whole number from 1, not "${values.seeds}"`);
+
+function findExercise(text: string): ExerciseName {
+	const name = exerciseNames.find((candidate) => candidate === text);
+	if (name === undefined) throw new Error(`Exercise not found: "${text}". Exercises: ${exerciseNames.join(", ")}`);
+	return name;
+}
+
+function expectPass(label: string, lab: LabText): void {
+	const before = process.cpuUsage();
+	const { status, summary, explanation, commands } = testInline(lab, { seeds });
+	const { user, system } = process.cpuUsage(before);
+	console.log([`${label}: ${summary} ${((user + system) / 1e6).toFixed(1)} CPU s`, explanation || [], commands].flat().join("\n  "));
+	if (status !== "passed") process.exitCode = 1;
+}
+
+function expectFailure(label: string, lab: LabText): void {
+	const { status, summary, explanation, commands } = testInline(lab);
+	// The share matters only for a mistake that needs a fault.
+	const setup = prepareSearch(lab, testSpec(describeLab(lab.text).search));
+	const fails = (_: unknown, index: number): boolean => hasFailure(executeInline(runSeed(setup, index + 1)));
+	const share = commands.length === 0 ? "" : ` ${Array.from({ length: seeds }).filter(fails).length} of ${seeds} seeds fail.`;
+	console.log([`${label}:${share} ${summary}`, explanation || [], commands].flat().join("\n  "));
+	if (status !== "failed" && status !== "overLimit") process.exitCode = 1;
+}
+
+for (const name of positionals.length === 0 ? exerciseNames : positionals.map(findExercise)) {
+	if (values.mistakes) for (const title of Object.keys(mistakes[name])) expectFailure(`${name}, ${title}`, exerciseLab(name, mistakeOf(name, title)));
+	if (values.alternatives) for (const title of Object.keys(alternatives[name])) expectPass(`${name}, ${title}`, exerciseLab(name, alternativeOf(name, title)));
+	if (!values.mistakes && !values.alternatives) expectPass(name, exerciseLab(name, solutionOf(name)));
+}

@@ -1,0 +1,35 @@
+/**
+ * The programs with which the exercises' judges are tested: the reference solutions, other correct ones, and typical mistakes. They
+ * are under test/, so that no package for students contains them.
+ */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { type LabText, readLabFile } from "../../src/main/run/lab-catalog.ts";
+import { attachFiles } from "../../src/shared/program/attached-files.ts";
+import { alternatives } from "./alternatives.ts";
+import { type Edit, type ExerciseName, mistakes } from "./mistakes.ts";
+
+export const exerciseNames = Object.keys(mistakes) as ExerciseName[];
+
+const folderOf = (name: ExerciseName): string => join(import.meta.dirname, "../../resources/lessons", `exercise-${name}`);
+
+export const starterOf = (name: ExerciseName): string => readFileSync(join(folderOf(name), `${name}.js`), "utf8");
+export const solutionOf = (name: ExerciseName): string => readFileSync(join(import.meta.dirname, "solutions", `${name}.js`), "utf8");
+
+/** The exercise's lab, running this source. */
+export function exerciseLab(name: ExerciseName, source: string): LabText {
+	const lab = readLabFile(join(folderOf(name), "lab.yaml"), "lab.yaml");
+	return { ...lab, text: attachFiles(lab.text, new Map([[`${name}.js`, source]])) };
+}
+
+function sourceOf(name: ExerciseName, program: string | readonly Edit[] | undefined): string {
+	if (program === undefined) throw new Error(`The exercise ${name} has no such program`);
+	if (typeof program === "string") return `export default async function (node) {\n${program}\n}\n`;
+	return program.reduce((source, [before, after]) => {
+		if (source.split(before).length !== 2) throw new Error(`The solution of ${name} must contain "${before}" exactly once`);
+		return source.replace(before, () => after);
+	}, solutionOf(name));
+}
+
+export const mistakeOf = (name: ExerciseName, title: string): string => sourceOf(name, mistakes[name][title]?.program);
+export const alternativeOf = (name: ExerciseName, title: string): string => sourceOf(name, alternatives[name][title]);
