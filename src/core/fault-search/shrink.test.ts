@@ -34,3 +34,10 @@ test("only the needed faults remain, with the roundest times that still fail", (
 test("a failure that needs no fault shrinks to nothing", () => {
 	expect(shrinkWith(crashes(5), () => true)).toEqual([]);
 });
+
+test("rounding does not move the end of a fault past the time of healing", () => {
+	const fault: Fault = { kind: "crash", atUs: 1_700_000, line: "crash a", durationUs: 250_000 };
+	const stillFails = (faults: readonly Fault[]): boolean => faults.length > 0;
+	expect(shrinkWith([fault], stillFails)).toMatchObject([{ atUs: 2_000_000 }]);
+	expect(shrinkWith([fault], stillFails, 2_000_000)).toMatchObject([{ atUs: 1_700_000, durationUs: 300_000 }]);
+});
