@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { portableContents } from "../../scripts/portable/contents.ts";
 import { rootDirectory } from "../architecture/files.ts";
 import { readBuilderConfig } from "../support/packaging.ts";
 import { exerciseNames, solutionOf, starterOf } from "./exercise-cases.ts";
@@ -15,7 +16,7 @@ test("every built-in exercise has a reference solution, and only its description
 });
 
 test("no file that a package takes from the repository contains a solution", () => {
-	// The portable folder is made from the npm package, and out/ is built from src/.
+	// out/ is built from src/, which may not import from test/.
 	const npmFiles: string[] = JSON.parse(readFileSync(join(rootDirectory, "package.json"), "utf8")).files;
 	const roots = new Set([...npmFiles, ...readBuilderConfig().files].filter((path) => !path.startsWith("!")).map((path) => path.split("/")[0]));
 	expect([...roots].filter((root) => !["out", "resources", "scripts", "docs", "node_modules", "package.json"].includes(root!))).toEqual([]);
@@ -30,4 +31,10 @@ test("no file that a package takes from the repository contains a solution", () 
 		const leaks = texts.filter(({ text }) => ownLines.filter((line) => text.includes(line)).length > ownLines.length / 2);
 		expect(leaks.map((file) => file.name), name).toEqual([]);
 	}
+});
+
+test("the portable folder has the starter code, and no other file of that name", () => {
+	const files = portableContents({ system: "linux-x64", version: "1.0.0", node: new Uint8Array(), nodeLicense: new Uint8Array() });
+	for (const name of exerciseNames)
+		expect(files.filter(({ path }) => path.endsWith(`/${name}.js`)).map(({ path }) => path)).toEqual([`program/resources/lessons/exercise-${name}/${name}.js`]);
 });
