@@ -23,6 +23,10 @@ const { values, positionals } = parseArgs({
 const seeds = Number(values.seeds);
 if (!Number.isSafeInteger(seeds) || seeds < 1) throw new Error(`--seeds takes a whole number from 1, not "${values.seeds}"`);
 
+function print(lines: readonly string[]): void {
+	process.stdout.write(`${lines.join("\n  ")}\n`);
+}
+
 function findExercise(text: string): ExerciseName {
 	const name = exerciseNames.find((candidate) => candidate === text);
 	if (name === undefined) throw new Error(`Exercise not found: "${text}". Exercises: ${exerciseNames.join(", ")}`);
@@ -33,7 +37,7 @@ function expectPass(label: string, lab: LabText): void {
 	const before = process.cpuUsage();
 	const { status, summary, explanation, commands } = testInline(lab, { seeds });
 	const { user, system } = process.cpuUsage(before);
-	console.log([`${label}: ${summary} ${((user + system) / 1e6).toFixed(1)} CPU s`, explanation || [], commands].flat().join("\n  "));
+	print([`${label}: ${summary} ${((user + system) / 1e6).toFixed(1)} CPU s`, explanation || [], commands].flat());
 	if (status !== "passed") process.exitCode = 1;
 }
 
@@ -43,7 +47,7 @@ function expectFailure(label: string, lab: LabText): void {
 	const setup = prepareSearch(lab, testSpec(describeLab(lab.text).search));
 	const fails = (_: unknown, index: number): boolean => hasFailure(executeInline(runSeed(setup, index + 1)));
 	const share = commands.length === 0 ? "" : ` ${Array.from({ length: seeds }).filter(fails).length} of ${seeds} seeds fail.`;
-	console.log([`${label}:${share} ${summary}`, explanation || [], commands].flat().join("\n  "));
+	print([`${label}:${share} ${summary}`, explanation || [], commands].flat());
 	if (status !== "failed" && status !== "overLimit") process.exitCode = 1;
 }
 

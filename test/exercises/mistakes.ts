@@ -26,8 +26,14 @@ const notOneCopy = /^the answers for key 0 do not fit a single copy: .*read by c
 export const mistakes: { readonly [name in ExerciseName]: { readonly [title: string]: Mistake } } = {
 	"at-most-once": {
 		"never answers": { program: silentOn("pay"), explanation: /^payment 1 of \w+ was repeated from .* and the last try still got no reply/ },
-		"never charges": { program: `node.on("pay", () => ({ receipt: null }));`, explanation: /answered payment \d+ of \w+ without a receipt, although no message was lost/ },
-		"makes up receipts": { program: `node.on("pay", () => ({ receipt: "R1" }));`, explanation: /with the receipt "R1", but the bank has not charged this payment/ },
+		"never charges": {
+			program: `node.on("pay", () => ({ receipt: null }));`,
+			explanation: /answered payment \d+ of \w+ without a receipt, although no message was lost/,
+		},
+		"makes up receipts": {
+			program: `node.on("pay", () => ({ receipt: "R1" }));`,
+			explanation: /with the receipt "R1", but the bank has not charged this payment/,
+		},
 		"remembers only finished payments": {
 			program: `const done = new Map();
 				node.on("pay", async (payment) => {
@@ -51,22 +57,34 @@ export const mistakes: { readonly [name in ExerciseName]: { readonly [title: str
 	},
 	"lamport-clocks": {
 		"never answers": { program: silentOn("local", "send"), explanation: /the request (local|send) to (n\d) got no reply, although \2 was running/ },
-		"sends no messages": { program: [[`node.send(to, "note", { event, time });`, ""]], explanation: /n1 was asked to send \S+ to n2, but n2 did not report it/ },
+		"sends no messages": {
+			program: [[`node.send(to, "note", { event, time });`, ""]],
+			explanation: /n1 was asked to send \S+ to n2, but n2 did not report it/,
+		},
 		"always answers 1": { program: [["return time;", "return 1;"]], explanation: /with timestamp 1 .* which must be greater than 1\.$/ },
 		"ignores the sender's time": { program: [["await tick(time)", "await tick()"]], explanation: sentThenReceived },
 		"adds 1 only to its own time": { program: [["Math.max(clock, received) + 1", "Math.max(clock + 1, received)"]], explanation: sentThenReceived },
-		"copies the sender's time": { program: [["Math.max(clock, received) + 1", "(received || clock) + 1"]], explanation: /^(n\d) .* Then \1 .* which must be greater than/ },
+		"copies the sender's time": {
+			program: [["Math.max(clock, received) + 1", "(received || clock) + 1"]],
+			explanation: /^(n\d) .* Then \1 .* which must be greater than/,
+		},
 		"keeps the clock only in memory": { program: [[`await node.disk.put("clock", time);`, ""]], explanation: afterRestart },
 		"does not sync": { program: [withoutSync], explanation: afterRestart },
 		"asks one node for every timestamp": {
 			program: [
-				["const time = clock;", `if (node.id !== "n1") for (;;) { const reply = await node.call("n1", "local"); if (reply.ok) return reply.body.time; }\nconst time = clock;`],
+				[
+					"const time = clock;",
+					`if (node.id !== "n1") for (;;) { const reply = await node.call("n1", "local"); if (reply.ok) return reply.body.time; }\nconst time = clock;`,
+				],
 			],
 			explanation: /the request (local|send) to (n[23]) got no reply, although \2 was running/,
 		},
 	},
 	"load-balancer": {
-		"always refuses": { program: refusing("request"), explanation: /^request 1, sent at 500 ms, got error 11 \(busy\), although web-1 was running all the time/ },
+		"always refuses": {
+			program: refusing("request"),
+			explanation: /^request 1, sent at 500 ms, got error 11 \(busy\), although web-1 was running all the time/,
+		},
 		"makes up results": { program: `node.on("request", () => ({ result: "web-1:1" }));`, explanation: /which no backend had computed for this id/ },
 		"prefers the first backend": { program: [["turn++ % alive.length", "0"]], explanation: /web-1 got 42, web-2 got 0, web-3 got 0/ },
 		"asks all backends at once": {
@@ -77,7 +95,10 @@ export const mistakes: { readonly [name in ExerciseName]: { readonly [title: str
 		},
 		"has no health checks": { program: [["else dead.add(backend);", ""]], explanation: /took 1\d\d ms; the limit is 80 ms\. web-\d had been down since/ },
 		"never retries": { program: [["tries < 8", "tries < 1"]], explanation: /got error 11 \(no backend answers\), although web-\d was running all the time/ },
-		"never takes a backend back": { program: [["if (reply.ok) dead.delete(backend);", "if (reply.ok) return;"]], explanation: /web-\d got 0|although web-\d was running/ },
+		"never takes a backend back": {
+			program: [["if (reply.ok) dead.delete(backend);", "if (reply.ok) return;"]],
+			explanation: /web-\d got 0|although web-\d was running/,
+		},
 	},
 	broadcast: {
 		"always refuses": { program: refusing("broadcast", "read"), explanation: /^no broadcast request succeeded: .*error 11/ },
@@ -110,7 +131,10 @@ export const mistakes: { readonly [name in ExerciseName]: { readonly [title: str
 			explanation: formerLeader,
 		},
 		"trusts that it still leads": { program: [[`isLeader && (await askMajority("heartbeat", { term: ownTerm }))`, "isLeader"]], explanation: formerLeader },
-		"needs every vote": { program: [["++agreed > node.nodes.length / 2", "++agreed === node.nodes.length"]], explanation: /cut off from the others, no node answered as leader/ },
+		"needs every vote": {
+			program: [["++agreed > node.nodes.length / 2", "++agreed === node.nodes.length"]],
+			explanation: /cut off from the others, no node answered as leader/,
+		},
 		"sends no heartbeats": {
 			program: [["if (request.term === term) restartTimer();", ""]],
 			explanation: /the leader and its term must stay|no node answered as leader/,
@@ -140,7 +164,10 @@ export const mistakes: { readonly [name in ExerciseName]: { readonly [title: str
 		},
 		"reads only its own copy": { program: [["const latest = await findLatest(key);", "const latest = replica.get({ key });"]], explanation: notOneCopy },
 		"does not write back what it reads": { program: [[`await askMajority("store", { key, entry: latest });`, ""]], explanation: notOneCopy },
-		"takes the version from its own copy": { program: [["const { counter } = await findLatest(key);", "const { counter } = replica.get({ key });"]], explanation: notOneCopy },
+		"takes the version from its own copy": {
+			program: [["const { counter } = await findLatest(key);", "const { counter } = replica.get({ key });"]],
+			explanation: notOneCopy,
+		},
 		"gives concurrent writes one version": { program: [["tag: node.random()", "tag: 0"]], explanation: notOneCopy },
 		"keeps values only in memory": { program: [[`await node.disk.put("entries", entries);`, ""]], explanation: notOneCopy },
 		"does not sync": { program: [withoutSync], explanation: notOneCopy },

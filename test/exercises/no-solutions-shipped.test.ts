@@ -27,9 +27,15 @@ test("no file that a package takes from the repository contains a solution", () 
 		.map((entry) => ({ name: entry.name, text: squeeze(readFileSync(join(entry.parentPath, entry.name), "utf8")) }));
 	for (const name of exerciseNames) {
 		const starter = squeeze(starterOf(name));
-		const ownLines = solutionOf(name).split("\n").map(squeeze).filter((line) => line.length > 20 && !starter.includes(line));
+		const ownLines = solutionOf(name)
+			.split("\n")
+			.map(squeeze)
+			.filter((line) => line.length > 20 && !starter.includes(line));
 		const leaks = texts.filter(({ text }) => ownLines.filter((line) => text.includes(line)).length > ownLines.length / 2);
-		expect(leaks.map((file) => file.name), name).toEqual([]);
+		expect(
+			leaks.map((file) => file.name),
+			name,
+		).toEqual([]);
 	}
 });
 

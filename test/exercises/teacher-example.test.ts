@@ -14,7 +14,8 @@ const folder = new TempFolder();
 afterAll(() => folder.remove());
 
 function save(program: string): void {
-	for (const [name, text] of Object.entries({ "lesson.md": lesson, "tickets.js": program, "judge.js": judge, "lab.yaml": lab })) writeFileSync(folder.file(name), text);
+	for (const [name, text] of Object.entries({ "lesson.md": lesson, "tickets.js": program, "judge.js": judge, "lab.yaml": lab }))
+		writeFileSync(folder.file(name), text);
 }
 
 function verdictOf(program: string): TestVerdict {

@@ -39,7 +39,10 @@ search: { seeds: 3, faults: [crash] }
 }
 
 test("a correct program passes, and the summary counts what was tried", async () => {
-	expect(await verdictOf(correct, { seeds: 3 })).toMatchObject({ status: "passed", summary: expect.stringMatching(/^Passed 3 seeds: 3 runs with \d+ faults\.$/) });
+	expect(await verdictOf(correct, { seeds: 3 })).toMatchObject({
+		status: "passed",
+		summary: expect.stringMatching(/^Passed 3 seeds: 3 runs with \d+ faults\.$/),
+	});
 });
 
 test("a broadcast without retries fails with one partition, which leaves out the spared clients", async () => {
@@ -51,13 +54,19 @@ test("a broadcast without retries fails with one partition, which leaves out the
 });
 
 test("a program's error is reported with its line, instead of the checks that fail because of it", async () => {
-	const verdict = await verdictOf(exerciseLab("broadcast", `export default (node) => {\n node.on("read", () => ({}));\n node.on("broadcast", () => missing);\n};`));
+	const verdict = await verdictOf(
+		exerciseLab("broadcast", `export default (node) => {\n node.on("read", () => ({}));\n node.on("broadcast", () => missing);\n};`),
+	);
 	expect(verdict).toMatchObject({ status: "failed", summary: "Seed 1 fails without any added fault: the program has an error." });
 	expect(verdict.explanation).toMatch(/broadcast\.js:3: ReferenceError.*while handling broadcast/s);
 });
 
 test("the first run over the event limit ends the test", async () => {
-	expect(await verdictOf(correct, { firstSeed: 7, testEventsMax: 50 })).toMatchObject({ status: "overLimit", seed: 7, summary: "Seed 7 was stopped after 50 events." });
+	expect(await verdictOf(correct, { firstSeed: 7, testEventsMax: 50 })).toMatchObject({
+		status: "overLimit",
+		seed: 7,
+		summary: "Seed 7 was stopped after 50 events.",
+	});
 });
 
 test("a check that is not decided does not pass", async () => {

@@ -2,7 +2,15 @@
 import { shrinkFaults } from "../../core/fault-search/shrink.ts";
 import type { Fault } from "../../shared/batch/fault-kinds.ts";
 import { indexInBatch, type Part, partSize, wholeBatch } from "../../shared/batch/part.ts";
-import { endsSearch, isTest, type SearchFailure, type SearchProgress, type SearchResult, type SearchTried, type SeedResult } from "../../shared/batch/search-spec.ts";
+import {
+	endsSearch,
+	isTest,
+	type SearchFailure,
+	type SearchProgress,
+	type SearchResult,
+	type SearchTried,
+	type SeedResult,
+} from "../../shared/batch/search-spec.ts";
 import { addSeed, nothingTried } from "../../shared/batch/search-tally.ts";
 import { assert, QuorateError } from "../../shared/errors.ts";
 import type { BatchPool } from "./batch-pool.ts";

@@ -66,7 +66,8 @@ class AvoidsCrashed implements InvariantFold {
 		this.#isDecided = true;
 		if (ageUs <= directUsMax) return null;
 		const down = crashes.find(([node]) => (this.#cluster.bootOf(node)?.atUs ?? fact.atUs) > askedUs);
-		const state = down === undefined ? "All backends were running" : `${down[0]} had been down since ${timeText(down[1])}, long enough for a health check to notice`;
+		const state =
+			down === undefined ? "All backends were running" : `${down[0]} had been down since ${timeText(down[1])}, long enough for a health check to notice`;
 		return `request ${id}, sent at ${timeText(askedUs)}, took ${timeText(ageUs)}; the limit is ${timeText(directUsMax)}. ${state}`;
 	}
 

@@ -10,9 +10,9 @@ export const paymentOrdered = factName<Payment>("payments.ordered");
 /** `payment` is the canonical JSON of the fields that the bank received. */
 export const paymentCharged = factName<{ readonly payment: string; readonly receipt: string }>("payments.charged");
 /** `receipt` is JSON. `isSettled`: the payment was ordered after the faults. `isRepeat`: the customer already had a receipt. */
-export const paymentAnswered = factName<
-	Payment & { readonly shop: string; readonly receipt: string; readonly isSettled: boolean; readonly isRepeat: boolean }
->("payments.answered");
+export const paymentAnswered = factName<Payment & { readonly shop: string; readonly receipt: string; readonly isSettled: boolean; readonly isRepeat: boolean }>(
+	"payments.answered",
+);
 export const paymentAbandoned = factName<Payment & { readonly ageUs: number; readonly problem: string }>("payments.abandoned");
 
 export type StampedEvent = {

@@ -32,7 +32,8 @@ class ClockCondition implements InvariantFold {
 
 	onFact(fact: Fact): string | null {
 		if (!isFact(fact, eventStamped)) return null;
-		const latest = { ...fact.value, askedUs: fact.atUs - fact.value.ageUs, reportedUs: fact.atUs };
+		const stamped: StampedEvent = fact.value;
+		const latest = { ...stamped, askedUs: fact.atUs - fact.value.ageUs, reportedUs: fact.atUs };
 		this.#hasReceive ||= latest.kind === "receive";
 		let violation: string | null = null;
 		// The most recent conflict is the easiest to understand.

@@ -25,7 +25,10 @@ function startJudge(ctx: NodeContext, { nodes, settled: settledUs }: SettingValu
 
 	function publish(stamped: Omit<StampedEvent, "time">, { time }: MaelstromBody): void {
 		const { node, kind, ageUs } = stamped;
-		if (typeof time === "number" && Number.isFinite(time)) return ctx.fact(eventStamped, { ...stamped, time });
+		if (typeof time === "number" && Number.isFinite(time)) {
+			ctx.fact(eventStamped, { ...stamped, time });
+			return;
+		}
 		const given = time === undefined ? "no field time" : `the time ${excerpt(jsonText(time))}`;
 		ctx.fact(stampMissed, { node, ageUs, problem: `the message of ${node} about a ${kind} event had ${given}; it must be a number`, isExcusable: false });
 	}

@@ -4,7 +4,7 @@
  */
 import type { Invariant, InvariantFold } from "../../core/node-api.ts";
 import { isFact } from "../../shared/fact.ts";
-import { type LeaderClaim, leadersPolled, leadershipClaimed } from "./fact-names.ts";
+import { type LeaderClaim, leadershipClaimed, leadersPolled } from "./fact-names.ts";
 import { timeText } from "./judging.ts";
 
 export const pollsPerPhase = 2;

@@ -8,7 +8,7 @@ import type { SettingValues } from "../../shared/lab/settings.ts";
 import { readSettings } from "../common/config/read-settings.ts";
 import { excerpt, jsonText } from "../maelstrom/json.ts";
 import { RpcClient, rpcNames } from "../maelstrom/rpc.ts";
-import { isolationWanted, type LeaderClaim, leadersPolled, leadershipClaimed } from "./fact-names.ts";
+import { isolationWanted, type LeaderClaim, leadershipClaimed, leadersPolled } from "./fact-names.ts";
 import { judgeTimer, ms, nodesSetting, settledSetting, sleepUntil } from "./judging.ts";
 import { leadershipInvariants, pollsPerPhase } from "./leadership-invariants.ts";
 
@@ -94,7 +94,10 @@ class LeadershipJudge implements Service {
 		const { leader, term } = result.body;
 		if (leader === false) return { claim: null, problem: "" };
 		if (leader !== true || typeof term !== "number" || !Number.isFinite(term))
-			return { claim: null, problem: `${node} answered ${excerpt(jsonText({ leader, term }))}, but leader must be true or false, and a leader's term a number` };
+			return {
+				claim: null,
+				problem: `${node} answered ${excerpt(jsonText({ leader, term }))}, but leader must be true or false, and a leader's term a number`,
+			};
 		const previous = this.#latest;
 		const claim = { node, term };
 		ctx.fact(leadershipClaimed, { ...claim, ageUs: ctx.monoUs() - askedUs });

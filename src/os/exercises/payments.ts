@@ -3,8 +3,8 @@
  * charges every request that it gets, so its record shows how often the shop really executed a payment.
  */
 import type { Message, NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
-import type { Setting, SettingValues } from "../../shared/lab/settings.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
+import type { Setting, SettingValues } from "../../shared/lab/settings.ts";
 import { programMessageName, toProgramMessage } from "../../shared/program/message.ts";
 import { readSettings } from "../common/config/read-settings.ts";
 import { excerpt, isTooDeep, jsonText, parseBody } from "../maelstrom/json.ts";

@@ -31,7 +31,9 @@ function startProbe(ctx: NodeContext, { nodes, from: fromUs, period: periodUs }:
 		if (write.kind !== "ok") return `a write at ${writer} ${write.problem}`;
 		const read = yield* rpc.call(reader, { type: "read", key }, answerTimeoutUs);
 		if (read.kind !== "ok") return `${writer} acknowledged a write of ${value}, but a read at ${reader} then ${read.problem}`;
-		return read.body.value === value ? "" : `${writer} acknowledged a write of ${value}, but a read at ${reader} then found ${excerpt(jsonText(read.body.value))}`;
+		return read.body.value === value
+			? ""
+			: `${writer} acknowledged a write of ${value}, but a read at ${reader} then found ${excerpt(jsonText(read.body.value))}`;
 	}
 
 	function* boot(): Task {
