@@ -3,6 +3,7 @@
  * `--alternatives` runs the other correct solutions instead, and `--mistakes` the wrong ones, with the share of seeds that catch each.
  * Without a name it takes all exercises. Exits with 1 if a correct program fails or a wrong one passes.
  */
+import "./sandbox/install-from-source.ts";
 import { parseArgs } from "node:util";
 import { executeInline } from "../src/main/batch/headless-run.ts";
 import { testInline } from "../src/main/batch/inline-test.ts";
