@@ -3,6 +3,7 @@
  * accepted only if the responsible part (the kernel or a service) has a new version. `--part NAME` overrides the part inferred from
  * the first differing event. `--release` records the current versions as released.
  */
+import "./sandbox/install-from-source.ts";
 import { parseArgs } from "node:util";
 import { fixedPlans } from "../test/support/fixed-plans.ts";
 import { type Change, detectChange, formatAdvice, isVersionBumped, recordRelease, storedRuns, storeRun, versions } from "../test/support/fixed-runs.ts";
