@@ -133,7 +133,7 @@ describe("exports", () => {
 		const bytes = await withSession(location.path, (session) => exportBytes(session, format, { filter: { toUs: 102_000, fromUs: 99_000 } }));
 		const text = bytes.toString(format === "csv-excel" ? "utf16le" : "utf8");
 		expect(text).not.toContain("program.message");
-		if (format !== "svg-topology" && format !== "otlp") expect(text).toContain("add_ok");
+		if (format !== "svg-topology") expect(text).toContain("add_ok");
 	});
 
 	test("JSONL has the type as the name and the JSON as the body, and its search finds deliveries by type", async () => {
@@ -141,6 +141,15 @@ describe("exports", () => {
 		const [sent, delivered] = await withSession(location.path, (session) => exportEvents(session, { filter: { search } }));
 		expect(sent).toMatchObject({ kind: "messageSent", fields: { name: "add_ok" }, body: { type: "add_ok", in_reply_to: 101 } });
 		expect(delivered).toMatchObject({ kind: "messageDelivered", fields: { name: "add_ok" } });
+	});
+
+	test("OTLP links each reply to its request", async () => {
+		const text = await withSession(location.path, (session) => exportText(session, "otlp"));
+		type Span = { name: string; spanId: string; links?: { spanId: string }[] };
+		const spans = (JSON.parse(text) as { resourceSpans: { scopeSpans: { spans: Span[] }[] }[] }).resourceSpans.flatMap(({ scopeSpans }) => scopeSpans.flatMap((scope) => scope.spans));
+		const named = (type: string): Span[] => spans.filter(({ name }) => name === `message ${type}`);
+		expect(named("add")).toHaveLength(9);
+		expect(named("add_ok").map(({ links }) => links?.[0]?.spanId)).toEqual(named("add").map(({ spanId }) => spanId));
 	});
 
 	test("the report counts messages by type and has a program's whole error", async () => {

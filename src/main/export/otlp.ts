@@ -10,6 +10,7 @@
  * OpenTelemetry Protocol File Exporter, "JSON lines file"; opentelemetry-collector-contrib, pkg/stanza/fileconsumer:
  * DefaultMaxLogSize
  */
+import { readCallIds } from "../../shared/projection/program-messages.ts";
 import { decode } from "../../shared/codec.ts";
 import type { ExportMetadata } from "../../shared/export-metadata.ts";
 import { NameResolver } from "../../shared/projection/named-fields.ts";
@@ -75,6 +76,19 @@ function programAttributes(body: Uint8Array): readonly Json[] {
 	} catch {
 		return toAttributes({ "quorate.undecodable": body.slice() });
 	}
+}
+
+/** Equal keys link a request and its reply. Programs do so by `msg_id`, built-in services by sequence number. */
+function callKeysOf({ node, fields, body, messageType }: IndexedEvent): { readonly request?: string; readonly reply?: string } {
+	if (messageType !== undefined) {
+		const { id, inReplyTo } = readCallIds(body);
+		if (inReplyTo !== undefined) return { reply: `${fields.to}>${node}:${inReplyTo}` };
+		return id === undefined ? {} : { request: `${node}>${fields.to}:${id}` };
+	}
+	return {
+		...(fields.expects === "reply" && { request: `${node}:${fields.sequence}` }),
+		...(fields.inReplyTo !== 0 && { reply: `${fields.to}:${fields.inReplyTo}` }),
+	};
 }
 
 class OtlpWriter {
@@ -174,9 +188,9 @@ class OtlpWriter {
 	}
 
 	#trackRequest(event: IndexedEvent): void {
-		if (event.fields.expects !== "reply") return;
-		const message = { from: event.node, sequence: Number(event.fields.sequence), copy: 0 };
-		this.#requests.set(`${message.from}:${message.sequence}`, this.#messageIds(event, 0));
+		const { request } = callKeysOf(event);
+		if (request === undefined) return;
+		this.#requests.set(request, this.#messageIds(event, 0));
 		if (this.#requests.size <= requestsMax) return;
 		for (const oldest of this.#requests.keys()) {
 			this.#requests.delete(oldest);
@@ -203,13 +217,13 @@ class OtlpWriter {
 
 	#messageSpan(message: SentMessage, copy: number, end: { readonly endUs: number; readonly status: Json; readonly fate: string }): Json {
 		const { from, to, sequence, sentUs, sent } = message;
-		const inReplyTo = Number(sent.fields.inReplyTo);
-		const request = inReplyTo === 0 ? undefined : this.#requests.get(`${to}:${inReplyTo}`);
-		if (request !== undefined) this.#requests.delete(`${to}:${inReplyTo}`);
+		const { reply = "" } = callKeysOf(sent);
+		const request = this.#requests.get(reply);
+		this.#requests.delete(reply);
 		const { traceId: requestTrace, spanId: requestSpan } = request ?? {};
 		return {
 			...this.#messageIds(sent, copy),
-			name: `message ${this.#names.field("name", message.name) ?? ""}`,
+			name: `message ${this.#names.name(sent) ?? ""}`,
 			kind: spanKinds.producer,
 			startTimeUnixNano: toNanosText(sentUs),
 			endTimeUnixNano: toNanosText(Math.max(sentUs, end.endUs)),

@@ -154,7 +154,7 @@ test("a run that cannot be repeated has its steps, and states only until it dive
 
 test("a session of real processes has steps without states, and is never repeated", async () => {
 	const stepper = new Stepper(record(programPlan({}, "process")));
-	expect(await stepper.at({ atUs: 140_000, node: 0 })).toMatchObject({ stateProblem: "process", step: { cause: { type: "add" }, after: null } });
+	expect(await stepper.at({ atUs: 140_000, node: 0 })).toMatchObject({ stateProblem: "process", count: 10, step: { cause: { type: "add" }, after: null } });
 	expect(stepper.replayCount).toBe(0);
 });
 

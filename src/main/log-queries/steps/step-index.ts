@@ -82,10 +82,13 @@ export class StepIndex {
 		this.#lastUs = atUs;
 		const nodeSteps = this.#stepsByNode.get(node);
 		if (nodeSteps === undefined || !stepKindIds.has(kind)) return;
+		const isProcess = runsProcess(this.#plan.nodes[node] as NodePlan);
+		// The timers of a process's node only play back its output.
+		if (isProcess && kind === idOf.timerFired) return;
 		const latest = nodeSteps.at(-1);
 		const isEffect = effectIds.has(kind) && !isCommandedCrash(event);
 		// A sandboxed step takes no time, whereas a real process answers later.
-		if (isEffect && latest !== undefined && (latest.atUs === atUs || runsProcess(this.#plan.nodes[node] as NodePlan))) {
+		if (isEffect && latest !== undefined && (latest.atUs === atUs || isProcess)) {
 			latest.lastIndex = event.index;
 			return;
 		}
