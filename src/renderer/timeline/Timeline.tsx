@@ -65,9 +65,7 @@ export function Timeline(): ReactElement {
 
 	// Refetch on commit: a paused run's last events reach the file later, much later on a slow disk.
 	useEffect(() => {
-		if (committedCount < 0) return;
-		diagram?.requestData();
-		diagram?.refit();
+		if (committedCount >= 0) diagram?.onCommit();
 	}, [diagram, committedCount]);
 
 	const zoom = (factor: number): void => diagram?.zoomAtCursor(factor);

@@ -97,8 +97,9 @@ export class Diagram implements Drawing {
 		this.#unregisterViewport();
 	}
 
-	/** Derives the automatic zoom again, because the log has grown. */
-	refit(): void {
+	/** More events are in the session file. A jumping view fetches its data only when it jumps. */
+	onCommit(): void {
+		if (!this.isJumping) this.requestData();
 		this.#autoZoom.sample(this.scale.widthPx);
 	}
 
@@ -233,7 +234,7 @@ export class Diagram implements Drawing {
 		this.#isDirty = true;
 	};
 
-	/** A jumping view shows an earlier time, so the run's progress does not change it. Its data is refetched, and repainted, at each commit. */
+	/** A jumping view shows an earlier time, so the run's progress does not change it. */
 	onRunState = (): void => {
 		const { selection } = this.#run.state;
 		if (!this.isJumping || selection !== this.#lastSelection) this.#isDirty = true;
@@ -247,7 +248,8 @@ export class Diagram implements Drawing {
 
 	setScale(scale: TimeScale): void {
 		this.scale = clampScale(scale, this.bounds);
-		this.#isDirty = true;
+		// After a jump none of the old data is in view, so the repaint waits for the new data.
+		if (!this.isJumping || this.#isUserDriven) this.#isDirty = true;
 		this.requestData();
 	}
 
@@ -279,7 +281,7 @@ export class Diagram implements Drawing {
 		const wasPlaying = this.#lastCursor.isPlaying;
 		this.#pannedToUs = null;
 		this.#lastCursor = { shownUs: atUs, headUs, isPlaying: playing };
-		this.refit();
+		this.#autoZoom.sample(this.scale.widthPx);
 		// A paused view keeps its span until the next sample, which may be for a distant time.
 		const spanUs = playing || wasPlaying ? this.#autoZoom.spanUs(this.#spanUs) : this.#spanUs;
 		if (this.#autoZoom.isJumping(spanUs)) return;
