@@ -4,6 +4,7 @@
  */
 import type { CallReply, CallRequest } from "../../shared/contract/calls.ts";
 import { ReaderClient } from "../log-queries/reader-client.ts";
+import { standbyClusterThread } from "../simulation/cluster-client.ts";
 
 /** Longer than the start of a thread, which would otherwise be repeated for as long as the user types. */
 export const cancelGraceMs = 3_000;
@@ -28,7 +29,10 @@ export class LabChecker {
 		};
 		signal.addEventListener("abort", onAbort);
 		try {
-			return await reader.query("checkLab", request, { signal });
+			const reply = await reader.query("checkLab", request, { signal });
+			// A lab that is being edited will soon be run.
+			standbyClusterThread.prepare();
+			return reply;
 		} catch (error) {
 			if (reader === this.#reader || signal.aborted) throw error;
 		} finally {
@@ -40,7 +44,7 @@ export class LabChecker {
 	}
 
 	async close(): Promise<void> {
-		await Promise.all([this.#reader.close(), this.#replaced]);
+		await Promise.all([this.#reader.close(), this.#replaced, standbyClusterThread.close()]);
 	}
 
 	#replace(reader: Reader): void {

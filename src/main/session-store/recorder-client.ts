@@ -10,6 +10,7 @@ import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from "
 import type { LogBlock } from "../../core/log-sink.ts";
 import { deserialiseError, QuorateError } from "../../shared/errors.ts";
 import { type NoteChange, type RecordedCommand, sessionDetails } from "../../shared/session.ts";
+import { StandbyWorker } from "../threads/standby-worker.ts";
 import { threadEntry } from "../threads/thread-entry.ts";
 import { control, type FromRecorder, type RecorderBatch, type RecorderItem, recorderStates } from "./recorder-protocol.ts";
 import { BlockSelector, type RecordingEnd, type RecordingTarget, type SessionRecorder } from "./recording.ts";
@@ -26,6 +27,8 @@ const spareBuffersMax = 8;
 /** The recording fails if the recorder makes no progress for this long. */
 const stallTimeoutMs = 120_000;
 const waitSliceMs = 1_000;
+
+export const standbyRecorderThread = new StandbyWorker(() => new Worker(threadEntry("recorder-thread"), { name: "recorder" }));
 
 export class RecorderClient implements SessionRecorder {
 	/** The shared control block, as 32-bit words and as 64-bit counters; see `control`. */
@@ -49,11 +52,10 @@ export class RecorderClient implements SessionRecorder {
 
 	/**
 	 * Starts the thread and blocks until the file is open.
-	 * @param entry entry file of the recorder thread
 	 * @throws QuorateError `session-exists`, `session-locked`, `session-not-found`, `session-damaged`, `session-unsupported`,
 	 * `disk-full`
 	 */
-	constructor(target: RecordingTarget, entry: URL = threadEntry("recorder-thread")) {
+	constructor(target: RecordingTarget) {
 		const shared = new SharedArrayBuffer(control.words * 4);
 		const { port1, port2 } = new MessageChannel();
 		this.#path = target.path;
@@ -61,11 +63,8 @@ export class RecorderClient implements SessionRecorder {
 		this.#controlCounters = new BigInt64Array(shared);
 		this.#port = port1;
 		port1.unref();
-		this.#worker = new Worker(entry, {
-			name: "recorder",
-			workerData: { target, control: shared, port: port2 },
-			transferList: [port2],
-		});
+		this.#worker = standbyRecorderThread.take();
+		this.#worker.postMessage({ target, control: shared, port: port2 }, [port2]);
 		this.#worker.on("error", (error) => this.#fail(new QuorateError("internal", `${target.path} could not be written: ${error.message}`)));
 		this.#worker.unref();
 		this.#waitUntil(control.state, () => Atomics.load(this.#controlWords, control.state) !== recorderStates.starting);

@@ -3,13 +3,15 @@
  * periodically. It is the file's only writer. After an error the thread stops writing but keeps returning buffers, so that the
  * kernel never blocks on it.
  */
-import { type MessagePort, workerData } from "node:worker_threads";
-import { serialiseError } from "../../shared/errors.ts";
+import { once } from "node:events";
+import { type MessagePort, parentPort } from "node:worker_threads";
+import { assert, serialiseError } from "../../shared/errors.ts";
 import { sessionDetails } from "../../shared/session.ts";
 import { control, type FromRecorder, type RecorderBatch, type RecorderInit, recorderStates } from "./recorder-protocol.ts";
 import { asQuorateError, commitEveryMs, RecordingJob } from "./recording-job.ts";
 
-const { target, control: shared, port } = workerData as RecorderInit & { readonly port: MessagePort };
+assert(parentPort !== null, "the recorder runs on a thread of its own");
+const [{ target, control: shared, port }] = (await once(parentPort, "message")) as [RecorderInit & { readonly port: MessagePort }];
 /** The shared control block, as 32-bit words and as 64-bit counters; see `control`. */
 const controlWords = new Int32Array(shared);
 const controlCounters = new BigInt64Array(shared);

@@ -3,8 +3,9 @@
  * blocks.
  */
 import { availableParallelism } from "node:os";
-import { Worker } from "node:worker_threads";
+import { Worker, type WorkerOptions } from "node:worker_threads";
 import { HandlerProgress, type RunningHandler } from "../threads/handler-progress.ts";
+import { StandbyWorker } from "../threads/standby-worker.ts";
 import { threadEntry } from "../threads/thread-entry.ts";
 import { type ClusterJob, type ExecutorName, type FromCluster, sharesThreads, type ToCluster } from "./cluster-protocol.ts";
 import type { ClusterThreadData } from "./cluster-thread.ts";
@@ -22,6 +23,11 @@ export interface ClusterListener {
 const youngHeapMb = 32;
 const shutdownTimeoutMs = 10_000;
 
+const startThread = (options: WorkerOptions = {}): Worker => new Worker(threadEntry("cluster-thread"), { name: "cluster", ...options });
+
+/** Serves the next job with a thread for each node. Other jobs have heap limits, which a thread gets at its start. */
+export const standbyClusterThread = new StandbyWorker(startThread);
+
 export class ClusterClient {
 	/** Identifies the running handler when nodes share threads. */
 	readonly progress: { read(): RunningHandler | null };
@@ -36,8 +42,9 @@ export class ClusterClient {
 		const data: ClusterThreadData = { job, progressMemory };
 		this.progress = { read: () => HandlerProgress.readAny(progressMemory) };
 		this.#executor = name;
-		const limits = sharesThreads({ name }) ? { resourceLimits: { maxOldGenerationSizeMb: heapMb, maxYoungGenerationSizeMb: youngHeapMb } } : {};
-		this.#worker = new Worker(threadEntry("cluster-thread"), { workerData: data, name: "cluster", ...limits });
+		const resourceLimits = { maxOldGenerationSizeMb: heapMb, maxYoungGenerationSizeMb: youngHeapMb };
+		this.#worker = sharesThreads({ name }) ? startThread({ resourceLimits }) : standbyClusterThread.take();
+		this.#worker.postMessage(data);
 		const reportDeath = (death: ClusterDeath): void => {
 			if (this.#isFinished) return;
 			this.#isFinished = true;

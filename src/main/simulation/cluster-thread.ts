@@ -3,15 +3,16 @@
  * thread by messages.
  */
 import { availableParallelism } from "node:os";
-import { type MessagePort, parentPort, workerData } from "node:worker_threads";
+import { type MessagePort, parentPort, receiveMessageOnPort } from "node:worker_threads";
 import type { Executor } from "../../core/executor.ts";
 import { Verifier } from "../../core/verify.ts";
 import { registry } from "../../os/registry.ts";
 import { assert, serialiseError } from "../../shared/errors.ts";
-import { RecorderClient } from "../session-store/recorder-client.ts";
+import { RecorderClient, standbyRecorderThread } from "../session-store/recorder-client.ts";
 import { sha256 } from "../session-store/seal.ts";
 import { toQuorateError } from "../session-store/unknown-error.ts";
 import { HandlerProgress } from "../threads/handler-progress.ts";
+import { installSandbox } from "../threads/install-sandbox.ts";
 import { GroupsExecutor } from "../threads/nodes/groups-executor.ts";
 import { ThreadsExecutor } from "../threads/nodes/threads-executor.ts";
 import { nodeThreadFiles, threadEntry } from "../threads/thread-entry.ts";
@@ -19,8 +20,8 @@ import { WatchedExecutor } from "../threads/watched-executor.ts";
 import type { ClusterJob, ExecutorOptions, FromCluster, RunTask, ToCluster } from "./cluster-protocol.ts";
 import { FallbackExecutor } from "./fallback-executor.ts";
 import { RunDriver } from "./run-driver.ts";
-import { installSandbox } from "../threads/install-sandbox.ts";
 
+/** The first message to the thread. */
 export interface ClusterThreadData {
 	readonly job: ClusterJob;
 	/** Shared memory for `HandlerProgress`, which the main thread's watchdog reads. */
@@ -133,10 +134,7 @@ function verify({ recorded, executor: options }: ClusterJob & { readonly kind: "
 	}
 }
 
-async function main(): Promise<void> {
-	const port = parentPort;
-	assert(port !== null, "the cluster runs on a thread of its own");
-	const { job, progressMemory } = workerData as ClusterThreadData;
+async function execute({ job, progressMemory }: ClusterThreadData, port: MessagePort): Promise<void> {
 	const context: ThreadContext = { port, progressMemory, post: (message) => port.postMessage(message) };
 	if (job.kind === "run") await run(job.task, context);
 	else verify(job, context);
@@ -144,4 +142,17 @@ async function main(): Promise<void> {
 }
 
 installSandbox();
-void main();
+function main(): void {
+	const port = parentPort;
+	assert(port !== null, "the cluster runs on a thread of its own");
+	const first = receiveMessageOnPort(port) as { readonly message: ClusterThreadData } | undefined;
+	if (first !== undefined) {
+		void execute(first.message, port);
+		return;
+	}
+	// Without a job, this is a standby thread.
+	standbyRecorderThread.prepare();
+	port.once("message", (data: ClusterThreadData) => void execute(data, port));
+}
+
+main();
