@@ -3,7 +3,7 @@ format: 1
 id: exercise-leader-election
 title: Leader election without split-brain
 shows: Three nodes elect a leader. When it is cut off, it must step down before another one takes over.
-duration: 7500ms
+duration: 8500ms
 
 nodes:
   - name: judge
@@ -29,6 +29,7 @@ scenario:
   - 4s when facts leadership.isolate with node=n1 >= 1 then partition {n1} {n2 n3}
   - 4s when facts leadership.isolate with node=n2 >= 1 then partition {n2} {n1 n3}
   - 4s when facts leadership.isolate with node=n3 >= 1 then partition {n3} {n1 n2}
+  - 7500ms restart n*
 
 checks:
   - id: no-split-brain

@@ -7,11 +7,11 @@ duration: 15s
 
 nodes:
   - name: client-{n}
-    count: 3
+    count: 5
     role: client
     services:
       - service: maelstrom-client
-        config: { workload: lin-kv, operations: read-write, keys: 1, servers: n*, routing: any, finalAnswers: every, rate: 100, startAfter: 100ms, timeLimit: 900ms, recovery: 11s, timeout: 500ms }
+        config: { workload: lin-kv, operations: read-write, keys: 1, servers: n*, routing: any, finalAnswers: every, rate: 300, startAfter: 100ms, timeLimit: 500ms, recovery: 11400ms, timeout: 500ms }
   - name: probe
     role: client
     services:
@@ -27,8 +27,10 @@ links:
   - between: [[client-*, probe], n*]
     latency: 1ms
   - between: [n*, n*]
-    latency: 2ms
-    jitter: uniform 10ms
+    latency: 1ms
+    jitter: uniform 1ms
+    # A write that is still on its way to both other nodes lets two reads disagree.
+    reorder: { ratio: 35%, by: 70ms }
 
 scenario:
   - 2s crash n1 for 2500ms
@@ -54,5 +56,5 @@ search:
   faults: [crash, partition, one-way, hold, delay, drop]
   spare: [role:client]
   faultDuration: 400ms
-  faultsUntil: 1s
+  faultsUntil: 700ms
   eventsMax: 100000

@@ -1,6 +1,6 @@
 /**
  * The exercise on leader election. The judge keeps asking the nodes whether they lead. After the faults it expects one stable leader,
- * has the lab's scenario cut that leader off, and expects another one.
+ * has the lab's scenario cut that leader off, and expects another one. After that it only watches for a split-brain.
  */
 import type { NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
@@ -44,6 +44,7 @@ class LeadershipJudge implements Service {
 		this.#ctx.fact(isolationWanted, { node: leader });
 		yield* this.#watchUntil(this.#ctx.monoUs() + failoverUs);
 		yield* this.#expectStableLeader(leader);
+		yield* this.#watchUntil(Number.POSITIVE_INFINITY);
 	}
 
 	*#watchUntil(endUs: number): Task {
