@@ -98,7 +98,7 @@ function Splash({ isLost, reason }: { readonly isLost: boolean; readonly reason:
 function Dialogs(): ReactElement | null {
 	const app = useApp();
 	const dialog = useStore(app.store, (state) => state.dialog);
-	const run = useStore(app.store, (state) => state.current);
+	const run = useStore(app.store, (state) => state.current ?? state.workbenchRun);
 	if (dialog === null) return null;
 	if (dialog.kind === "keys") return <KeyboardShortcuts />;
 	if (dialog.kind === "glossary") return <Glossary />;

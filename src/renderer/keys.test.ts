@@ -54,14 +54,21 @@ interface KeyResult {
 	readonly calls: readonly string[];
 }
 
+interface PressOptions {
+	readonly selection?: Selected;
+	readonly isCtrl?: boolean;
+	readonly isRunOpen?: boolean;
+	readonly isInWorkbench?: boolean;
+}
+
 function press(
 	key: string,
-	{ selection = null, isCtrl = false, isRunOpen = true }: { readonly selection?: Selected; readonly isCtrl?: boolean; readonly isRunOpen?: boolean } = {},
+	{ selection = null, isCtrl = false, isRunOpen = true, isInWorkbench = false }: PressOptions = {},
 ): KeyResult {
 	const calls: string[] = [];
 	const state = { selection, speed: 1, picked: new Set([0]), shown, cursorUs: null, run: { virtualUs: 5 } };
 	const run = spyOn(calls, { state, plan, commands: spyOn(calls, {}) });
-	const app = spyOn(calls, { state: { current: isRunOpen ? run : null, dialog: null, beside: null } });
+	const app = spyOn(calls, { state: { current: isRunOpen && !isInWorkbench ? run : null, workbenchRun: isInWorkbench ? run : null, dialog: null, beside: null } });
 	let isHandled = false;
 	const event = {
 		key,
@@ -129,6 +136,10 @@ describe("listed shortcuts", () => {
 		expect(press("x", { selection: link }).calls).toEqual([expect.stringContaining('command ["cut a b"')]);
 		// Without a selection it shows a note and sends no command.
 		expect(press("x").calls).toEqual([expect.stringContaining('notify ["note","Select a node')]);
+	});
+
+	test("the workbench's run has the keys for playback and faults, but not those for branches and views", () => {
+		expect([" ", "x", "f", "u", "Q", "1"].filter((key) => press(key, { selection: node, isInWorkbench: true }).isHandled)).toEqual([" ", "x"]);
 	});
 
 	test("run shortcuts do nothing when no run is open", () => {

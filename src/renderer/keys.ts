@@ -42,7 +42,7 @@ function movesSlider(target: EventTarget | null, key: string): boolean {
 
 export function onWindowKey(app: AppController, event: KeyboardEvent): void {
 	const { key } = event;
-	// The lab editor's text is in a shadow root, which hides the real target.
+	// CodeMirror is in a shadow root, which hides the real target.
 	const target = event.composedPath()[0] ?? null;
 	if (app.state.dialog !== null || event.defaultPrevented || event.altKey || event.metaKey) return;
 	if (!event.ctrlKey && (isTyping(target) || movesSlider(target, key) || document.querySelector("[role=menu]") !== null || pressesButton(target, key))) return;

@@ -22,6 +22,7 @@ import { startStrings } from "./strings/start.ts";
 import { startPageStrings } from "./strings/start-page.ts";
 import { teacherStrings } from "./strings/teacher.ts";
 import { windowStrings } from "./strings/window.ts";
+import { workbenchStrings } from "./strings/workbench.ts";
 
 export const strings = {
 	...startStrings,
@@ -43,4 +44,5 @@ export const strings = {
 	...lessonStrings,
 	...editorStrings,
 	...batchStrings,
+	...workbenchStrings,
 } as const;

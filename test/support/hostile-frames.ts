@@ -99,6 +99,7 @@ const expensiveCalls: ReadonlySet<CallName> = new Set([
 	"assignments.make",
 	"sweeps.start",
 	"searches.start",
+	"tests.start",
 ]);
 
 export interface HostileFrame {

@@ -1,7 +1,7 @@
-/** Handles the window's calls for sweeps and searches. Labs are compiled on a reader thread, and run on a batch pool. */
+/** Handles the window's calls for sweeps, searches and tests. Labs are compiled on a reader thread, and run on a batch pool. */
 import { combinationAt, runAt, runCount } from "../../shared/batch/sweep-spec.ts";
 import { requireSearchFitsWindow, requireSweepFitsWindow } from "../../shared/batch/window-limits.ts";
-import { type batchCalls, sweepPageRowsMax } from "../../shared/contract/batch-calls.ts";
+import { type batchCalls, type SearchView, sweepPageRowsMax } from "../../shared/contract/batch-calls.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import type { SearchState, SweepState } from "../batch/saved-batch.ts";
 import { findFailure } from "../batch/search.ts";
@@ -12,7 +12,7 @@ import type { SweepSetup } from "../batch/sweep-job.ts";
 import { writeSweepCsv } from "../batch/sweep-table.ts";
 import type { ReaderClient } from "../log-queries/reader-client.ts";
 import { BatchFiles } from "./batch-files.ts";
-import { BatchList, type BatchListDependencies, type BatchWork, labOf } from "./batch-list.ts";
+import { type Batch, BatchList, type BatchListDependencies, type BatchWork, labOf } from "./batch-list.ts";
 import type { CallHandlers } from "./call-handlers.ts";
 import type { FileTransfers } from "./file-transfers.ts";
 import { toRunView } from "./run-entry.ts";
@@ -63,6 +63,10 @@ const searchWork = (fileReader: ReaderClient): BatchWork<SearchSetup, SearchStat
 	},
 });
 
+function toSearchView({ id, job, setup, state }: Batch<SearchSetup, SearchState>): SearchView {
+	return { batch: id, job, spec: setup.spec, warnings: setup.warnings, progress: state.progress, result: state.result };
+}
+
 function sweepHandlers({ runs, files, fileReader, ...dependencies }: BatchDependencies): CallHandlers<BatchCall & `sweeps.${string}`> {
 	const sweeps = new BatchList(dependencies, sweepWork(fileReader));
 	return {
@@ -110,9 +114,7 @@ function searchHandlers({ runs, fileReader, ...dependencies }: BatchDependencies
 		"searches.start": async ({ run, spec }) => ({ batch: (await searches.start(runs.get(run), spec)).id }),
 		"searches.read": async ({ run }) => {
 			const latest = await searches.latestOf(runs.get(run));
-			if (latest === undefined) return { search: null };
-			const { id, job, setup, state } = latest;
-			return { search: { batch: id, job, spec: setup.spec, warnings: setup.warnings, progress: state.progress, result: state.result } };
+			return { search: latest === undefined ? null : toSearchView(latest) };
 		},
 		"searches.open": async ({ batch, speed }) => {
 			const { setup, state } = searches.get(batch);
@@ -127,7 +129,16 @@ function searchHandlers({ runs, fileReader, ...dependencies }: BatchDependencies
 	};
 }
 
+/** Every edit makes a new lab text, so saved tests would displace the user's saved sweeps and searches. */
+function testHandlers({ runs, fileReader, ...dependencies }: BatchDependencies): CallHandlers<BatchCall & `tests.${string}`> {
+	const tests = new BatchList({ ...dependencies, saved: null }, { ...searchWork(fileReader), kind: "test" });
+	return {
+		"tests.start": async ({ run, spec }) => ({ test: toSearchView(await tests.start(runs.get(run), spec)) }),
+		"tests.read": ({ batch }) => ({ test: toSearchView(tests.get(batch)) }),
+	};
+}
+
 export function batchHandlers({ libraryFolder, ...others }: Omit<BatchDependencies, "saved"> & { readonly libraryFolder: string }): CallHandlers<BatchCall> {
 	const dependencies = { ...others, saved: new BatchFiles(libraryFolder, others.fileReader) };
-	return { ...sweepHandlers(dependencies), ...searchHandlers(dependencies) };
+	return { ...sweepHandlers(dependencies), ...searchHandlers(dependencies), ...testHandlers(dependencies) };
 }

@@ -24,7 +24,10 @@ export class BatchFiles {
 	}
 
 	/** Also deletes the oldest files beyond the limit. */
-	async write(labText: string, batch: Pick<SavedBatch, "kind" | "id" | "isDone"> & { readonly spec: unknown; readonly state: unknown }): Promise<void> {
+	async write(
+		labText: string,
+		batch: Pick<SavedBatch, "id" | "isDone"> & { readonly kind: BatchKind; readonly spec: unknown; readonly state: unknown },
+	): Promise<void> {
 		await makeFolder(this.#folder);
 		await replaceFile(this.#pathOf(batch.kind, labText), Buffer.from(JSON.stringify(batch)));
 		const paths = (await readdir(this.#folder)).filter((name) => namePattern.test(name)).map((name) => join(this.#folder, name));

@@ -37,7 +37,8 @@ export interface BatchWork<Setup extends SetupBase, State> {
 
 export interface BatchListDependencies {
 	readonly jobs: Jobs;
-	readonly saved: BatchFiles;
+	/** Null: results are neither saved nor reused, and only a running batch is joined. */
+	readonly saved: BatchFiles | null;
 	/** A batch that could not be saved is still shown. */
 	onSaveError(error: unknown): void;
 }
@@ -49,7 +50,7 @@ const retainedBatchesMax = 8;
  * @throws QuorateError `usage` for a lesson's own run, whose questions may still be open
  */
 export function labOf({ plan, labText, guide, scratch }: RunEntry): LabText & { readonly isSaved: true } {
-	if (scratch !== undefined)
+	if (scratch?.isWorkbench === false)
 		throw new QuorateError("usage", "The run of a lesson cannot be swept or searched", { advice: "Use “Explore with all tools” first." });
 	return { text: labText, guide, fileName: plan.labId, isSaved: true };
 }
@@ -85,7 +86,8 @@ export class BatchList<Setup extends SetupBase, State> {
 		const setup = await this.#work.prepare(lab, spec);
 		await this.#restore(lab);
 		const id = this.#idOf(lab, spec);
-		const known = this.#batches.get(id);
+		const listed = this.#batches.get(id);
+		const known = this.#dependencies.saved !== null || listed?.job.state === "running" ? listed : undefined;
 		const isUsable = known?.job.state === "running" || known?.job.state === "done";
 		return this.#retain(isUsable ? known : this.#startJob({ id, setup, state: known?.state ?? this.#work.initialState(setup) }));
 	}
@@ -109,7 +111,7 @@ export class BatchList<Setup extends SetupBase, State> {
 	/** Loads the lab's saved batch, unless a later one is known. One from another version of Quorate has another id. */
 	async #restore(lab: LabText): Promise<void> {
 		if (this.#batchesOf(lab).length > 0) return;
-		const saved = await this.#dependencies.saved.read(this.#work.kind, lab.text);
+		const saved = await this.#dependencies.saved?.read(this.#work.kind, lab.text);
 		if (saved?.kind !== this.#work.kind || saved.id !== this.#idOf(lab, saved.spec)) return;
 		const setup = await this.#work.prepare(lab, saved.spec);
 		const job = { job: null, state: saved.isDone ? "done" : "cancelled", error: null } as const;
@@ -123,7 +125,7 @@ export class BatchList<Setup extends SetupBase, State> {
 			const pool = new BatchPool();
 			context.signal.addEventListener("abort", () => void pool.close());
 			await this.#work.run(setup, state, { ...context, pool }).finally(() => pool.close());
-			await saved.write(setup.lab.text, { kind, id, isDone: !context.signal.aborted, spec: setup.spec, state }).catch(onSaveError);
+			await saved?.write(setup.lab.text, { kind, id, isDone: !context.signal.aborted, spec: setup.spec, state }).catch(onSaveError);
 		};
 		const summarise = (view: JobView): BatchJobView => ({ job: view.job, state: view.state, error: view.error });
 		const onChange = (view: JobView): void => {

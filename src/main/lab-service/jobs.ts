@@ -1,5 +1,5 @@
 /**
- * Long-running jobs: exports, verifications, the coupling benchmark, sweeps and searches. Each has its own threads, which
+ * Long-running jobs: exports, verifications, the coupling benchmark, sweeps, searches and tests. Each has its own threads, which
  * cancellation terminates.
  */
 
@@ -14,7 +14,8 @@ import type { FileTransfers } from "./file-transfers.ts";
 
 export type JobView = Infer<typeof jobView>;
 
-export type BatchKind = "sweep" | "search";
+const batchKinds = ["sweep", "search", "test"] as const;
+export type BatchKind = (typeof batchKinds)[number];
 type JobResult = Partial<Pick<JobView, "verdict" | "file" | "coupling">>;
 
 export interface JobContext {
@@ -97,7 +98,7 @@ export class Jobs {
 
 	/** @throws QuorateError `too-busy` while another batch is running, because each uses all cores */
 	batch(kind: BatchKind, { work, onChange }: BatchJob): JobView {
-		const running = [...this.#jobs.values()].find(({ view }) => (view.kind === "sweep" || view.kind === "search") && view.state === "running");
+		const running = [...this.#jobs.values()].find(({ view }) => batchKinds.some((batchKind) => batchKind === view.kind) && view.state === "running");
 		if (running !== undefined)
 			throw new QuorateError("too-busy", `A ${running.view.kind} is already running`, { advice: "Wait until it has finished, or cancel it." });
 		const throttledWork = async ({ signal, onProgress }: JobContext): Promise<JobResult> => {

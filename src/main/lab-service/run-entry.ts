@@ -25,8 +25,8 @@ export interface RunEntry {
 	readonly salvage: boolean;
 	/** Distinguishes the session file from another that had the same path. */
 	readonly fingerprint: string;
-	/** Set for a scratch run (a lesson's temporary run). `title` names the sessions that are branched from it. */
-	readonly scratch?: { readonly title: string };
+	/** Set for a scratch run (a temporary run of a lesson or the workbench). `title` names the sessions that are branched from it. */
+	readonly scratch?: { readonly title: string; readonly isWorkbench: boolean };
 	/** Null for a run that was opened from a file; `opened` is set instead. */
 	readonly live: LiveRun | null;
 	readonly opened: OpenedBranch | null;

@@ -1,6 +1,6 @@
 /**
  * Starts, forks, continues, opens and stops the runs that windows can view, and reports their events to a listener. A scratch run is
- * a lesson's temporary run, whose file is deleted when it stops. Runs on the service's thread and never blocks it.
+ * a temporary run of a lesson or the workbench, whose file is deleted when it stops. Runs on the service's thread and never blocks it.
  */
 
 import { randomInt } from "node:crypto";
@@ -174,8 +174,10 @@ export class Runs {
 		library.makeFolder();
 		const baseTask = { ...defaultTask({ plan, seed, executor: this.#dependencies.executor, speed }), startPaused };
 		const setup = { parent: null, plan, seed, detail, labText, guide };
-		if (options.scratch === true)
-			return this.#startScratch({ ...baseTask, untilUs: usMax }, { ...setup, scratch: { title: options.lessonTitle || plan.labId } });
+		if (options.scratch === true) {
+			const scratch = { title: options.lessonTitle || plan.labId, isWorkbench: options.workbench === true };
+			return this.#startScratch(scratch.isWorkbench ? baseTask : { ...baseTask, untilUs: usMax }, { ...setup, scratch });
+		}
 		if (options.session !== null && (library.has(options.session) || this.#registry.isStarting(options.session)))
 			throw new QuorateError("session-exists", `A session with the name "${options.session}" already exists`, {
 				kept: "It was not changed.",
@@ -231,7 +233,8 @@ export class Runs {
 		if (!separate) throw new QuorateError("usage", "The run of a lesson cannot have branches", { advice: "Use “Explore with all tools” first." });
 		const { plan, seed, detail, labText, guide } = parent;
 		const { executor, nowMs } = this.#dependencies;
-		const live = requireLive(parent);
+		// The workbench's run has usually ended, but its commands are still known.
+		const live = parent.live ?? requireLive(parent);
 		requireReached(live, atUs);
 		if (untilUs !== null && untilUs < atUs)
 			throw new QuorateError("usage", `A branch from ${formatDurationUs(atUs)} is not possible: the run ends at ${formatDurationUs(untilUs)}`);

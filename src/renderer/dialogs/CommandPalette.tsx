@@ -8,7 +8,7 @@ import type { Plan } from "../../shared/plan.ts";
 import type { NodeView } from "../../shared/projection/snapshot.ts";
 import type { WindowActionId } from "../../shared/window-actions.ts";
 import { commandDisabledReason } from "../actions/disabled-reason.ts";
-import { findWindowActions, runWindowAction } from "../actions/window-actions.ts";
+import { findWindowActions, isWindowActionAvailable, runWindowAction } from "../actions/window-actions.ts";
 import { useApp, useRun, useRunState } from "../parts/context.ts";
 import { Dialog } from "../parts/Dialog.tsx";
 import { findTimeProblem } from "../state/command-time.ts";
@@ -57,11 +57,14 @@ export function CommandPalette({ line: initial }: { readonly line: string }): Re
 	const timeProblem = parsed instanceof QuorateError ? null : findTimeProblem(parsed, run.plan, { nowUs, untilUs });
 	const disabledReason = findDisabledReason(line);
 	const warning = timeProblem?.text ?? (disabledReason === "" ? "" : sentence(disabledReason));
+	const hint = app.state.current === null ? strings.workbench.commandHint : isViewingPast ? labels.hintPast : labels.hint;
 	const options: readonly PaletteOption[] = [
 		...completeCommand(line.trimStart(), run.plan)
 			.slice(0, completionsMax)
 			.map((text) => ({ text, detail: <small>{line.trimStart().includes(" ") ? findDisabledReason(text) : commandUsage(text)}</small> })),
-		...findWindowActions(line).map(({ id, text, ...action }) => ({ text, action: id, detail: "keys" in action && <kbd>{action.keys[0]}</kbd> })),
+		...findWindowActions(line)
+			.filter(({ id }) => isWindowActionAvailable(app, id))
+			.map(({ id, text, ...action }) => ({ text, action: id, detail: "keys" in action && <kbd>{action.keys[0]}</kbd> })),
 	];
 	const complete = ({ text, action }: PaletteOption): void => {
 		setLine(action !== undefined || /[#/]$/.test(text) ? text : `${text} `);
@@ -82,11 +85,12 @@ export function CommandPalette({ line: initial }: { readonly line: string }): Re
 		}
 		const { rejection } = await run.commands.submit(parsed.startUs === null ? stripListBullet(line).trim() : formatRule(parsed, run.plan));
 		// Show the rejection in the palette, unless the command switched to a new branch.
-		if (rejection !== "" && app.state.current === run) {
+		const isSameScreen = app.state.current === run || app.state.workbenchRun !== null;
+		if (rejection !== "" && isSameScreen) {
 			setErrorText(rejection);
 			return;
 		}
-		if (app.state.current === run) app.openDialog(null);
+		if (isSameScreen) app.openDialog(null);
 		if (rejection !== "") app.showRejection(rejection);
 	};
 	const onKeyDown = (event: KeyboardEvent): void => {
@@ -125,7 +129,7 @@ export function CommandPalette({ line: initial }: { readonly line: string }): Re
 				onKeyDown={onKeyDown}
 			/>
 			<p className={errorText === "" ? "palette-note" : "palette-note bad"} role="status">
-				{errorText !== "" ? errorText : warning !== "" ? warning : isViewingPast ? labels.hintPast : labels.hint}
+				{errorText !== "" ? errorText : warning !== "" ? warning : hint}
 			</p>
 			<div className="palette-list" id="palette-list" role="listbox" aria-label={labels.title}>
 				{options.map((option, index) => (

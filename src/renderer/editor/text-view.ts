@@ -7,11 +7,12 @@ import { lintKeymap, setDiagnostics } from "@codemirror/lint";
 import type { Extension } from "@codemirror/state";
 import { EditorView, highlightSpecialChars, keymap, lineNumbers } from "@codemirror/view";
 import { completeAt } from "../../shared/lab-editor/completion.ts";
+import { lineMarks, setLineMarks } from "../parts/code/line-marks.ts";
+import { mountDocument } from "../parts/code/mount-document.ts";
+import { textTheme } from "../parts/code/text-theme.ts";
 import { type EditingState, isError, selectedEntry } from "../state/editor/editing-state.ts";
 import type { LabEditing } from "../state/editor/lab-editing.ts";
 import { strings } from "../strings.ts";
-import { lineMarks, setLineMarks } from "./line-marks.ts";
-import { textTheme } from "./text-theme.ts";
 
 function complete({ document, catalogue, state }: LabEditing, context: CompletionContext): CompletionResult | null {
 	// A list that opens unasked before a word would take the Enter key.
@@ -49,16 +50,9 @@ function showMarks(view: EditorView, state: EditingState, { scrollsToSelection }
 	view.dispatch(setDiagnostics(view.state, diagnostics), { effects });
 }
 
-/**
- * The view is mounted in a shadow root. There, CodeMirror adopts its style sheet instead of adding a style element, which the
- * content security policy forbids.
- * @returns a function that removes the view
- */
+/** @returns a function that removes the view */
 export function mountTextView(host: HTMLElement, editing: LabEditing): () => void {
-	const { document, store } = editing;
-	const root = host.shadowRoot ?? host.attachShadow({ mode: "open" });
-	document.configureView(viewExtensions(editing));
-	const view = new EditorView({ state: document.state, parent: root, root, dispatchTransactions: (all) => all.forEach(document.dispatch) });
+	const { view, unmount } = mountDocument(host, editing.document, viewExtensions(editing));
 	let shown: EditingState | undefined;
 	let isMounted = true;
 	const refresh = (): void => {
@@ -68,21 +62,13 @@ export function mountTextView(host: HTMLElement, editing: LabEditing): () => voi
 		shown = state;
 		showMarks(view, state, { scrollsToSelection });
 	};
-	const unsubscribeView = document.subscribe((transaction) => view.update([transaction]));
 	// Deferred, because the store changes while a transaction is being applied.
-	const unsubscribeMarks = store.subscribe(() => queueMicrotask(refresh));
+	const unsubscribeMarks = editing.store.subscribe(() => queueMicrotask(refresh));
 	refresh();
-	// A long message below the text makes the view shorter, which would hide the line that is being typed.
-	const resizes = new ResizeObserver(() => {
-		if (view.hasFocus) view.dispatch({ effects: EditorView.scrollIntoView(view.state.selection.main.head) });
-	});
-	resizes.observe(host);
 	return () => {
-		resizes.disconnect();
 		isMounted = false;
-		unsubscribeView();
 		unsubscribeMarks();
-		view.destroy();
+		unmount();
 	};
 }
 

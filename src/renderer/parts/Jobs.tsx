@@ -14,14 +14,14 @@ function jobText({ kind, state, error, verdict, file }: JobView): string {
 		return verdict.result === "same" ? strings.job.same : `${strings.job[verdict.result]} ${firstMismatch?.text ?? ""}`;
 	}
 	if (kind === "sweep" || kind === "search") return state === "running" ? strings[kind].running : strings[kind].finished;
-	return file?.name ?? strings.job[kind];
+	return file?.name ?? (kind === "test" ? strings.workbench.test.button : strings.job[kind]);
 }
 
 export function Jobs(): ReactElement {
 	const app = useApp();
 	const allJobs = useStore(app.store, (state) => state.jobs);
-	// The coupling benchmark is shown in its own view.
-	const jobs = allJobs.filter(({ kind }) => kind !== "coupling");
+	// The coupling benchmark and the workbench's tests are shown in their own views.
+	const jobs = allJobs.filter(({ kind }) => kind !== "coupling" && kind !== "test");
 	return (
 		<div className="jobs" role="status">
 			{jobs.map((job) => {

@@ -28,7 +28,7 @@ export class Store<State extends object> {
 }
 
 /** Re-renders when the selected value changes. `select` must return a stable reference or a primitive. */
-export function useStore<State extends object, Part>(store: Store<State>, select: (state: State) => Part): Part {
+export function useStore<State extends object, Part>(store: Pick<Store<State>, "get" | "subscribe">, select: (state: State) => Part): Part {
 	const selector = useRef(select);
 	selector.current = select;
 	const read = useCallback(() => selector.current(store.get()), [store]);

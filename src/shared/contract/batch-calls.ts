@@ -1,5 +1,5 @@
 /**
- * Calls for sweeps and searches, together called batches. Each works on the lab of an open run, and runs as a job, which
+ * Calls for sweeps, searches and tests, together called batches. Each works on the lab of an open run, and runs as a job, which
  * `jobs.cancel` stops. Pure.
  */
 import { faultKinds } from "../batch/fault-kinds.ts";
@@ -56,4 +56,9 @@ export const batchCalls = {
 	"searches.read": { request: z.strictObject({ run: runId }), reply: z.strictObject({ search: searchView.nullable() }) },
 	/** Repeats the failure in a new session, and pauses just after the violation. */
 	"searches.open": { request: z.strictObject({ batch: batchId, speed }), reply: z.strictObject({ run: runView }) },
+
+	/** The workbench's search. Its results are not saved, so the same test again joins the running job or starts from the first seed. */
+	"tests.start": { request: z.strictObject({ run: runId, spec: searchSpec }), reply: z.strictObject({ test: searchView }) },
+	/** Works after the run has been replaced. */
+	"tests.read": { request: z.strictObject({ batch: batchId }), reply: z.strictObject({ test: searchView }) },
 } as const;

@@ -4,9 +4,10 @@
  */
 
 import { exportFormats } from "../export-formats.ts";
+import { attachedLabCharsMax } from "../program/attached-files.ts";
 import { assignmentCalls } from "./assignment-calls.ts";
 import { batchCalls } from "./batch-calls.ts";
-import { editorCalls, guideCharsMax, labCharsMax } from "./editor-calls.ts";
+import { editorCalls, guideCharsMax } from "./editor-calls.ts";
 import { lessonCalls } from "./lesson-calls.ts";
 import { branchView, jobView, labDescription, labSummary, noteView, sessionView } from "./library-views.ts";
 import { kindFilter, logCalls, nodeFilter } from "./log-calls.ts";
@@ -116,8 +117,10 @@ export const calls = {
 			 * `runs.stop`, when its window disconnects, and on shutdown. `session` is ignored.
 			 */
 			scratch: z.boolean().optional(),
+			/** With `scratch`: a run of the workbench. It ends with the lab, and its lab can be tested. */
+			workbench: z.boolean().optional(),
 			/** A lab file's text, compiled in place of `lab` or `like`. */
-			labText: text(labCharsMax).optional(),
+			labText: text(attachedLabCharsMax).optional(),
 			/** The guide that belongs to `labText`. */
 			guide: text(guideCharsMax).optional(),
 		}),

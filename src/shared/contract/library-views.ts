@@ -106,7 +106,7 @@ export const noteView = z.strictObject({ id: z.int(), branch: branchNumber, even
 const jobStates = ["running", "done", "failed", "cancelled"] as const;
 export const jobView = z.strictObject({
 	job: jobId,
-	kind: z.enum(["verify", "export", "coupling", "sweep", "search"]),
+	kind: z.enum(["verify", "export", "coupling", "sweep", "search", "test"]),
 	state: z.enum(jobStates),
 	/** Progress, such as events processed, out of `total`. */
 	done: count,

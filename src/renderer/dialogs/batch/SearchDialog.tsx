@@ -1,7 +1,8 @@
 /** The "Find a failure" dialog: searches the open run's lab for faults that make a check fail. */
 import { type ReactElement, useEffect, useMemo, useState } from "react";
 import { type FaultKind, faultKindInfo, faultKinds } from "../../../shared/batch/fault-kinds.ts";
-import { type SearchSpec, searchSpecDefault } from "../../../shared/batch/search-spec.ts";
+import type { SearchSpec } from "../../../shared/batch/search-spec.ts";
+import { labSearchSpec } from "../../../shared/batch/test-spec.ts";
 import type { CallReply } from "../../../shared/contract/calls.ts";
 import { useApp, useRun } from "../../parts/context.ts";
 import { Dialog } from "../../parts/Dialog.tsx";
@@ -54,11 +55,11 @@ function Search({ lab }: { readonly lab: BatchLab }): ReactElement {
 	const run = useRun();
 	const search = useStore(batches.store, (state) => state.search);
 	const [form, onChange] = useDraftForm(batches.drafts.search, draftKey(run.state.run), () =>
-		search === null ? initialSearchForm(lab.setup) : searchFormOf(search.spec),
+		search === null ? initialSearchForm(lab.setup, lab.description.search) : searchFormOf(search.spec),
 	);
 	const reading = useMemo(() => readSearchForm(form, lab.description), [form, lab]);
 	const settings = readSettings(form, lab.description).map(([name, value]) => ({ name, value }));
-	const preview = usePreview({ ...searchSpecDefault, variant: form.variant, settings, checks: form.check === "" ? [] : [form.check] });
+	const preview = usePreview({ ...labSearchSpec(lab.description.search), variant: form.variant, settings, checks: form.check === "" ? [] : [form.check] });
 	const fieldProps = { lab, form, onChange };
 	const fields = (
 		<>

@@ -33,6 +33,12 @@ test.each<[Partial<SweepForm>, string]>([
 	expect(readSweepForm({ ...form, ...changes }, lab)).toMatchObject({ spec: null, problem: expect.stringContaining(problem) });
 });
 
+test("a search form starts from the lab's search section", () => {
+	const search = { seeds: 30, kinds: ["cut"], nodes: ["n*"] } as const;
+	const initial = initialSearchForm({ variant: "", parameters: {}, untilUs: null, story: [], exploreRaces: false }, search);
+	expect(readSearchForm({ ...initial, kinds: null }, { ...lab, search }).spec).toMatchObject(search);
+});
+
 test("a sweep that is too large only for the window is refused, and still has its command", () => {
 	expect(readSweepForm({ ...form, seeds: "20000" }, lab).problem).toBe("");
 	const { problem, commandArguments } = readSweepForm({ ...form, seeds: "20001" }, lab);

@@ -1,6 +1,7 @@
 /** The search form: its initial values, and the search that it describes. Pure. */
 import { type FaultKind, faultKindInfo } from "../../../shared/batch/fault-kinds.ts";
-import { type SearchSpec, searchSpecDefault } from "../../../shared/batch/search-spec.ts";
+import type { SearchSpec } from "../../../shared/batch/search-spec.ts";
+import { labSearchSpec } from "../../../shared/batch/test-spec.ts";
 import { requireSearchFitsWindow } from "../../../shared/batch/window-limits.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import type { LabDescription } from "../../../shared/lab/describe.ts";
@@ -25,8 +26,8 @@ export interface SearchForm extends BatchForm {
 	readonly withoutScenario: boolean;
 }
 
-export function initialSearchForm(setup: RunSetup): SearchForm {
-	return { ...searchFormOf(searchSpecDefault), ...runFields(setup), withoutScenario: setup.withoutScenario === true };
+export function initialSearchForm(setup: RunSetup, defaults?: LabDescription["search"]): SearchForm {
+	return { ...searchFormOf(labSearchSpec(defaults)), ...runFields(setup), withoutScenario: setup.withoutScenario === true };
 }
 
 export function searchFormOf(spec: SearchSpec): SearchForm {
@@ -45,12 +46,13 @@ export function readSearchForm(form: SearchForm, lab: LabDescription): FormReadi
 		const { check, kinds, withoutScenario } = form;
 		if (kinds?.length === 0) throw new QuorateError("usage", strings.search.noKinds);
 		const settings = readSettings(form, lab);
+		const defaults = labSearchSpec(lab.search);
 		const spec: SearchSpec = {
-			...searchSpecDefault,
+			...defaults,
 			...readCommonSpec(form),
 			settings: settings.map(([name, value]) => ({ name, value })),
 			checks: check === "" ? [] : [check],
-			kinds: kinds ?? [],
+			kinds: kinds ?? defaults.kinds,
 			withoutScenario,
 		};
 		fill({

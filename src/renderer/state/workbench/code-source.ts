@@ -11,6 +11,8 @@ export interface CodeState {
 	 * would replace edits that were typed since the last `save`.
 	 */
 	readonly files: SourceFiles;
+	/** A text that the user has chosen in this window, such as an earlier version. A file that changes to it is loaded without asking. */
+	readonly chosenText?: string;
 	/** `saved`: everything passed to `change` and `save` survives a crash. */
 	readonly saveState: "saved" | "saving" | "failed";
 	/** Why `saveState` is `failed`; otherwise empty. */

@@ -1,4 +1,4 @@
-/** The look of the text pane. It is a CodeMirror theme, because the page's style sheets do not reach into the pane's shadow root. */
+/** The look of the lab editor's text and the workbench's code. It is a theme, because the page's style sheets do not reach into a shadow root. */
 import { HighlightStyle, syntaxHighlighting } from "@codemirror/language";
 import type { Extension } from "@codemirror/state";
 import { EditorView } from "@codemirror/view";

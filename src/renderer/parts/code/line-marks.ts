@@ -1,4 +1,4 @@
-/** Marks whole lines of the text pane, with their line numbers: those of the selected part and those with an error. */
+/** Marks whole lines of a CodeMirror view, with their line numbers: those of the selected part and those with an error. */
 import { type Extension, RangeSet, StateEffect, StateField, type Text } from "@codemirror/state";
 import { Decoration, type DecorationSet, EditorView, GutterMarker, gutterLineClass } from "@codemirror/view";
 

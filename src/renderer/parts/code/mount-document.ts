@@ -1,0 +1,33 @@
+/** Shows a document in a CodeMirror view. The document, with its undo history, outlives the view. */
+import type { Extension } from "@codemirror/state";
+import { EditorView } from "@codemirror/view";
+import type { EditorDocument } from "../../state/editor/editor-document.ts";
+
+export interface MountedDocument {
+	readonly view: EditorView;
+	unmount(): void;
+}
+
+/**
+ * The view is mounted in a shadow root. There, CodeMirror adopts its style sheet instead of adding a style element, which the
+ * content security policy forbids.
+ */
+export function mountDocument(host: HTMLElement, document: EditorDocument, extensions: Extension): MountedDocument {
+	const root = host.shadowRoot ?? host.attachShadow({ mode: "open" });
+	document.configureView(extensions);
+	const view = new EditorView({ state: document.state, parent: root, root, dispatchTransactions: (all) => all.forEach(document.dispatch) });
+	const unsubscribe = document.subscribe((transaction) => view.update([transaction]));
+	// A long message below the text makes the view shorter, which would hide the line that is being typed.
+	const resizes = new ResizeObserver(() => {
+		if (view.hasFocus) view.dispatch({ effects: EditorView.scrollIntoView(view.state.selection.main.head) });
+	});
+	resizes.observe(host);
+	return {
+		view,
+		unmount() {
+			resizes.disconnect();
+			unsubscribe();
+			view.destroy();
+		},
+	};
+}

@@ -1,0 +1,29 @@
+import { expect, test } from "vitest";
+import { compileProblems, runProblems } from "./code-problems.ts";
+
+const file = (text: string) => new Map([["a.js", text]]);
+const code = "const a = 1;\r\n  a.b.c();\r\nend();\r\n";
+const error = { path: "a.js", line: 2, message: "TypeError: no c", context: "while handling read from c1: {}", callers: [], node: "n1", atUs: 1_500_000 };
+const problemsAfter = (edited: string) => runProblems([error], { run: file(code), current: file(edited) });
+
+test("a syntax error has its line, also in a file with CRLF", () => {
+	const files = file("let a;\r\nlet = = 2;\r\n");
+	expect(compileProblems(files, { files, programs: [] })).toMatchObject([{ kind: "compile", path: "a.js", line: 2 }]);
+});
+
+test("a helper in a subfolder may import from its program's folder", () => {
+	const files = new Map([...file(""), ["lib/b.js", 'import "../a.js";']]);
+	const modules = [...files.keys()].map((path) => ({ path, code: "", imports: {} }));
+	expect(compileProblems(files, { files, programs: [{ entry: "a.js", modules }] })).toEqual([]);
+});
+
+test("a node's error marks its line, and names the node, the time and the message being handled", () => {
+	const message = "TypeError: no c\nn1 stopped at 1.5 s while handling read from c1: {}";
+	expect(problemsAfter(code)).toEqual([{ kind: "run", path: "a.js", line: 2, from: 15, to: 23, message }]);
+});
+
+test("a node's error follows its line, until that line is edited", () => {
+	expect(problemsAfter(`// note\r\n${code}`)).toMatchObject([{ line: 3 }]);
+	expect(problemsAfter(`${code}more();\r\n`)).toMatchObject([{ line: 2 }]);
+	expect(problemsAfter(code.replace("a.b.c", "a.b?.c"))).toEqual([]);
+});

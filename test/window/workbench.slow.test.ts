@@ -1,0 +1,135 @@
+/** The workbench's controller, connected to a real lab service. */
+import { readdirSync } from "node:fs";
+import { afterEach, beforeEach, expect, test } from "vitest";
+import type { RunHost } from "../../src/renderer/state/run-host.ts";
+import { WorkbenchController } from "../../src/renderer/state/workbench/workbench-controller.ts";
+import { searchSpecDefault } from "../../src/shared/batch/search-spec.ts";
+import { greetingLab, greetingPrograms } from "../support/greeting-lab.ts";
+import { startRequest, type TestLab, testLab } from "../support/lab-window.ts";
+import { MemoryCodeSource } from "../support/memory-code-source.ts";
+
+const { judge, once, retrying, throwing } = greetingPrograms;
+let lab: TestLab;
+let errors: unknown[];
+beforeEach(() => {
+	lab = testLab();
+	errors = [];
+	// The controller cancels frames, but these tests never replay.
+	Object.assign(globalThis, { cancelAnimationFrame: () => {} });
+});
+afterEach(async () => {
+	Reflect.deleteProperty(globalThis, "cancelAnimationFrame");
+	await lab.close();
+	expect(errors).toEqual([]);
+});
+
+async function open(code: string) {
+	const client = lab.connectClient();
+	const fail = (error: unknown): undefined => void errors.push(error);
+	const rejections: string[] = [];
+	const host: RunHost = {
+		client,
+		fail,
+		show: fail,
+		notify: () => {},
+		showRejection: (text) => void rejections.push(text),
+		attempt: (reply) => reply.catch(fail),
+	};
+	const source = new MemoryCodeSource({ "greeter.js": code, "judge.js": judge }, greetingLab);
+	const workbench = new WorkbenchController(host, source);
+	/** Waits for the end of the latest run. */
+	const shown = async () => {
+		await expect.poll(() => !workbench.runs.state.isStarting && workbench.runs.state.outcome !== null).toBe(true);
+		const { run, outcome } = workbench.runs.state;
+		if (run === null || outcome === null) throw new Error("no run is shown");
+		return { run: run.controller, faults: run.inputs.scenario.faults, seed: run.controller.state.run.seed, violation: outcome.violation };
+	};
+	const type = (text: string): void => workbench.files.document("greeter.js")?.type(text);
+	const close = async (): Promise<void> => {
+		source.lifetime.abort();
+		await expect.poll(() => lab.service.resourceUsage.retained.runs).toBe(0);
+	};
+	await shown();
+	return { client, source, workbench, shown, type, rejections, close };
+}
+
+test("a failed test opens its shrunk faults at the violation, Save keeps them, and the corrected code passes", async () => {
+	const { source, workbench, shown, type, close } = await open(once);
+	expect(await shown()).toMatchObject({ seed: 7, faults: [], violation: null });
+
+	await workbench.runTest();
+	const failed = workbench.test.state;
+	if (failed.kind !== "finished" || failed.failure === null) throw new Error(`no failure: ${JSON.stringify(failed)}`);
+	const { seed, commands, atUs } = failed.failure;
+	expect(commands).toEqual([expect.stringContaining("cut ")]);
+	const opened = await shown();
+	expect(opened).toMatchObject({ seed, faults: commands, violation: { atUs } });
+	expect(opened.run.state.cursorUs).toBe(atUs);
+
+	type(retrying);
+	expect(workbench.isCurrent(failed.inputs)).toBe(false);
+	await workbench.save();
+	expect(await shown()).toMatchObject({ seed, faults: commands, violation: null });
+	await workbench.runTest();
+	expect(source.results).toMatchObject([
+		{ isPassed: false, explanation: expect.stringContaining("No greeting arrived") },
+		{ isPassed: true, seeds: 12, files: source.store.get().files },
+	]);
+	expect(lab.service.resourceUsage.retained.runs).toBe(1);
+	await close();
+	expect(readdirSync(lab.folder).filter((name) => name.endsWith(".quorate") || name === ".batches")).toEqual([]);
+});
+
+test("errors appear at their lines, and a file saved by another editor runs at once", async () => {
+	const { source, workbench, shown, type, close } = await open(throwing);
+	expect(workbench.state.problems).toMatchObject([{ kind: "run", line: 3, message: expect.stringContaining("while handling start from judge") }]);
+	const before = await shown();
+	type("export default function (node) {\n  let = = 1;\n}\n");
+	await workbench.runTest();
+	expect(workbench.state.problems).toMatchObject([{ kind: "compile", line: 2 }]);
+	expect(workbench.test.state).toMatchObject({ kind: "refused", reason: expect.stringContaining("greeter.js:2") });
+	expect((await shown()).run).toBe(before.run);
+
+	source.write("greeter.js", once);
+	expect((await shown()).violation).toBeNull();
+	expect(workbench.state.problems).toEqual([]);
+	await close();
+});
+
+test("a command repeats the run with that fault at the displayed time, and Explore gets a copy of it", async () => {
+	const { client, workbench, shown, rejections } = await open(once);
+	const first = await shown();
+	expect(await first.run.command("crash greeter")).toBe(false);
+	first.run.seek(500_000);
+	expect(await first.run.command("crash nobody")).toBe(false);
+	expect(rejections).toEqual([expect.stringContaining("The run has ended"), expect.stringContaining("nobody")]);
+	expect(await first.run.command("cut greeter judge")).toBe(true);
+	const second = await shown();
+	expect(second).toMatchObject({ faults: ["500ms cut greeter judge"], violation: expect.anything() });
+	expect(second.run.state.cursorUs).toBe(500_000);
+
+	const copy = await workbench.copyRun();
+	expect(copy).toMatchObject({ seed: 7, virtualUs: 500_001, mode: "paused" });
+	expect((await workbench.copyRun())?.run).toBe(copy?.run);
+	expect((await client.call("runs.setup", { run: copy?.run ?? "" })).story).toEqual(second.faults);
+	workbench.source.lifetime.abort();
+});
+
+test("a test says when another batch is running, and can be cancelled", async () => {
+	const { client, source, workbench } = await open(retrying);
+	const { run } = await client.call("runs.start", startRequest("ping", { startPaused: true }));
+	await client.call("searches.start", {
+		run: run.run,
+		spec: { ...searchSpecDefault, seeds: 20_000, kinds: ["slow"], checks: ["program errors"], withoutScenario: true },
+	});
+	await workbench.runTest();
+	expect(workbench.test.state).toMatchObject({ kind: "refused", isBusy: true, reason: expect.stringContaining("A search is already running") });
+	const { search } = await client.call("searches.read", { run: run.run });
+	await client.call("jobs.cancel", { job: search?.job.job ?? "" });
+
+	source.store.set({ labText: source.store.get().labText.replace("seeds: 12", "seeds: 20000") });
+	workbench.test.store.subscribe(() => workbench.test.state.kind === "running" && workbench.test.state.progress !== null && workbench.test.cancel());
+	await workbench.runTest();
+	expect([workbench.test.state, source.results]).toEqual([{ kind: "cancelled" }, []]);
+	source.lifetime.abort();
+});
