@@ -8,6 +8,7 @@ import { defineConfig } from "electron-vite";
 import type { Plugin } from "vite";
 import { bundleInMemory } from "./scripts/bundle.ts";
 import { fileSummaries } from "./scripts/file-summaries.ts";
+import { lazySucrase } from "./scripts/lazy-sucrase.ts";
 import { nodeProgram } from "./scripts/node-program.ts";
 import { rendererConfig } from "./scripts/renderer-config.ts";
 import { quickJsAsset } from "./scripts/sandbox/quickjs-asset.ts";
@@ -59,6 +60,7 @@ export default defineConfig({
 			nodeProgram({ root, target: nodeTarget, external, folder: "node-program" }),
 			quickJsAsset(),
 			fileSummaries(root),
+			lazySucrase({ root, target: nodeTarget, external }),
 		],
 		build: {
 			externalizeDeps: false,

@@ -30,6 +30,7 @@ export const extraInputs = [
 	"scripts/bundle.ts",
 	"scripts/renderer-config.ts",
 	"scripts/file-summaries.ts",
+	"scripts/lazy-sucrase.ts",
 	"scripts/sandbox/instrument.ts",
 	"scripts/sandbox/quickjs-asset.ts",
 	"scripts/sandbox/wasm-binary.ts",

@@ -66,6 +66,11 @@ describe("the build output", () => {
 		expect(pingCode.length - baseCode.length).toBeLessThan(16 * kilobyte);
 	});
 
+	test("sucrase has a file of its own, so that only labs with programs load it", () => {
+		const scripts = readdirSync(join(outDirectory, "main"), { recursive: true, encoding: "utf8" }).filter((name) => /\.c?js$/.test(name));
+		expect(scripts.filter((name) => readFileSync(join(outDirectory, "main", name), "utf8").includes("createNamedExportFrom"))).toEqual(["sucrase.cjs"]);
+	});
+
 	test("the preload script is one CommonJS file that imports only Electron", () => {
 		expect(readdirSync(join(outDirectory, "preload"))).toEqual(["index.cjs"]);
 		expect(readImportSpecifiers("preload/index.cjs")).toEqual(["electron"]);
