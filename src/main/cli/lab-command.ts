@@ -7,9 +7,11 @@ import { checkLab } from "../../shared/lab-editor/check-lab.ts";
 import type { LabProblem } from "../../shared/lab-editor/model.ts";
 import { labTemplates, newLabText } from "../../shared/lab-editor/templates.ts";
 import { suggestionHint } from "../../shared/nearest.ts";
+import { attachFiles, detachFiles } from "../../shared/program/attached-files.ts";
 import { guideFile } from "../../shared/session.ts";
 import { formatCount } from "../../shared/units.ts";
 import { labIdFor } from "../lab-service/lab-files.ts";
+import { editorSupportFiles } from "../run/editor-support.ts";
 import { type LabText, labFile, readLab, resolveLabName } from "../run/lab-catalog.ts";
 import { type ExitCode, exitCodes } from "./exit-codes.ts";
 import { type LibraryFlag, libraryOf } from "./library-flag.ts";
@@ -34,7 +36,7 @@ function findLab(name: string, flags: LibraryFlag): LabText {
 
 function findTemplate(name: string): Omit<LabText, "fileName"> {
 	const template = labTemplates.find(({ id }) => id === name);
-	if (template !== undefined) return { text: template.text, guide: "" };
+	if (template !== undefined) return { text: attachFiles(template.text, template.files), guide: "" };
 	const ids = labTemplates.map(({ id }) => id);
 	throw new QuorateError("usage", `Template not found: "${name}"${suggestionHint(name, ids)}`, { advice: `The templates are ${ids.join(", ")}.` });
 }
@@ -56,12 +58,15 @@ function createFiles(files: readonly (readonly [path: string, text: string])[]):
 }
 
 export function newLabCommand(folder: string, flags: NewLabFlags, terminal: Terminal): ExitCode {
-	const { text, guide } = flags.from === undefined ? findTemplate(flags.template ?? defaultTemplate) : findLab(flags.from, flags);
+	const { text: labText, guide } = flags.from === undefined ? findTemplate(flags.template ?? defaultTemplate) : findLab(flags.from, flags);
+	const { text, files } = detachFiles(labText);
 	const path = join(folder, labFile);
 	const lab = newLabText(text, { id: labIdFor(basename(resolve(folder))) });
-	createFiles([[path, lab], ...(guide === "" ? [] : [[join(folder, guideFile), guide] as const])]);
+	const support = files.size === 0 ? [] : [...editorSupportFiles()].filter(([name]) => !files.has(name) && !existsSync(join(folder, name)));
+	const contents = new Map([[labFile, lab], ...(guide === "" ? [] : [[guideFile, guide] as const]), ...files, ...support]);
+	createFiles([...contents].map(([name, content]) => [join(folder, name), content]));
 	const argument = /[^\w./\\:-]/.test(path) ? `"${path}"` : path;
-	terminal.line(`Created ${path}`);
+	terminal.line(`Created ${path}${files.size === 0 ? "" : `, and beside it ${[...files.keys()].join(", ")}`}`);
 	terminal.line(`  To check it: quorate lab check ${argument}`);
 	terminal.line(`  To run it:   quorate run ${argument}`);
 	return exitCodes.ok;

@@ -2,7 +2,7 @@
 import { readdir, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
 import type { CallReply, CallRequest } from "../../shared/contract/calls.ts";
-import { draftId, type LabDocument, labDocument, listedDraftsMax } from "../../shared/contract/editor-calls.ts";
+import { draftId, type LabDocument, labDocument, listedDraftsMax, withFiles } from "../../shared/contract/editor-calls.ts";
 import { type Infer, labId, text, z } from "../../shared/contract/schema.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { makeFolder, nullIfMissing, randomSuffix, readBytes, replaceFile, syncFolder, type WriteLock } from "./durable-files.ts";
@@ -10,8 +10,8 @@ import { versionOf } from "./lab-bytes.ts";
 import type { OwnLabs } from "./own-labs.ts";
 import { isLabFile } from "./session-files.ts";
 
-/** Text and guide at their limits, with every character escaped. */
-const draftBytesMax = 13_000_000;
+/** Text, guide and programs at their limits, with every character escaped. */
+const draftBytesMax = 20_000_000;
 const fileNamePattern = /^draft-(.+)\.json$/;
 
 const sha256 = z.string().regex(/^[0-9a-f]{64}$/);
@@ -78,8 +78,8 @@ export class Drafts {
 		const stored = parseDraft(bytes);
 		if (stored === null)
 			throw new QuorateError("lab-invalid", "This draft is damaged, or from a newer version of Quorate", { kept: `Its file is ${this.#pathOf(draft)}.` });
-		const { text, guide, encoding, hasBom, base } = stored;
-		return { draft, version: versionOf(bytes), document: { text, guide, encoding, hasBom, base: await this.#restoreBase(base) } };
+		const { text, guide, encoding, hasBom, base, files = [] } = stored;
+		return { draft, version: versionOf(bytes), document: withFiles({ text, guide, encoding, hasBom, base: await this.#restoreBase(base) }, files) };
 	}
 
 	/** See `drafts.write` in the contract. */

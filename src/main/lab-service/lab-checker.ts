@@ -2,8 +2,9 @@
  * Checks the editor's texts on a thread of their own, so that a slow check delays neither runs nor lists. A check cannot be
  * interrupted, so the thread is replaced if it stays busy with a cancelled one.
  */
-import type { CallReply, CallRequest } from "../../shared/contract/calls.ts";
+import type { CallReply } from "../../shared/contract/calls.ts";
 import { ReaderClient } from "../log-queries/reader-client.ts";
+import type { EditorCheck } from "../run/editor-check.ts";
 import { standbyClusterThread } from "../simulation/cluster-client.ts";
 
 /** Longer than the start of a thread, which would otherwise be repeated for as long as the user types. */
@@ -21,7 +22,7 @@ export class LabChecker {
 		this.#reader = createReader();
 	}
 
-	async check(request: CallRequest<"editor.check">, signal: AbortSignal): Promise<CallReply<"editor.check">> {
+	async check(request: EditorCheck, signal: AbortSignal): Promise<CallReply<"editor.check">> {
 		const reader = this.#reader;
 		let timer: NodeJS.Timeout | undefined;
 		const onAbort = (): void => {

@@ -1,10 +1,12 @@
 /** Handles the lab editor's calls. Reads and writes files asynchronously, and leaves all parsing of labs to reader threads. */
+import { zipSync } from "fflate/browser";
 import { registry } from "../../os/registry.ts";
 import type { CallName, CallReply } from "../../shared/contract/calls.ts";
 import { guideCharsMax, type LabDocument, type LabOrigin, newLabDocument } from "../../shared/contract/editor-calls.ts";
 import { QuorateError } from "../../shared/errors.ts";
+import { detachFiles } from "../../shared/program/attached-files.ts";
 import type { ReaderClient } from "../log-queries/reader-client.ts";
-import { libraryLabsFolder } from "../run/lab-catalog.ts";
+import { labFile, libraryLabsFolder } from "../run/lab-catalog.ts";
 import { libraryLessonsFolder } from "../run/lesson-catalog.ts";
 import { translateFileSystemError } from "../session-store/file-errors.ts";
 import type { CallHandlers } from "./call-handlers.ts";
@@ -42,6 +44,14 @@ function describeServices(): CallReply<"editor.services">["services"] {
 	}));
 }
 
+/** A lab with programs is a folder, so it becomes an archive. */
+function packLab(document: LabDocument, id: string): { readonly bytes: Uint8Array; readonly name: string; readonly mediaType: string } {
+	const { bytes } = encodeLab(document);
+	if (document.files === undefined) return { bytes, name: `${id}.yaml`, mediaType: "application/yaml" };
+	const programs = document.files.map(({ path, text }) => [`${id}/${path}`, Buffer.from(text)]);
+	return { bytes: zipSync({ [`${id}/${labFile}`]: bytes, ...Object.fromEntries(programs) }), name: `${id}.zip`, mediaType: "application/zip" };
+}
+
 const rejectAsUserError = (error: unknown): Promise<never> => Promise.reject(translateFileSystemError(error) ?? error);
 
 export class LabEditor {
@@ -71,12 +81,14 @@ export class LabEditor {
 		const { files, runs, reader, onChange } = this.#dependencies;
 		return {
 			"editor.services": () => ({ services: describeServices() }),
-			"editor.check": (request, _, signal) => this.#checker.check(request, signal),
+			"editor.check": ({ place, ...request }, _, signal) => this.#checker.check({ ...request, folder: place && this.#labs.folderOf(place) }, signal),
 			"editor.read": async ({ origin }) => ({ document: await this.#read(origin).catch(rejectAsUserError) }),
 			"editor.save": ({ document, newName }) => this.#labs.save(document, newName).finally(onChange),
-			"editor.export": ({ document, name }) => ({
-				ticket: files.addDownloadFromBytes(encodeLab(document).bytes, { name: `${labIdFor(name)}.yaml`, mediaType: "application/yaml" }).ticket,
-			}),
+			"editor.export": ({ document, name }) => {
+				const { bytes, ...download } = packLab(document, labIdFor(name));
+				return { ticket: files.addDownloadFromBytes(bytes, download).ticket };
+			},
+			"editor.locateProgram": async ({ place, path }) => ({ path: await this.#labs.locateProgram(place, path) }),
 			"editor.trash": async ({ lab }) => ({ trashed: await this.#labs.trash(lab).finally(onChange) }),
 			"editor.restore": async ({ trashed }) => ({ lab: await this.#labs.restore(trashed).finally(onChange) }),
 			"editor.scenario": async ({ run }, _, signal) => reader.query("scenario", { location: await runs.locateLog(run) }, { signal }),
@@ -93,6 +105,7 @@ export class LabEditor {
 		const { scratch, labText, guide } = this.#dependencies.runs.get(origin.run);
 		// The lesson decides when its run may be explored.
 		if (scratch !== undefined) throw new QuorateError("usage", "The lab of a lesson cannot be edited", { advice: "Use “Explore with all tools” first." });
-		return newLabDocument(requireEditable(labText, "The lab"), guide.length > guideCharsMax ? "" : guide);
+		const { text, files } = detachFiles(labText);
+		return newLabDocument(requireEditable(text, "The lab"), guide.length > guideCharsMax ? "" : guide, files);
 	}
 }

@@ -1,21 +1,31 @@
-/** Reads, saves and deletes the files that the lab editor works on. Never parses a lab: an invalid one can be opened and saved. */
+/** Reads, saves and deletes the files that the lab editor works on. An invalid lab can be opened and saved. */
 import { constants } from "node:fs";
 import { access, lstat, mkdir, realpath, rename, rm } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import type { CallReply } from "../../shared/contract/calls.ts";
-import { guideCharsMax, type LabDocument } from "../../shared/contract/editor-calls.ts";
+import { guideCharsMax, type LabDocument, type ProgramFile, toNewFiles, withFiles } from "../../shared/contract/editor-calls.ts";
 import { QuorateError } from "../../shared/errors.ts";
+import { detachFiles } from "../../shared/program/attached-files.ts";
 import { guideFile } from "../../shared/session.ts";
 import { decodeText } from "../../shared/text-decoding.ts";
-import { labBytesMax, labFile, labIds, labsFolder, libraryLabsFolder } from "../run/lab-catalog.ts";
+import { sourceVersion } from "../run/editor-check.ts";
+import { writeEditorSupport } from "../run/editor-support.ts";
+import { labBytesMax, labFile, labIds, labsFolder, libraryLabsFolder, readLab } from "../run/lab-catalog.ts";
 import { makeFolder, nullIfMissing, randomSuffix, readBytes, replaceFile, syncFolder, type WriteLock, writeNewFile } from "./durable-files.ts";
 import { decodeLab, encodeLab, versionOf } from "./lab-bytes.ts";
 import type { Library } from "./library.ts";
 import type { OwnLabs } from "./own-labs.ts";
+import { findChangedFiles, writeProgramFile } from "./program-writes.ts";
 
 type Base = NonNullable<LabDocument["base"]>;
 type Place = Base["place"];
 type SaveResult = CallReply<"editor.save">;
+
+interface NewLab {
+	readonly bytes: Uint8Array;
+	readonly guide: string;
+	readonly files: readonly ProgramFile[];
+}
 
 const idAttemptsMax = 1_000;
 /** Leaves room for a counter. */
@@ -54,7 +64,7 @@ async function readDocument(path: string, place: Place | null): Promise<LabDocum
 
 export interface LabFilesDependencies {
 	readonly library: Pick<Library, "folder" | "trashFolder">;
-	readonly ownLabs: Pick<OwnLabs, "fileOf">;
+	readonly ownLabs: Pick<OwnLabs, "fileOf" | "pathOf">;
 	readonly lock: WriteLock;
 }
 
@@ -81,18 +91,44 @@ export class LabFiles {
 		const { kind, lab } = origin;
 		const isShipped = kind === "listed" && labIds().includes(lab);
 		const document = await readDocument(join(isShipped ? labsFolder() : this.#folder, lab, labFile), isShipped ? null : { kind: "library", lab });
-		return document ?? Promise.reject(labNotFound(lab));
+		if (document === null) throw labNotFound(lab);
+		return isShipped ? withFiles(document, toNewFiles(detachFiles(readLab(lab).text).files)) : document;
+	}
+
+	/** Undefined for an uploaded file, and for one that is no longer open. */
+	folderOf(place: Place): string | undefined {
+		const path = place.kind === "library" ? this.#pathOf(place) : this.#ownLabs.pathOf(place.own);
+		return path === null ? undefined : dirname(path);
+	}
+
+	/** See `editor.locateProgram` in the contract. */
+	locateProgram(place: Place, path: string): Promise<string> {
+		return this.#lock.run(async () => {
+			const folder = dirname(this.#pathOf(place));
+			writeEditorSupport(folder);
+			return join(folder, path);
+		});
 	}
 
 	/** See `editor.save` in the contract. */
 	save(document: LabDocument, newName: string | null): Promise<SaveResult> {
 		const { bytes, ...encoded } = encodeLab(document);
-		const { base, guide } = document;
-		const savedAt = (place: Place): SaveResult => ({ kind: "saved", document: { ...encoded, guide, base: { place, version: versionOf(bytes) } } });
+		const { base, guide, files = [] } = document;
+		const written = files.length === 0 ? {} : { written: files.map((file) => ({ ...file, version: sourceVersion(file.text) })) };
+		const savedAt = (place: Place): SaveResult => ({ kind: "saved", document: { ...encoded, guide, base: { place, version: versionOf(bytes) } }, ...written });
 		return this.#lock.run(async () => {
-			if (base === null || newName !== null) return savedAt({ kind: "library", lab: await this.#create(newName ?? "", { bytes, guide }) });
+			if (base === null || newName !== null) return savedAt({ kind: "library", lab: await this.#create(newName ?? "", { bytes, guide, files }) });
 			const path = this.#pathOf(base.place);
-			return (await replaceVersion(path, base.version, bytes)) ? savedAt(base.place) : { kind: "conflict", current: await readDocument(path, base.place) };
+			const conflict = async (changedFiles: readonly string[] = []): Promise<SaveResult> => ({
+				kind: "conflict",
+				current: await readDocument(path, base.place),
+				...(changedFiles.length > 0 && { changedFiles: [...changedFiles] }),
+			});
+			const changedFiles = findChangedFiles(dirname(path), files);
+			if (changedFiles.length > 0) return conflict(changedFiles);
+			if (!(await replaceVersion(path, base.version, bytes))) return conflict();
+			for (const file of files) if (!(await writeProgramFile(dirname(path), file))) return conflict([file.path]);
+			return savedAt(base.place);
 		});
 	}
 
@@ -128,13 +164,17 @@ export class LabFiles {
 	}
 
 	/** The lab appears with all its files or not at all. */
-	async #create(name: string, { bytes, guide }: { readonly bytes: Uint8Array; readonly guide: string }): Promise<string> {
+	async #create(name: string, { bytes, guide, files }: NewLab): Promise<string> {
 		await makeFolder(this.#folder);
 		const staged = join(this.#folder, `.new-${randomSuffix()}`);
 		try {
 			await mkdir(staged);
 			await writeNewFile(join(staged, labFile), bytes);
 			if (guide !== "") await writeNewFile(join(staged, guideFile), Buffer.from(guide));
+			for (const file of files) {
+				if (!(await writeProgramFile(staged, file))) throw new QuorateError("lab-invalid", `The lab has two files with the name ${file.path}`);
+			}
+			if (files.length > 0) writeEditorSupport(staged);
 			await syncFolder(staged);
 			return await this.#adopt(staged, labIdFor(name));
 		} finally {

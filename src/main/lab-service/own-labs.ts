@@ -1,23 +1,16 @@
 /**
- * The open user-written labs, keyed by lab id (`own`, such as `o1`). Watches local files for changes and retains the last valid
+ * The open user-written labs, keyed by lab id (`own`, such as `o1`). Watches local files and their programs for changes and retains the last valid
  * version of each, so that a lab can run while it is being edited.
  */
 
-import { unwatchFile, watchFile } from "node:fs";
-import { stat } from "node:fs/promises";
 import { basename } from "node:path";
 import type { CallRequest } from "../../shared/contract/calls.ts";
 import { type OwnLabView, ownLabsMax } from "../../shared/contract/own-lab-calls.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import type { StoredLab, UserLabResult } from "../log-queries/labs.ts";
+import { fileStamp } from "../run/file-stamp.ts";
 
 const pollIntervalMs = 500;
-
-/** A stamp that changes when the file is written or replaced; empty while the file is missing. */
-export async function fileStamp(path: string): Promise<string> {
-	const stats = await stat(path, { bigint: true }).catch(() => null);
-	return stats === null ? "" : `${stats.ino} ${stats.size} ${stats.mtimeNs}`;
-}
 
 /** A watched file, or the content of one that the window uploaded. */
 export type OwnLabFile = { readonly name: string } & ({ readonly path: string } | { readonly bytes: Uint8Array });
@@ -26,6 +19,8 @@ interface OwnLab {
 	readonly view: OwnLabView;
 	readonly source: StoredLab | null;
 	readonly file: OwnLabFile;
+	/** By path: the program files that the last read looked for. */
+	readonly programStamps: ReadonlyMap<string, string>;
 }
 
 const notOpenError = (): QuorateError => new QuorateError("lab-not-found", "This lab is no longer open.", { advice: "Open its file again." });
@@ -54,16 +49,23 @@ export class OwnLabs {
 		const existing = [...this.#labs.keys()].find((own) => this.pathOf(own) === path);
 		const view = await this.#read(path, existing ?? null, { name: basename(path), path });
 		if (existing !== undefined) return view;
-		const check = (): void => void this.#reloadIfChanged(view, path).catch(this.#dependencies.onError);
-		watchFile(path, { interval: pollIntervalMs, persistent: false }, check);
-		// `watchFile` misses changes made before its first stat, so check once more.
-		setTimeout(check, pollIntervalMs).unref();
+		this.#schedulePoll(view, path);
 		return view;
+	}
+
+	#schedulePoll(view: OwnLabView, path: string): void {
+		const poll = async (): Promise<void> => {
+			await this.#reloadIfChanged(view, path).catch(this.#dependencies.onError);
+			if (this.#labs.has(view.own)) this.#schedulePoll(view, path);
+		};
+		setTimeout(() => void poll(), pollIntervalMs).unref();
 	}
 
 	async #reloadIfChanged({ own, file }: OwnLabView, path: string): Promise<void> {
 		const stamp = await fileStamp(path);
-		if (!this.#labs.has(own) || stamp === "" || stamp === this.#stamps.get(path)) return;
+		const programs = [...(this.#labs.get(own)?.programStamps ?? [])];
+		const hasProgramChanged = (await Promise.all(programs.map(async ([program, known]) => (await fileStamp(program)) !== known))).includes(true);
+		if (!this.#labs.has(own) || stamp === "" || (stamp === this.#stamps.get(path) && !hasProgramChanged)) return;
 		this.#stamps.set(path, stamp);
 		this.#dependencies.onChange(await this.#read(path, own, { name: file, path }));
 	}
@@ -98,11 +100,11 @@ export class OwnLabs {
 	}
 
 	async #read(sourcePath: string, own: string | null, file: OwnLabFile): Promise<OwnLabView> {
-		const { stored, lab, problem } = await this.#dependencies.read(sourcePath, file.name);
+		const { stored, lab, problem, programStamps = new Map() } = await this.#dependencies.read(sourcePath, file.name);
 		const previous = own === null ? undefined : this.#labs.get(own);
 		const id = previous?.view.own ?? `o${++this.#lastId}`;
 		const view = { own: id, file: file.name, lab: lab ?? previous?.view.lab ?? null, version: (previous?.view.version ?? 0) + 1, problem };
-		this.#labs.set(id, { view, source: stored ?? previous?.source ?? null, file });
+		this.#labs.set(id, { view, source: stored ?? previous?.source ?? null, file, programStamps });
 		for (const oldest of this.#labs.keys()) {
 			if (this.#labs.size <= ownLabsMax) break;
 			this.#forget(oldest);
@@ -112,10 +114,7 @@ export class OwnLabs {
 
 	#forget(own: string): void {
 		const path = this.pathOf(own);
-		if (path !== null) {
-			unwatchFile(path);
-			this.#stamps.delete(path);
-		}
+		if (path !== null) this.#stamps.delete(path);
 		this.#labs.delete(own);
 	}
 }

@@ -66,9 +66,9 @@ export function takenLabNameWarnings(name: string, library: string): readonly st
 	return labIds().includes(name) && labIds(folder).includes(name) ? [`${join(folder, name)}: ${takenNameProblem("lab", name)}`] : [];
 }
 
-/** @param fileName shown in error messages */
-export function readLabFile(path: string, fileName: string): LabText {
-	const text = attachProgramFiles(readTextFile(path, { fileName, bytesMax: labBytesMax }), path, fileName);
+/** See `attachProgramFiles` for the parameters. */
+export function readLabFile(path: string, fileName: string, beforeLookup?: (path: string) => void): LabText {
+	const text = attachProgramFiles(readTextFile(path, { fileName, bytesMax: labBytesMax }), path, fileName, beforeLookup);
 	return { text, fileName, guide: readGuide(join(dirname(path), guideFile)) };
 }
 

@@ -112,11 +112,13 @@ export function collectProgramFiles(labText: string, find: FindSource): Collecte
 /**
  * @param labPath the lab's file, beside which its programs are
  * @param fileName of the lab, for messages
+ * @param beforeLookup receives the path of each file that is looked for, whether or not it exists
  * @throws QuorateError `lab-invalid`
  */
-export function attachProgramFiles(labText: string, labPath: string, fileName = labPath): string {
+export function attachProgramFiles(labText: string, labPath: string, fileName = labPath, beforeLookup?: (path: string) => void): string {
 	let find: FindSource | undefined;
 	const { files, refusals } = collectProgramFiles(labText, (path, programFolder) => {
+		beforeLookup?.(join(dirname(labPath), path));
 		find ??= findOnDisk(dirname(labPath));
 		return find(path, programFolder);
 	});

@@ -1,6 +1,6 @@
 /** The lab editor: palette, plan, forms and the lab file, which all show and change one text. */
 import * as Menu from "@radix-ui/react-dropdown-menu";
-import { ChevronDown, Play, Redo2, Save, Undo2 } from "lucide-react";
+import { ChevronDown, Code, Play, Redo2, Save, Undo2 } from "lucide-react";
 import { type ReactElement, useEffect } from "react";
 import { useApp } from "../parts/context.ts";
 import { NoticeRows } from "../parts/Notices.tsx";
@@ -10,6 +10,7 @@ import { isError, labTitle } from "../state/editor/editing-state.ts";
 import type { EditorController } from "../state/editor/editor-controller.ts";
 import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
+import { Workbench } from "../workbench/Workbench.tsx";
 import { EditingContext, useEditingState } from "./context.ts";
 import { Palette } from "./Palette.tsx";
 import { PlanPane } from "./PlanPane.tsx";
@@ -43,6 +44,23 @@ function shortcutAction(app: AppController, editor: EditorController, event: Key
 }
 
 export function EditorScreen({ editor }: EditorProps): ReactElement {
+	const code = useStore(editor.store, (state) => state.code);
+	if (code === null) return <LabScreen editor={editor} />;
+	return (
+		<div className="screen editor">
+			<TopBar back={{ label: labels.toLab, onClick: () => editor.closeProgram() }} title={code.title} />
+			<div>
+				<NoticeRows />
+				<Conflict editor={editor} />
+			</div>
+			<main className="editor-program" tabIndex={-1}>
+				<Workbench source={code} />
+			</main>
+		</div>
+	);
+}
+
+function LabScreen({ editor }: EditorProps): ReactElement {
 	const app = useApp();
 	const status = useStore(editor.store, ({ hasFile, hasUnsavedChanges }) => (hasUnsavedChanges ? "unsaved" : hasFile ? "saved" : "fresh"));
 	useEffect(() => {
@@ -82,6 +100,7 @@ function Header({ editor }: EditorProps): ReactElement {
 	const title = useEditingState(labTitle) || labels.untitled;
 	const canUndo = useEditingState((state) => state.canUndo);
 	const canRedo = useEditingState((state) => state.canRedo);
+	const hasPrograms = useStore(editor.store, (state) => state.hasPrograms);
 	const errorCount = useEditingState(({ problems }) => problems.filter(isError).length);
 	return (
 		<TopBar back={{ label: labels.back, onClick: () => app.goHome("build") }} title={title}>
@@ -99,6 +118,11 @@ function Header({ editor }: EditorProps): ReactElement {
 				<Redo2 aria-hidden="true" />
 			</button>
 			<SaveButtons editor={editor} />
+			{hasPrograms && (
+				<button type="button" className="button" onClick={() => void editor.openProgram()}>
+					<Code aria-hidden="true" /> {labels.editProgram}
+				</button>
+			)}
 			<button
 				type="button"
 				className={errorCount > 0 ? "button" : "button primary"}
@@ -150,15 +174,17 @@ function SaveButtons({ editor }: EditorProps): ReactElement {
 
 function Conflict({ editor }: EditorProps): ReactElement {
 	const conflict = useStore(editor.store, (state) => state.conflict);
+	const changedPrograms = useStore(editor.store, (state) => state.changedPrograms);
 	return (
 		<div className="told-rows" role="alert">
-			{conflict !== null && (
+			{(conflict !== null || changedPrograms.length > 0) && (
 				<div className="notice warning editor-conflict">
 					<div>
-						<p>{conflict.current === null ? labels.deletedOutside : labels.changedOutside}</p>
+						{conflict !== null && <p>{conflict.current === null ? labels.deletedOutside : labels.changedOutside}</p>}
+						{changedPrograms.length > 0 && <p>{labels.programChangedOutside(changedPrograms)}</p>}
 						<p>{labels.conflictAdvice}</p>
 					</div>
-					{conflict.current !== null && (
+					{conflict?.current !== null && (
 						<>
 							<button type="button" className="button" onClick={() => editor.loadTheirs()}>
 								{labels.loadTheirs}

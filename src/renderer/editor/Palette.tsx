@@ -1,11 +1,12 @@
 /** The palette of nodes and services. An item is dragged to the plan, clicked, or activated with the keyboard. */
 import * as Menu from "@radix-ui/react-dropdown-menu";
-import { Ellipsis, Globe, HardDrive, Layers, type LucideIcon, Puzzle, ShoppingCart, SquareDashed, Users, Vote } from "lucide-react";
+import { Code, Ellipsis, Globe, HardDrive, Layers, type LucideIcon, Puzzle, ShoppingCart, SquareDashed, Users, Vote } from "lucide-react";
 import type { ReactElement, ReactNode } from "react";
 import { palettes } from "../../shared/drawing/palette.ts";
 import { nodeSymbolUrl } from "../../shared/drawing/topology/node-symbol.ts";
 import type { PartKind } from "../../shared/lab-editor/model.ts";
 import { paletteParts, paletteServices } from "../../shared/lab-editor/palette.ts";
+import { programService } from "../../shared/program/program.ts";
 import { useActiveTheme } from "../drawing/use-theme.ts";
 import { strings } from "../strings.ts";
 import { useEditing } from "./context.ts";
@@ -14,7 +15,7 @@ import { type PaletteItem, writeDraggedItem } from "./palette-drag.ts";
 const labels = strings.editor;
 
 /** The other parts show their node symbol. */
-const partIcons: { readonly [kind in PartKind]?: LucideIcon } = { group: Layers, region: SquareDashed };
+const partIcons: { readonly [kind in PartKind]?: LucideIcon } = { group: Layers, program: Code, region: SquareDashed };
 const serviceIcons: readonly (readonly [RegExp, LucideIcon])[] = [
 	[/crowd/, Users],
 	[/web/, Globe],
@@ -79,6 +80,7 @@ function ServiceMenu(): ReactElement {
 				<Menu.Content className="menu editor-service-menu" side="right" align="end">
 					{editing.catalogue
 						.map(({ name }) => name)
+						.filter((name) => name !== programService)
 						.toSorted()
 						.map((name) => (
 							<Menu.Item key={name} className="menu-item" onSelect={() => editing.addService(name)}>

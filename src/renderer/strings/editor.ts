@@ -53,9 +53,14 @@ export const editorStrings = {
 
 		changedOutside: "Another program or window has changed this lab’s file.",
 		deletedOutside: "This lab’s file was deleted or moved.",
+		programChangedOutside: (paths: readonly string[]) => `Another program or window has changed ${paths.join(", ")}.`,
 		conflictAdvice: "Nothing was overwritten. Choose how to continue.",
 		loadTheirs: "Load their version",
 		keepMine: "Save my version",
+
+		editProgram: "Edit the program",
+		toLab: "Lab",
+		saveFirst: "Save the lab first.",
 
 		toEditor: "Editor",
 		keepScenario: "Save as scenario",

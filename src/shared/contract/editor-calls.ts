@@ -1,5 +1,7 @@
 /** Calls of the lab editor: the service catalogue, checks, lab files and drafts. Pure. */
 import type { Setting } from "../lab/settings.ts";
+import type { SourceFiles } from "../program/attached-files.ts";
+import { findPathProblem, programLimits } from "../program/source-path.ts";
 import { textEncodings } from "../text-decoding.ts";
 import { ownLabId } from "./own-lab-calls.ts";
 import { count, emptyObject, type Infer, labId, list, runId, text, ticket, z } from "./schema.ts";
@@ -19,6 +21,7 @@ const trashId = z.string().regex(/^[a-z0-9][a-z0-9-]{0,62}\.[0-9a-f]{12}$/);
 const libraryPlace = z.strictObject({ kind: z.literal("library"), lab: labId });
 /** A file that was opened with `ownLabs.open` or through the host. */
 const filePlace = z.strictObject({ kind: z.literal("file"), own: ownLabId });
+const place = z.discriminatedUnion("kind", [libraryPlace, filePlace]);
 const labOrigin = z.discriminatedUnion("kind", [
 	libraryPlace,
 	filePlace,
@@ -28,6 +31,18 @@ const labOrigin = z.discriminatedUnion("kind", [
 	z.strictObject({ kind: z.literal("run"), run: runId }),
 ]);
 
+const programPath = text(programLimits.pathChars).refine((path) => findPathProblem(path) === undefined);
+const programFile = z.strictObject({
+	path: programPath,
+	/** With line feeds only. */
+	text: text(2 * programLimits.chars + 2),
+	/** Of the file on disk that the text is based on, whatever its encoding and line ends. Null for a new file. */
+	version: fileVersion.nullable(),
+});
+export type ProgramFile = Infer<typeof programFile>;
+/** Leaves room for edited files that the lab no longer uses. */
+const programFiles = list(programFile, 4 * programLimits.files);
+
 export const labDocument = z.strictObject({
 	/** The file's text with its own line ends, without a byte-order mark. It need not be a valid lab. */
 	text: text(labCharsMax),
@@ -36,13 +51,23 @@ export const labDocument = z.strictObject({
 	encoding: z.enum(textEncodings),
 	hasBom: z.boolean(),
 	/** The file that Save replaces, and the version that the edits are based on. Null until the lab has a file of its own. */
-	base: z.strictObject({ place: z.discriminatedUnion("kind", [libraryPlace, filePlace]), version: fileVersion }).nullable(),
+	base: z.strictObject({ place, version: fileVersion }).nullable(),
+	/** The program files that are not on disk beside the base in this form. Absent if there are none. */
+	files: programFiles.optional(),
 });
 export type LabDocument = Infer<typeof labDocument>;
 export type LabOrigin = Infer<typeof labOrigin>;
 
 /** A document for a text that comes from no file, such as a template. */
-export const newLabDocument = (labText: string, guide = ""): LabDocument => ({ text: labText, guide, encoding: "utf-8", hasBom: false, base: null });
+export function newLabDocument(labText: string, guide = "", sources: SourceFiles = new Map()): LabDocument {
+	return withFiles({ text: labText, guide, encoding: "utf-8", hasBom: false, base: null }, toNewFiles(sources));
+}
+
+export const toNewFiles = (sources: SourceFiles): readonly ProgramFile[] => [...sources].map(([path, source]) => ({ path, text: source, version: null }));
+
+export function withFiles({ files: _, ...document }: LabDocument, files: readonly ProgramFile[]): LabDocument {
+	return files.length === 0 ? document : { ...document, files: [...files] };
+}
 
 const setting = z.looseObject({
 	key: z.string(),
@@ -74,13 +99,29 @@ const draftVersion = z.strictObject({ draft: draftId, version: fileVersion });
 
 export const editorCalls = {
 	"editor.services": { request: emptyObject, reply: z.strictObject({ services: list(serviceView, 1_000) }) },
-	/** Errors first, then warnings. Cancel a check whose text is outdated. */
-	"editor.check": { request: z.strictObject({ text: text(labCharsMax) }), reply: z.strictObject({ problems: list(labProblem, labProblemsMax) }) },
+	/** Errors first, then warnings. Cancel a check whose text is outdated. Programs come from `files`, or else from the folder of `place`. */
+	"editor.check": {
+		request: z.strictObject({ text: text(labCharsMax), place: place.optional(), files: programFiles.optional() }),
+		reply: z.strictObject({
+			problems: list(labProblem, labProblemsMax),
+			/** Absent for a lab without programs. */
+			programs: z
+				.strictObject({
+					/** The files that the lab runs or imports. */
+					used: list(programPath, programLimits.files),
+					/** The programs that the lab names and that do not exist. */
+					missing: list(programPath, 1_000),
+					/** The disk's version of the used files and of the request's. */
+					saved: list(programFile, 5 * programLimits.files),
+				})
+				.optional(),
+		}),
+	},
 	/** Reads the current text, valid or not. */
 	"editor.read": { request: z.strictObject({ origin: labOrigin }), reply: z.strictObject({ document: labDocument }) },
 	/**
 	 * Replaces the document's base file, unless that has changed: `current` is then the file on disk, or null if it is gone. To
-	 * overwrite it, save again with the base of `current`.
+	 * overwrite it, save again with the base of `current`. Writes the document's `files` too, unless one of them has changed (`changedFiles`).
 	 *
 	 * With `newName` or without a base, adds a lab to the library instead. Its id derives from `newName`, which may be any text, and
 	 * differs from that of every other lab. A text that the encoding cannot hold is saved as UTF-8.
@@ -88,11 +129,13 @@ export const editorCalls = {
 	"editor.save": {
 		request: z.strictObject({ document: labDocument, newName: text(1_024).nullable() }),
 		reply: z.discriminatedUnion("kind", [
-			z.strictObject({ kind: z.literal("saved"), document: labDocument }),
-			z.strictObject({ kind: z.literal("conflict"), current: labDocument.nullable() }),
+			z.strictObject({ kind: z.literal("saved"), document: labDocument, written: programFiles.optional() }),
+			z.strictObject({ kind: z.literal("conflict"), current: labDocument.nullable(), changedFiles: list(programPath, 1_000).optional() }),
 		]),
 	},
-	/** A ticket for `files.save`. */
+	/** Prepares the lab's folder for another editor. @returns the absolute path of the program file */
+	"editor.locateProgram": { request: z.strictObject({ place, path: programPath }), reply: z.strictObject({ path: text(32_768) }) },
+	/** A ticket for `files.save`: the lab file, or a ZIP archive if the document has `files`. */
 	"editor.export": { request: z.strictObject({ document: labDocument, name: text(1_024) }), reply: z.strictObject({ ticket }) },
 	/** Moves a library lab to the library's trash. */
 	"editor.trash": { request: z.strictObject({ lab: labId }), reply: z.strictObject({ trashed: trashId }) },

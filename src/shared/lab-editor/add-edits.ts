@@ -5,7 +5,7 @@ import type { Path } from "../lab/problems.ts";
 import { tryParseDurationUs } from "../units.ts";
 import type { Draft } from "./draft.ts";
 import { matching, membersAt, type Vertex } from "./lab-graph.ts";
-import type { LabEdit } from "./model.ts";
+import type { LabEdit, PartKind } from "./model.ts";
 import { columnAround, roundPoint } from "./node-edits.ts";
 import { type PalettePart, paletteParts, webServices } from "./palette.ts";
 import { asList, asMap, isSameValue, mapsAt, type RawMap, scenarioKeyOf } from "./raw-data.ts";
@@ -15,6 +15,8 @@ import { joinClusters } from "./wiring.ts";
 type EditOf<Kind extends LabEdit["kind"]> = Extract<LabEdit, { readonly kind: Kind }>;
 
 const groupSize = 3;
+
+const isGroupPart = (kind: PartKind): boolean => kind === "group" || kind === "program";
 
 function firstFree(nameOf: (number: number) => string, isTaken: (name: string) => boolean): string {
 	let number = 1;
@@ -27,7 +29,7 @@ const numberedFromSecond = (stem: string) => (number: number) => (number === 1 ?
 /** Avoids the names that a group would get if it grew, and stems whose pattern would select other nodes. */
 function newName(vertices: readonly Vertex[], { kind, stem, isNumbered }: PalettePart): string {
 	const stems = (number: number): string => (number === 1 ? stem : number === 2 ? "pool" : `pool${number - 1}`);
-	if (kind === "group") return `${firstFree(stems, (candidate) => matching(vertices, `${candidate}-*`).length > 0)}-{n}`;
+	if (isGroupPart(kind)) return `${firstFree(stems, (candidate) => matching(vertices, `${candidate}-*`).length > 0)}-{n}`;
 	const otherStems = (number: number): string => (number === 1 ? stem : `${kind}${number === 2 ? "" : number - 1}`);
 	const free = firstFree(otherStems, (candidate) => vertices.some(({ template }) => template === `${candidate}-{n}`));
 	return firstFree(isNumbered ? (number) => `${free}-${number}` : numberedFromSecond(free), (name) => matching(vertices, name).length > 0);
@@ -39,7 +41,7 @@ export function addPart(draft: Draft, { part: kind, position, region }: EditOf<"
 	if (kind === "region") return draft.insert(["regions"], { name, latency: "500us" });
 	const location = region === undefined ? {} : { region };
 	if (part.service === undefined) return draft.insert(["switches"], { name, ...location });
-	const isGroup = kind === "group";
+	const isGroup = isGroupPart(kind);
 	const place = position === undefined ? {} : isGroup ? { positions: columnAround(position, groupSize) } : { position: roundPoint(position) };
 	const node = { name, ...(isGroup ? { count: groupSize } : {}), role: part.role, ...location, ...place, services: [{ service: part.service }] };
 	const path = draft.insert(["nodes"], node as PlainValue);

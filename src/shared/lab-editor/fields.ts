@@ -1,5 +1,6 @@
 /** Describes the forms of the lab editor. Keys, types and help come from the lab's schema and the services' settings. Pure. */
 import type { Path } from "../lab/problems.ts";
+import { isProgramReference } from "../lab/program-references.ts";
 import { headKeys, scenarioLine } from "../lab/schema.ts";
 import { type Setting, settingHelp } from "../lab/settings.ts";
 import { formatInput } from "./field-input.ts";
@@ -89,7 +90,7 @@ function serviceGroup(outline: Outline, { service, path }: OutlineEntry["service
 	const settings = declared.map((setting) => ({ ...setting, help: settingHelp(setting) }));
 	const unknownKeys = Object.keys(asMap(rawAt(outline.data, [...path, "config"]))).filter((key) => !settings.some((setting) => setting.key === key));
 	const unknown = unknownKeys.map((key) => ({ key, label: key, help: "", type: { kind: "yaml" } as const, isBasic: true }));
-	const title = paletteServices.find((item) => item.service === service)?.label ?? labelOf(service);
+	const title = paletteServices.find((item) => item.service === service)?.label ?? (isProgramReference(service) ? service : labelOf(service));
 	return { kind: "service", title, path, fields: [...settings, ...unknown].map((setting) => toField(outline, [...path, "config", setting.key], setting)) };
 }
 

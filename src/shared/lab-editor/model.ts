@@ -29,7 +29,7 @@ export interface ServiceDescription {
 
 export type Catalogue = readonly ServiceDescription[];
 
-export type PartKind = "client" | "balancer" | "server" | "database" | "monitor" | "switch" | "group" | "region";
+export type PartKind = "client" | "balancer" | "server" | "database" | "monitor" | "program" | "switch" | "group" | "region";
 
 export type LabEdit =
 	/** Sets a value, and creates missing parents. */

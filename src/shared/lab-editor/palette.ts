@@ -1,5 +1,8 @@
 /** The parts and services that the editor's palette offers, and their defaults. Pure. */
 import type { PartKind } from "./model.ts";
+import { starterPath } from "./program-template.ts";
+
+const starterService = `./${starterPath}`;
 
 export interface PalettePart {
 	readonly kind: PartKind;
@@ -21,6 +24,7 @@ export const paletteParts: readonly PalettePart[] = [
 	{ kind: "monitor", label: "Monitor", role: "monitor", stem: "monitor", isNumbered: false, service: "ping" },
 	{ kind: "switch", label: "Switch", role: "switch", stem: "switch", isNumbered: false },
 	{ kind: "group", label: "Server group", role: "web", stem: "web", isNumbered: false, service: "web-server" },
+	{ kind: "program", label: "Your own program", role: "node", stem: "node", isNumbered: false, service: starterService },
 	{ kind: "region", label: "Region", role: "region", stem: "region", isNumbered: true },
 ];
 
@@ -46,6 +50,7 @@ export const serverSettings: ReadonlyMap<string, { readonly key: string; readonl
 
 /** Services whose instances form one cluster and must all reach each other. */
 export const clusterServices: readonly string[] = [
+	starterService,
 	"broadcast",
 	"chatter",
 	"commit",

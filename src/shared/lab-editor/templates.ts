@@ -1,15 +1,19 @@
 /** The labs from which a new lab can start. They are source code, so that the window needs no call and the packages no extra folder. Pure. */
+import type { SourceFiles } from "../program/attached-files.ts";
 import { applyEdit } from "./apply-edit.ts";
+import { judgeSource, programLab, starterPath, starterSource } from "./program-template.ts";
 
 export interface LabTemplate {
 	readonly id: string;
 	readonly title: string;
 	readonly shows: string;
 	readonly text: string;
+	/** Its programs. */
+	readonly files: SourceFiles;
 }
 
-function template(id: string, title: string, shows: string, body: string): LabTemplate {
-	return { id, title, shows, text: `format: 1\nid: ${id}\ntitle: ${title}\nshows: ${shows}\n${body}` };
+function template(id: string, title: string, shows: string, body: string, files: { readonly [path: string]: string } = {}): LabTemplate {
+	return { id, title, shows, text: `format: 1\nid: ${id}\ntitle: ${title}\nshows: ${shows}\n${body}`, files: new Map(Object.entries(files)) };
 }
 
 const empty = `duration: 10s
@@ -168,6 +172,7 @@ export const labTemplates: readonly LabTemplate[] = [
 	template("web-service", "Web service", "A balancer hides the crash of a web server from its visitors.", webService),
 	template("replicated-store", "Replicated store", "Three servers keep every write, although one of them crashes.", replicatedStore),
 	template("election", "Election", "Four nodes elect a new leader after a crash.", election),
+	template("program", "Your own program", "Three nodes run JavaScript that you can change.", programLab, { [starterPath]: starterSource, "judge.js": judgeSource }),
 ];
 
 /** The editor directive of a shipped lab, whose relative path is wrong anywhere else. */

@@ -45,10 +45,12 @@ const listAt = (data: PlainValue, key: string): readonly PlainValue[] => {
 	return Array.isArray(value) ? value : [];
 };
 
+/** False for most labs, which saves parsing them. */
+export const mayHavePrograms = (labText: string): boolean => /\.[cm]?[jt]s\b|\.\$\{/.test(labText);
+
 /** The entries that the lab runs with any values of its parameters, in the order of the file. Ignores the lab's errors. */
 export function findProgramEntries(labText: string): readonly string[] {
-	// Most labs have no program, and parsing dominates the cost of reading a lab.
-	if (!/\.[cm]?[jt]s\b|\.\$\{/.test(labText)) return [];
+	if (!mayHavePrograms(labText)) return [];
 	const source = readLabSource(labText, "");
 	const parameters = readHead(source).parameters.entries.map(({ value }) => value);
 	const services = listAt(source.data, "nodes").flatMap((node) => listAt(node, "services").map((service) => valueAt(service, ["service"])));

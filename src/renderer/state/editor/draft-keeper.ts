@@ -22,7 +22,8 @@ export const newDraft = (): Draft => ({
 
 export class DraftKeeper {
 	#stored: Draft;
-	#hasFailed = false;
+	/** Why the last write failed; null if it succeeded. */
+	#failure: string | null = null;
 	readonly #requests: LatestRequest<DraftContent | null>;
 
 	/** @param onId receives the draft's id, which changes if another window has written the same draft */
@@ -38,12 +39,12 @@ export class DraftKeeper {
 			run: async (content) => {
 				try {
 					this.#stored = await store(content);
-					this.#hasFailed = false;
+					this.#failure = null;
 					onId(this.#stored.draft);
 				} catch (error) {
 					// Reported once, not for every keystroke.
-					if (!this.#hasFailed) fail(error);
-					this.#hasFailed = true;
+					if (this.#failure === null) fail(error);
+					this.#failure = (error as Error).message;
 				}
 			},
 		});
@@ -54,7 +55,9 @@ export class DraftKeeper {
 		this.#requests.request(content);
 	}
 
-	whenStored(): Promise<void> {
-		return this.#requests.whenIdle();
+	/** @returns why the draft is not stored, or null */
+	async whenStored(): Promise<string | null> {
+		await this.#requests.whenIdle();
+		return this.#failure;
 	}
 }

@@ -25,11 +25,14 @@ export class LabEditing {
 	readonly store: Store<EditingState>;
 	/** By path. Kept here, so that the input is still there when its form is shown again. */
 	readonly #refusedInputs = new Map<string, RefusedInput>();
+	readonly #onProgramAdded: () => void;
 	#isSettingField = false;
 	/** The field that was typed into last, and the text before that began. Null after any other change. */
 	#typing: { readonly key: string; readonly baseText: string } | null = null;
 
-	constructor(fileText: string, catalogue: Catalogue) {
+	/** @param onProgramAdded called before the palette's program is added, whose file the lab then needs */
+	constructor(fileText: string, catalogue: Catalogue, onProgramAdded: () => void = () => {}) {
+		this.#onProgramAdded = onProgramAdded;
 		this.document = new EditorDocument(fileText);
 		this.catalogue = catalogue;
 		const outline = readOutline(this.document.text) ?? null;
@@ -85,6 +88,7 @@ export class LabEditing {
 	addPart(part: PartKind, { position, region }: { readonly position?: Point; readonly region?: string | undefined } = {}): void {
 		const selected = selectedEntry(this.state);
 		const selectedRegion = position === undefined && selected?.kind === "region" ? selected.label : undefined;
+		if (part === "program") this.#onProgramAdded();
 		this.apply({ kind: "addPart", part, position, region: region ?? selectedRegion });
 	}
 

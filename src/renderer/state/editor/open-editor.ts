@@ -11,7 +11,8 @@ async function readSource({ client }: EditorHost, source: LabSource): Promise<La
 	if (source.kind !== "template") return (await client.call("editor.read", { origin: source })).document;
 	const template = labTemplates.find(({ id }) => id === source.template);
 	if (template === undefined) return undefined;
-	return newLabDocument(template.id === "empty" ? newLabText(template.text, { id: newLabId, title: strings.editor.newTitle }) : template.text);
+	const text = template.id === "empty" ? newLabText(template.text, { id: newLabId, title: strings.editor.newTitle }) : template.text;
+	return newLabDocument(text, "", template.files);
 }
 
 /** Opens the draft if it exists, else the source. @returns undefined if neither exists */
