@@ -1,6 +1,7 @@
 /** Vite's configuration of the page, for the build and for `npm run dev`. */
 import react from "@vitejs/plugin-react";
 import type { Plugin } from "vite";
+import { pageSucrase } from "./lazy-sucrase.ts";
 import { licenseListName } from "./third-party-notices.mjs";
 
 /** The page may load its own files and nothing else: no inline script, no eval, no network. */
@@ -25,7 +26,7 @@ function contentSecurity(): Plugin {
 }
 
 export const rendererConfig = {
-	plugins: [react(), contentSecurity()],
+	plugins: [react(), contentSecurity(), pageSucrase()],
 	// msgpackr's default build may use `new Function`, which the policy forbids.
 	resolve: { alias: { "msgpackr/pack": "msgpackr/index-no-eval", "msgpackr/unpack": "msgpackr/index-no-eval" } },
 	// The page is served locally, so a large chunk needs no warning.

@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { registry } from "../../src/os/registry.ts";
 import { checkLab } from "../../src/shared/lab-editor/check-lab.ts";
 import { labTemplates } from "../../src/shared/lab-editor/templates.ts";
+import { attachFiles } from "../../src/shared/program/attached-files.ts";
 import { labPlan, runPlan } from "../support/lab-run.ts";
 import { templateText } from "./editing.ts";
 
@@ -13,7 +14,7 @@ function problemsOf(text: string) {
 }
 
 test("the templates with nodes have no problems", () => {
-	expect(labTemplates.filter(({ id }) => id !== "empty").flatMap(({ text }) => problemsOf(text))).toEqual([]);
+	expect(labTemplates.filter(({ id }) => id !== "empty").flatMap(({ text, files }) => problemsOf(attachFiles(text, files)))).toEqual([]);
 });
 
 test("an error is reported once, and an error of a variant with the variant", () => {

@@ -2,7 +2,9 @@ import { describe, expect, test } from "vitest";
 import { describeLab } from "../../src/shared/lab/compile.ts";
 import type { LabEdit, PartKind } from "../../src/shared/lab-editor/model.ts";
 import { paletteParts, paletteServices } from "../../src/shared/lab-editor/palette.ts";
+import { starterPath, starterSource } from "../../src/shared/lab-editor/program-template.ts";
 import { labTemplates } from "../../src/shared/lab-editor/templates.ts";
+import { attachFiles } from "../../src/shared/program/attached-files.ts";
 import { labPlan, runPlan } from "../support/lab-run.ts";
 import { edit, linksOf, templateText } from "./editing.ts";
 
@@ -15,7 +17,7 @@ const visitsSucceed = ["errors of visit == 0", "throughput of visit >= 50"];
 /** The expressions that do not pass in a short run, and program errors. */
 function failuresOf(text: string, expressions: readonly string[]): readonly string[] {
 	const checked = edit(text, ...expressions.map((expression): LabEdit => ({ kind: "addCheck", expression })));
-	const plan = labPlan("built", { untilUs: 1_500_000 }, checked);
+	const plan = labPlan("built", { untilUs: 1_500_000 }, attachFiles(checked, new Map([[starterPath, starterSource]])));
 	return runPlan(plan, 1).failures.map((id) => plan.checks.find((check) => check.id === id)?.expression ?? id);
 }
 
@@ -46,6 +48,7 @@ const builds: { readonly [item: string]: readonly [edits: readonly LabEdit[], ex
 		[...site, add("monitor"), link("monitor", "web-1"), link("crowd", "monitor")],
 		["errors of ping == 0", "delivered ping.echo to crowd >= 1"],
 	],
+	program: [[add("program")], ["delivered program.message to node-3 >= 4", "dropped == 0"]],
 	switch: [[add("client"), add("server"), add("switch"), link("crowd", "switch"), link("switch", "web-1")], visitsSucceed],
 	region: [
 		[add("region"), add("region"), add("client"), add("server"), link("crowd", "region-1"), link("region-2", "web-1"), link("region-1", "region-2")],
@@ -90,7 +93,8 @@ test("a configured web service is not replaced by another", () => {
 	expect(() => edit(templateText("web-service"), addService(1, "web-server"))).toThrow(/^in-use/);
 });
 
-describe.each(labTemplates.filter(({ id }) => id !== "empty"))("the template $id", ({ text }) => {
+describe.each(labTemplates.filter(({ id }) => id !== "empty"))("the template $id", ({ text: ownText, files }) => {
+	const text = attachFiles(ownText, files);
 	test("passes its checks, and each variant breaks its check", () => {
 		const { checks, variants } = describeLab(text);
 		expect(checks.length).toBeGreaterThan(0);

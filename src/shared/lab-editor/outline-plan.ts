@@ -1,6 +1,8 @@
 /** Builds a plan from an outline, for drawing and completion. It has default hardware and no configuration, so it cannot be run. Pure. */
 import { toDiskPlan, toLinkModel } from "../lab/hardware-settings.ts";
+import { isProgramReference } from "../lab/program-references.ts";
 import type { LinkModel, NodePlan, Plan } from "../plan.ts";
+import { programService } from "../program/program.ts";
 import { tryParseDurationUs } from "../units.ts";
 import type { Catalogue, Outline } from "./model.ts";
 import { asMap, asText } from "./raw-data.ts";
@@ -21,7 +23,7 @@ export function outlinePlan({ data, vertices, edges }: Outline, catalogue: Catal
 				clock: { kind: "perfect", offsetUs: 0 },
 				disk: toDiskPlan(undefined),
 				bootDelayUs: 0,
-				services: entry.services.map(({ service }) => ({ service, config: {} })),
+				services: entry.services.map(({ service }) => ({ service: isProgramReference(service) ? programService : service, config: {} })),
 				...(position === undefined ? {} : { position }),
 			}),
 		);

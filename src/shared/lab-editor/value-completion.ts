@@ -8,6 +8,7 @@ import { commandUsage } from "../command-grammar.ts";
 import { dropReasons, eventKinds } from "../event-schema.ts";
 import type { Path } from "../lab/problems.ts";
 import type { Setting } from "../lab/settings.ts";
+import { programService } from "../program/program.ts";
 import { isGroupName } from "./lab-graph.ts";
 import type { Catalogue, CompletionOption, EntryKind, FieldType, Outline } from "./model.ts";
 import { outlinePlan } from "./outline-plan.ts";
@@ -43,8 +44,8 @@ function nextCheckWords(outline: Outline, typed: string, catalogue: Catalogue): 
 	if (subject === undefined) return checkSubjects;
 	const { nodes, patterns, regions, roles } = namesOf(outline);
 	const targets = [...patterns, ...nodes, ...regions, ...roles];
-	const { names } = outlinePlan(outline, catalogue);
-	const services = outline.entries.flatMap((entry) => entry.services.map(({ service }) => service));
+	const { names, nodes: planNodes } = outlinePlan(outline, catalogue);
+	const services = planNodes.flatMap((node) => node.services.map(({ service }) => service));
 	if (subject === "holds") return words.length > 1 ? [] : catalogue.flatMap(({ name, invariants = [] }) => (services.includes(name) ? invariants : []));
 	const isAboutSpans = /^(errors|throughput|p\d.*)$/.test(subject);
 	if (isAboutSpans && words.length < 3) return previous === "of" ? names : ["of", "at"];
@@ -91,7 +92,7 @@ function ownOptions(outline: Outline, path: Path, typed: string, catalogue: Cata
 		case "expression":
 			return toOptions(nextCheckWords(outline, typed, catalogue));
 		case "service":
-			return catalogue.map(({ name, summary }) => option(name, summary));
+			return catalogue.filter(({ name }) => name !== programService).map(({ name, summary }) => option(name, summary));
 		case "between":
 			return toOptions([...patterns, ...outline.vertices.map(({ name }) => name), ...regions]);
 		case "nodes":
