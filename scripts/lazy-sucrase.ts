@@ -48,7 +48,8 @@ export function pageSucrase(): Plugin {
 			import { transform } from "sucrase/dist/esm/index.js";
 			import { parse } from "sucrase/dist/esm/parser/index.js";
 			import * as tokenizer from "sucrase/dist/esm/parser/tokenizer/index.js";
+			import State from "sucrase/dist/esm/parser/tokenizer/state.js";
 			import { TokenType } from "sucrase/dist/esm/parser/tokenizer/types.js";
-			export const loadSucrase = () => ({ transform, parse, tokenizer, TokenType });`),
+			export const loadSucrase = () => ({ transform, parse, tokenizer, State, TokenType });`),
 	};
 }

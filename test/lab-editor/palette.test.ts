@@ -48,7 +48,7 @@ const builds: { readonly [item: string]: readonly [edits: readonly LabEdit[], ex
 		[...site, add("monitor"), link("monitor", "web-1"), link("crowd", "monitor")],
 		["errors of ping == 0", "delivered ping.echo to crowd >= 1"],
 	],
-	program: [[add("program")], ["delivered program.message to node-3 >= 4", "dropped == 0"]],
+	program: [[add("program")], ["delivered to node-3 >= 4", "dropped == 0"]],
 	switch: [[add("client"), add("server"), add("switch"), link("crowd", "switch"), link("switch", "web-1")], visitsSucceed],
 	region: [
 		[add("region"), add("region"), add("client"), add("server"), link("crowd", "region-1"), link("region-2", "web-1"), link("region-1", "region-2")],

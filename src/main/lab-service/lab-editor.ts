@@ -5,6 +5,7 @@ import type { CallName, CallReply } from "../../shared/contract/calls.ts";
 import { guideCharsMax, type LabDocument, type LabOrigin, newLabDocument } from "../../shared/contract/editor-calls.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { detachFiles } from "../../shared/program/attached-files.ts";
+import { programMessageName } from "../../shared/program/message.ts";
 import type { ReaderClient } from "../log-queries/reader-client.ts";
 import { labFile, libraryLabsFolder } from "../run/lab-catalog.ts";
 import { libraryLessonsFolder } from "../run/lesson-catalog.ts";
@@ -39,7 +40,8 @@ function describeServices(): CallReply<"editor.services">["services"] {
 		name: service.name,
 		summary: service.summary,
 		settings: service.settings ?? [],
-		names: service.names,
+		// Checks name the type in the body of such a message instead.
+		names: service.names.filter((name) => name !== programMessageName),
 		invariants: (service.invariants ?? []).map(({ name }) => name),
 	}));
 }

@@ -3,15 +3,20 @@ import type { SourceFiles } from "../program/attached-files.ts";
 import { bundleProgram, findExceededLimit, formatProgramProblem } from "../program/bundle.ts";
 import type { Program } from "../program/program.ts";
 import { findIn } from "../program/resolve-import.ts";
+import { programLimits } from "../program/source-path.ts";
 import type { Path } from "./problems.ts";
 import { parseProgramReference } from "./program-references.ts";
 import type { FileSource } from "./source.ts";
+
+/** The plan has a copy of a shared module for each program that imports it. */
+const codeCharsMax = 16 * programLimits.chars;
 
 export class LabPrograms {
 	readonly #source: FileSource;
 	readonly #files: SourceFiles;
 	/** Undefined for a program with problems. */
 	readonly #programs = new Map<string, Program | undefined>();
+	#codeChars = 0;
 
 	constructor(source: FileSource, files: SourceFiles) {
 		this.#source = source;
@@ -49,6 +54,8 @@ export class LabPrograms {
 		const { program, problems } = bundleProgram({ path: entry, source }, find);
 		const range = this.#source.locate(path);
 		for (const problem of problems) this.#source.problems.addInProgram(range, formatProgramProblem(problem));
+		this.#codeChars += (program?.modules ?? []).reduce((sum, { code }) => sum + code.length, 0);
+		if (this.#codeChars > codeCharsMax) this.#source.report(path, "the lab has too many programs that import the same large files");
 		return program;
 	}
 }

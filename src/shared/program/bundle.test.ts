@@ -137,6 +137,7 @@ describe("problems", () => {
 		["a.js", "x = “abc”;", "use straight quotation marks"],
 		["a.js", "}); leak(); (function () {", 'a.js:1:1: syntax error: unexpected "}"'],
 		["a.js", "[".repeat(100_000), "a.js:1:1: the code is nested too deeply"],
+		["a.js", `${"(a = ".repeat(60)}1${") => 1".repeat(60)}`, "a.js:1:1: the code is nested too deeply"],
 	])("%s %#", (path, source, expected) => {
 		expect(findProblems({ path, source, files: new Map() }).map(formatProgramProblem)).toEqual([expect.stringContaining(expected)]);
 	});

@@ -6,5 +6,6 @@ exports.loadSucrase = () => ({
 	transform: require("sucrase/dist/index.js").transform,
 	parse: require("sucrase/dist/parser/index.js").parse,
 	tokenizer: require("sucrase/dist/parser/tokenizer/index.js"),
+	State: require("sucrase/dist/parser/tokenizer/state.js").default,
 	TokenType: require("sucrase/dist/parser/tokenizer/types.js").TokenType,
 });

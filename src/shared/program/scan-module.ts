@@ -22,11 +22,31 @@ export interface ModuleScan {
 	readonly topLevelAwait: Span | undefined;
 }
 
-/** @throws SyntaxError with the offset in `pos` */
+/**
+ * The parser reads an arrow function's parameters again once it has seen the arrow, so nested ones take exponential time. It has no
+ * limit of its own, and a hand-in must not be able to stall marking.
+ */
+function parseWithLimit(source: string, isTypeScript: boolean): ReturnType<ReturnType<typeof loadSucrase>["parse"]> {
+	const { parse, State } = loadSucrase();
+	const { restoreFromSnapshot } = State.prototype;
+	let remainingTokens = 4 * source.length + 100_000;
+	State.prototype.restoreFromSnapshot = function (snapshot) {
+		remainingTokens -= 1 + this.tokens.length - snapshot.tokensLength;
+		if (remainingTokens < 0) throw new RangeError("too much backtracking");
+		restoreFromSnapshot.call(this, snapshot);
+	};
+	try {
+		return parse(source, false, isTypeScript, false);
+	} finally {
+		State.prototype.restoreFromSnapshot = restoreFromSnapshot;
+	}
+}
+
+/** @throws SyntaxError with the offset in `pos`, or RangeError if the code is nested too deeply */
 export function scanModule(source: string, isTypeScript: boolean): ModuleScan {
-	const { parse, tokenizer, TokenType } = loadSucrase();
+	const { tokenizer, TokenType } = loadSucrase();
 	const { IdentifierRole, isDeclaration } = tokenizer;
-	const { tokens, scopes } = parse(source, false, isTypeScript, false);
+	const { tokens, scopes } = parseWithLimit(source, isTypeScript);
 	const typeAt = (index: number): number | undefined => tokens[index]?.type;
 	const span = (first: number, last = first): Span => ({ from: tokens[first]?.start ?? 0, to: tokens[last]?.end ?? 0 });
 	const textAt = (index: number): string => source.slice(tokens[index]?.start ?? 0, tokens[index]?.end ?? 0);
