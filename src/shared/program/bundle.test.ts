@@ -60,6 +60,12 @@ describe("compilation", () => {
 		expect(await loaded).toMatchObject({ b: 2 });
 	});
 
+	test.each(["a.js", "a.ts"])("each variable of an export statement is exported from %s", (path) => {
+		const type = path === "a.ts" ? ": number" : "";
+		const source = `export const a${type} = (0, 1),\nb = a + 1, { c } = { c: b + 1 }, d = 4;\nexport let e${type}, f = 6, größe = 7;\ne = 5;`;
+		expect({ ...evaluate({ [path]: source }) }).toEqual({ a: 1, b: 2, c: 3, d: 4, e: 5, f: 6, größe: 7 });
+	});
+
 	test("only the entry may await at the top level", () => {
 		const isAsync = (source: string): boolean => bundle({ "a.js": source }).program?.modules[0]?.isAsync === true;
 		expect(["await 1;", "for await (const x of y) {}", "if (a) { await b; }"].map(isAsync)).toEqual([true, true, true]);

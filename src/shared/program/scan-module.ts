@@ -15,10 +15,12 @@ export interface ModuleScan {
 	readonly hasModuleSyntax: boolean;
 	readonly hasDynamicImport: boolean;
 	readonly hasStrictDirective: boolean;
-	/** The literal arguments of `require()` and `import()`, and the specifiers of `import` and `export` statements. */
+	/** The literal arguments of calls of `require` and `import`, and the specifiers of `import` and `export` statements. */
 	readonly specifiers: readonly StringLiteral[];
 	readonly computedImports: readonly Span[];
 	readonly importMetas: readonly Span[];
+	/** The commas of `export const a = 1, b = 2`, each with the statement's keyword as its value. */
+	readonly exportCommas: readonly StringLiteral[];
 	readonly topLevelAwait: Span | undefined;
 }
 
@@ -42,11 +44,41 @@ function parseWithLimit(source: string, isTypeScript: boolean): ReturnType<Retur
 	}
 }
 
+type Tokens = ReturnType<typeof parseWithLimit>["tokens"];
+
+/** The parser takes every character outside ASCII for a letter, even the curly quotation marks of pasted code. */
+function rejectInvalidNames(source: string, tokens: Tokens): void {
+	const { TokenType } = loadSucrase();
+	for (const { type, start, end } of tokens) {
+		const index = type === TokenType.name ? source.slice(start, end).search(/[^\p{ASCII}\p{ID_Continue}\p{Join_Control}]/u) : -1;
+		if (index >= 0) throw Object.assign(new SyntaxError("Unexpected token"), { pos: start + index });
+	}
+}
+
+function findExportCommas(source: string, tokens: Tokens): readonly StringLiteral[] {
+	const { TokenType } = loadSucrase();
+	const commas: StringLiteral[] = [];
+	for (const [index, { type }] of tokens.entries()) {
+		const keyword = type === TokenType._export ? source.slice(tokens[index + 1]?.start, tokens[index + 1]?.end) : "";
+		if (!["const", "let", "var"].includes(keyword)) continue;
+		for (let next = index + 2; tokens[next]?.type === TokenType.name; next++) {
+			do next++;
+			while (tokens[next]?.isType);
+			next = (tokens[next]?.type === TokenType.eq ? tokens[next]?.rhsEndIndex : next) ?? next;
+			const comma = tokens[next];
+			if (comma?.type !== TokenType.comma) break;
+			commas.push({ from: comma.start, to: comma.end, value: keyword });
+		}
+	}
+	return commas;
+}
+
 /** @throws SyntaxError with the offset in `pos`, or RangeError if the code is nested too deeply */
 export function scanModule(source: string, isTypeScript: boolean): ModuleScan {
 	const { tokenizer, TokenType } = loadSucrase();
 	const { IdentifierRole, isDeclaration } = tokenizer;
 	const { tokens, scopes } = parseWithLimit(source, isTypeScript);
+	rejectInvalidNames(source, tokens);
 	const typeAt = (index: number): number | undefined => tokens[index]?.type;
 	const span = (first: number, last = first): Span => ({ from: tokens[first]?.start ?? 0, to: tokens[last]?.end ?? 0 });
 	const textAt = (index: number): string => source.slice(tokens[index]?.start ?? 0, tokens[index]?.end ?? 0);
@@ -90,5 +122,5 @@ export function scanModule(source: string, isTypeScript: boolean): ModuleScan {
 		else if (word === "await" && functionDepth === 0 && identifierRole === null) topLevelAwait ??= span(index);
 	}
 	const hasStrictDirective = /^["']use strict["']$/.test(textAt(0));
-	return { hasModuleSyntax, hasDynamicImport, hasStrictDirective, specifiers, computedImports, importMetas, topLevelAwait };
+	return { hasModuleSyntax, hasDynamicImport, hasStrictDirective, specifiers, computedImports, importMetas, exportCommas: findExportCommas(source, tokens), topLevelAwait };
 }

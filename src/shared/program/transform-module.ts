@@ -43,10 +43,14 @@ function describeSyntaxError(error: unknown, source: string): SourceProblem {
 	return { from: pos, to: pos + word.length, message: `syntax error: ${reason.charAt(0).toLowerCase()}${reason.slice(1)}${typographicHint(word)}` };
 }
 
-function replaceImportMeta(path: string, source: string, { importMetas }: ModuleScan): string {
+/** Sucrase leaves `import.meta` in place, and exports only the first variable of `export const a = 1, b = 2`. */
+function rewriteUnsupported(path: string, source: string, { importMetas, exportCommas }: ModuleScan): string {
 	const meta = `Object({ url: ${JSON.stringify(`file:///${path}`)}, main: require.main === module })`;
-	const pieces = importMetas.map(({ from, to }, index) => source.slice(importMetas[index - 1]?.to ?? 0, from) + meta + source.slice(from, to).replace(/[^\n]/g, ""));
-	return pieces.join("") + source.slice(importMetas.at(-1)?.to ?? 0);
+	const edits = [
+		...importMetas.map((span) => ({ ...span, insert: meta + source.slice(span.from, span.to).replace(/[^\n]/g, "") })),
+		...exportCommas.map((comma) => ({ ...comma, insert: `; export ${comma.value} ` })),
+	].sort((a, b) => a.from - b.from);
+	return edits.map(({ from, insert }, index) => source.slice(edits[index - 1]?.to ?? 0, from) + insert).join("") + source.slice(edits.at(-1)?.to ?? 0);
 }
 
 function transformScript(path: string, original: string, isTypeScript: boolean): TransformedModule {
@@ -54,12 +58,12 @@ function transformScript(path: string, original: string, isTypeScript: boolean):
 	const source = original.replace(/^#!/, "//");
 	const scan = scanModule(source, isTypeScript);
 	const { topLevelAwait } = scan;
-	const problems = scan.computedImports.map((span) => ({ ...span, message: 'the name of an imported file cannot be computed; write it out, as in require("./clock.js")' }));
+	const problems = scan.computedImports.map((span) => ({ ...span, message: 'the name of an imported file cannot be computed; write it out, such as "./clock.js"' }));
 	const isModule = scan.hasModuleSyntax || scan.importMetas.length > 0 || /\.m[jt]s$/.test(path);
 	if (!isModule && !isTypeScript && !scan.hasDynamicImport) return { code: source, specifiers: scan.specifiers, topLevelAwait, problems };
 
 	const transforms = isTypeScript ? (["typescript", "imports"] as const) : (["imports"] as const);
-	const strictCode = loadSucrase().transform(replaceImportMeta(path, source, scan), { transforms: [...transforms], disableESTransforms: true }).code;
+	const strictCode = loadSucrase().transform(rewriteUnsupported(path, source, scan), { transforms: [...transforms], disableESTransforms: true }).code;
 	const code = isModule || scan.hasStrictDirective ? strictCode : strictCode.slice(strictDirective.length);
 	const spans = new Map(scan.specifiers.toReversed().map((specifier) => [specifier.value, specifier]));
 	const specifiers = scanModule(code, false).specifiers.map(({ value }) => spans.get(value) ?? { value, from: 0, to: 1 });
