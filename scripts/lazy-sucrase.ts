@@ -36,7 +36,8 @@ export function lazySucrase({ root, target, external }: Pick<BundleOptions, "roo
 			});
 			for (const { fileName, code } of chunks) this.emitFile({ type: "asset", fileName, source: code });
 		},
-		renderChunk: (code, { fileName }) => (code.includes(placeholder) ? code.replace(placeholder, `./${posix.relative(posix.dirname(fileName), bundleName)}`) : null),
+		renderChunk: (code, { fileName }) =>
+			code.includes(placeholder) ? code.replace(placeholder, `./${posix.relative(posix.dirname(fileName), bundleName)}`) : null,
 	};
 }
 

@@ -139,6 +139,10 @@ test.skipIf(process.platform === "win32")("a save does not follow a link out of 
 
 test("an uploaded lab file says where its programs belong", async () => {
 	createLab("uploaded");
-	const { lab: opened } = await host.client.call("ownLabs.open", { own: null, name: "lab.yaml", bytes: new TextEncoder().encode(read("uploaded", "lab.yaml")) });
+	const { lab: opened } = await host.client.call("ownLabs.open", {
+		own: null,
+		name: "lab.yaml",
+		bytes: new TextEncoder().encode(read("uploaded", "lab.yaml")),
+	});
 	expect(opened.problem).toContain("program files, which did not come with it");
 });

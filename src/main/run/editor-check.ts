@@ -1,9 +1,9 @@
 /** Checks the text of the lab editor with its programs, which are partly on disk and partly unsaved. */
 import { createHash } from "node:crypto";
-import type { ServiceInfo } from "../../shared/lab/services.ts";
 import type { CallReply, CallRequest } from "../../shared/contract/calls.ts";
 import { labProblemsMax } from "../../shared/contract/editor-calls.ts";
 import { findProgramEntries } from "../../shared/lab/program-references.ts";
+import type { ServiceInfo } from "../../shared/lab/services.ts";
 import { checkLab } from "../../shared/lab-editor/check-lab.ts";
 import type { LabProblem } from "../../shared/lab-editor/model.ts";
 import { attachFiles } from "../../shared/program/attached-files.ts";

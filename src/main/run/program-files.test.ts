@@ -22,7 +22,8 @@ function write(files: { readonly [path: string]: string | Uint8Array }): void {
 	}
 }
 
-const labText = (service: string): string => `id: mine\ntitle: Mine\nshows: It runs.\nduration: 1s\nnodes:\n  - name: a\n    services:\n      - service: ${service}\n`;
+const labText = (service: string): string =>
+	`id: mine\ntitle: Mine\nshows: It runs.\nduration: 1s\nnodes:\n  - name: a\n    services:\n      - service: ${service}\n`;
 const attachedPaths = (folder = "lab"): readonly string[] => [...detachFiles(readLab(join(root, folder)).text).files.keys()];
 
 test("a lab carries the files that its programs import, and no others", () => {

@@ -133,7 +133,8 @@ export interface ProgramFiles {
 
 function renameEntry({ entry, files }: ProgramFiles, name: string): ProgramFiles {
 	if (name === entry) return { entry, files };
-	if (files.has(name)) throw new QuorateError("lab-invalid", `${entry} imports ${name}, which is the name that it runs under here`, { advice: `Rename ${name}.` });
+	if (files.has(name))
+		throw new QuorateError("lab-invalid", `${entry} imports ${name}, which is the name that it runs under here`, { advice: `Rename ${name}.` });
 	const source = files.get(entry) ?? "";
 	const others = [...files].filter(([path]) => path !== entry);
 	return { entry: name, files: new Map([...others, [name, isTypeScriptPath(entry) && !isTypeScriptPath(name) ? stripTypes(source) : source]]) };

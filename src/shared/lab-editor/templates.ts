@@ -172,7 +172,10 @@ export const labTemplates: readonly LabTemplate[] = [
 	template("web-service", "Web service", "A balancer hides the crash of a web server from its visitors.", webService),
 	template("replicated-store", "Replicated store", "Three servers keep every write, although one of them crashes.", replicatedStore),
 	template("election", "Election", "Four nodes elect a new leader after a crash.", election),
-	template("program", "Your own program", "Three nodes run JavaScript that you can change.", programLab, { [starterPath]: starterSource, "judge.js": judgeSource }),
+	template("program", "Your own program", "Three nodes run JavaScript that you can change.", programLab, {
+		[starterPath]: starterSource,
+		"judge.js": judgeSource,
+	}),
 ];
 
 /** The editor directive of a shipped lab, whose relative path is wrong anywhere else. */

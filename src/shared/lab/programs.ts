@@ -47,7 +47,8 @@ export class LabPrograms {
 		const source = find(entry, "");
 		const exceededLimit = findExceededLimit(this.#files);
 		if (typeof source !== "string" || exceededLimit !== undefined) {
-			const missing = typeof source === "object" ? `cannot use ${entry}: ${source.refusal}` : `program file not found: ${entry}; it belongs in the lab's folder`;
+			const missing =
+				typeof source === "object" ? `cannot use ${entry}: ${source.refusal}` : `program file not found: ${entry}; it belongs in the lab's folder`;
 			this.#source.report(path, exceededLimit ?? missing);
 			return undefined;
 		}

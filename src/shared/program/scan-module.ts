@@ -1,4 +1,5 @@
 /** Finds the imports and the module syntax of a source file with sucrase's parser. Pure. */
+// biome-ignore lint/correctness/useImportExtensions: the rule mistakes the declaration file for the module
 import { loadSucrase } from "./load-sucrase.cjs";
 
 /** Offsets into the scanned text; `to` is exclusive. */
@@ -55,15 +56,27 @@ function rejectInvalidNames(source: string, tokens: Tokens): void {
 	}
 }
 
+/** The index after the name or destructuring pattern at `start`, and after its type. */
+function skipBinding(tokens: Tokens, start: number): number {
+	const { TokenType } = loadSucrase();
+	const opening: readonly unknown[] = [TokenType.braceL, TokenType.bracketL, TokenType.dollarBraceL];
+	const closing: readonly unknown[] = [TokenType.braceR, TokenType.bracketR];
+	let [index, depth] = [start, 0];
+	do {
+		const type = tokens[index++]?.type;
+		depth += Number(opening.includes(type)) - Number(closing.includes(type));
+	} while (index < tokens.length && (depth > 0 || tokens[index]?.isType));
+	return index;
+}
+
 function findExportCommas(source: string, tokens: Tokens): readonly StringLiteral[] {
 	const { TokenType } = loadSucrase();
 	const commas: StringLiteral[] = [];
 	for (const [index, { type }] of tokens.entries()) {
 		const keyword = type === TokenType._export ? source.slice(tokens[index + 1]?.start, tokens[index + 1]?.end) : "";
 		if (!["const", "let", "var"].includes(keyword)) continue;
-		for (let next = index + 2; tokens[next]?.type === TokenType.name; next++) {
-			do next++;
-			while (tokens[next]?.isType);
+		for (let next = index + 2; next < tokens.length; next++) {
+			next = skipBinding(tokens, next);
 			next = (tokens[next]?.type === TokenType.eq ? tokens[next]?.rhsEndIndex : next) ?? next;
 			const comma = tokens[next];
 			if (comma?.type !== TokenType.comma) break;
@@ -122,5 +135,14 @@ export function scanModule(source: string, isTypeScript: boolean): ModuleScan {
 		else if (word === "await" && functionDepth === 0 && identifierRole === null) topLevelAwait ??= span(index);
 	}
 	const hasStrictDirective = /^["']use strict["']$/.test(textAt(0));
-	return { hasModuleSyntax, hasDynamicImport, hasStrictDirective, specifiers, computedImports, importMetas, exportCommas: findExportCommas(source, tokens), topLevelAwait };
+	return {
+		hasModuleSyntax,
+		hasDynamicImport,
+		hasStrictDirective,
+		specifiers,
+		computedImports,
+		importMetas,
+		exportCommas: findExportCommas(source, tokens),
+		topLevelAwait,
+	};
 }

@@ -1,4 +1,5 @@
 /** Turns one JavaScript, TypeScript or JSON file into a CommonJS function body with the same line numbers. Pure. */
+// biome-ignore lint/correctness/useImportExtensions: the rule mistakes the declaration file for the module
 import { loadSucrase } from "./load-sucrase.cjs";
 import { type ModuleScan, type Span, type StringLiteral, scanModule } from "./scan-module.ts";
 import { isJsonPath, isTypeScriptPath } from "./source-path.ts";
@@ -58,7 +59,10 @@ function transformScript(path: string, original: string, isTypeScript: boolean):
 	const source = original.replace(/^#!/, "//");
 	const scan = scanModule(source, isTypeScript);
 	const { topLevelAwait } = scan;
-	const problems = scan.computedImports.map((span) => ({ ...span, message: 'the name of an imported file cannot be computed; write it out, such as "./clock.js"' }));
+	const problems = scan.computedImports.map((span) => ({
+		...span,
+		message: 'the name of an imported file cannot be computed; write it out, such as "./clock.js"',
+	}));
 	const isModule = scan.hasModuleSyntax || scan.importMetas.length > 0 || /\.m[jt]s$/.test(path);
 	if (!isModule && !isTypeScript && !scan.hasDynamicImport) return { code: source, specifiers: scan.specifiers, topLevelAwait, problems };
 
