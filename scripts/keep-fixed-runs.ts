@@ -7,6 +7,7 @@ import "./sandbox/install-from-source.ts";
 import { parseArgs } from "node:util";
 import { fixedPlans } from "../test/support/fixed-plans.ts";
 import { type Change, detectChange, formatAdvice, isVersionBumped, recordRelease, storedRuns, storeRun, versions } from "../test/support/fixed-runs.ts";
+import { hasSandboxChanged, sandboxAdvice, storeSandbox } from "../test/support/sandbox-fingerprint.ts";
 
 const { values } = parseArgs({ options: { part: { type: "string" }, release: { type: "boolean" } } });
 const print = (line: string): void => void process.stdout.write(`${line}\n`);
@@ -29,6 +30,10 @@ const [first, ...others] = rejected;
 if (first !== undefined) {
 	print(formatAdvice(first));
 	if (others.length > 0) print(`Also changed: ${others.map(({ run, parts }) => `${run} (${parts.join(" or ")})`).join(", ")}`);
+	process.exitCode = 1;
+}
+if (hasSandboxChanged() && !storeSandbox()) {
+	print(sandboxAdvice);
 	process.exitCode = 1;
 }
 if (values.release === true) recordRelease();

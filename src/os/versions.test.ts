@@ -5,6 +5,7 @@
 import { expect, test } from "vitest";
 import { fixedPlans } from "../../test/support/fixed-plans.ts";
 import { detectChange, formatAdvice, readRunServices, storedRuns } from "../../test/support/fixed-runs.ts";
+import { hasSandboxChanged, sandboxAdvice } from "../../test/support/sandbox-fingerprint.ts";
 import { registry } from "./registry.ts";
 
 test("every service is in a fixed run", () => {
@@ -16,4 +17,8 @@ test("every service is in a fixed run", () => {
 test.each(storedRuns)("the parts in the run %s do what their versions did", (run) => {
 	const change = detectChange(run);
 	if (change !== null) expect.fail(formatAdvice(change));
+});
+
+test("the sandbox is the one that the version of the service program stands for", () => {
+	expect(hasSandboxChanged(), sandboxAdvice).toBe(false);
 });

@@ -24,7 +24,7 @@ export interface CallResult extends SandboxResult {
 
 const emitId = 1;
 /** Evaluates to a function that defines the global and returns the engine's own hook. */
-const prelude = `(emit) => {
+export const prelude = `(emit) => {
 	const { stringify } = JSON, text = String;
 	globalThis.quorateHost = { emit, onIdle() {}, onRejection(reason) { throw reason; } };
 	return (error) => stringify([text(error), text(error?.stack ?? "")]);

@@ -1,0 +1,65 @@
+/** A runaway program stops at the same event under every executor, and leaves the other nodes running. */
+import { afterAll, expect, test } from "vitest";
+import { mkdirSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { parseLastJson, quorate, type RunJson, TempFolder } from "../support/command-line.ts";
+
+const folder = new TempFolder();
+afterAll(() => folder.remove());
+
+/** Each body is line 3 of its file. */
+const runaways: { readonly [name: string]: readonly [body: string, error: RegExp] } = {
+	loop: ["let n = 0; for (;;) try { n++; } catch {}", /^exception: loop\.js:3: .*endless loop/],
+	regex: [`/(a+)+$/.test("a".repeat(50) + "b");`, /^exception: regex\.js:3: .*endless loop/],
+	allocate: ["const kept = []; for (;;) try { kept.push(new ArrayBuffer(1e5)); } catch {}", /^exception: allocate\.js:3: .*16 MiB/],
+	recurse: ["const f = () => { try { f(); } catch {} }; f();", /^exception: recurse\.js:3: .*recursion/],
+	flood: [`for (;;) try { node.send("healthy", "hello"); } catch {}`, /^exception: flood\.js:3: .*too much/],
+	busy: [`const bytes = new Uint8Array(4e6); node.every(1, () => { for (let i = 0; i < 60; i++) bytes.fill(i); });`, /^exception: busy\.js.*busy all the time/],
+	timers: ["const again = () => { node.after(0, again); node.after(0, again); }; again();", /^exception: timers\.js.*busy all the time/],
+	files: [`require("node:fs").readFileSync("lab.yaml");`, /^exception: files\.js:3: /],
+	network: [`await fetch("http://localhost/");`, /^exception: network\.js:3: /],
+	processes: [`node.log.constructor("return process")().binding("spawn_sync");`, /^exception: processes\.js:3: /],
+};
+
+function writeLab(name: string, bodies: { readonly [node: string]: string }): string {
+	const labFolder = folder.file(name);
+	mkdirSync(labFolder);
+	const nodes = Object.entries(bodies).map(([node, body]) => {
+		writeFileSync(join(labFolder, `${node}.js`), `export default async function (node) {\nawait node.sleep(10); node.log("last words");\n${body}\n}\n`);
+		return { name: node, services: [{ service: `./${node}.js` }] };
+	});
+	const links = [{ between: ["healthy", "*"], latency: "5ms" }];
+	writeFileSync(join(labFolder, "lab.yaml"), JSON.stringify({ id: name, title: name, shows: "A test.", duration: "1s", nodes, links }));
+	return labFolder;
+}
+
+const healthy = `node.on("hello", () => {}); node.every(50, () => node.log(node.random(), Math.random(), Date.now()));`;
+const run = async (...args: readonly string[]): Promise<RunJson> => parseLastJson<RunJson>(await quorate(["run", ...args, "--json"]));
+
+test("programs that loop, allocate, recurse, flood or ask for the host stop alike inline, with threads and in groups", async () => {
+	const lab = writeLab("runaways", { healthy, ...Object.fromEntries(Object.entries(runaways).map(([name, [body]]) => [name, body])) });
+	// The restart reuses an instance inline, and gets a fresh one with threads.
+	const args = [lab, "--at", "500ms restart allocate"];
+	const inline = await run(...args, "--executor", "inline", "--save", folder.file("runaways.quorate"));
+	expect(Object.fromEntries(inline.nodes.map(({ name, lastError }) => [name, lastError]))).toEqual({
+		healthy: "",
+		...Object.fromEntries(Object.entries(runaways).map(([name, [, error]]) => [name, expect.stringMatching(error)])),
+	});
+	for (const executor of ["threads", "groups"]) expect(await run(...args, "--executor", executor)).toMatchObject({ executor, digest: inline.digest });
+	expect((await quorate(["replay", folder.file("runaways.quorate"), "--node", "loop"])).out).toContain("last words");
+});
+
+test("a session verifies, replays and branches after its program files are deleted", async () => {
+	const lab = writeLab("deleted", { healthy, sender: `node.every(100, () => node.send("healthy", "hello", { word: "quince" }));` });
+	const session = folder.file("deleted.quorate");
+	await run(lab, "--save", session);
+	const whole = await run(lab);
+	rmSync(lab, { recursive: true });
+
+	expect((await quorate(["replay", session])).out).toContain("hello");
+	expect((await run("--again", session)).digest).toBe(whole.digest);
+	const branch = await run("--fork", session, "--from", "400ms", "--at", "500ms restart sender");
+	expect(branch.nodes.find(({ name }) => name === "sender")).toMatchObject({ status: "up", incarnation: 2 });
+	expect(branch.messages).toEqual((await run("--again", session, "--branch", "1")).messages);
+	expect(await quorate(["verify", session])).toMatchObject({ code: 0, out: expect.stringContaining("PASS") });
+});
