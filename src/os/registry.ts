@@ -40,6 +40,7 @@ import { bmcDefinition, powerSupplyDefinition, powerSwitchDefinition } from "./p
 import { pairDefinition } from "./pair/server.ts";
 import { witnessDefinition } from "./pair/witness.ts";
 import { echoDefinition, pingDefinition } from "./ping/ping.ts";
+import { processDefinition } from "./process/process.ts";
 import { programDefinition } from "./program/program.ts";
 import { quorumClientDefinition } from "./quorum-store/client.ts";
 import { quorumStoreDefinition } from "./quorum-store/quorum-store.ts";
@@ -101,6 +102,7 @@ const definitions: readonly ServiceDefinition[] = [
 	powerSwitchDefinition,
 	witnessDefinition,
 	pingDefinition,
+	processDefinition,
 	programDefinition,
 	quorumClientDefinition,
 	quorumStoreDefinition,

@@ -1,7 +1,8 @@
 /** A runaway program stops at the same event under every executor, and leaves the other nodes running. */
-import { afterAll, expect, test } from "vitest";
+
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { afterAll, expect, test } from "vitest";
 import { parseLastJson, quorate, type RunJson, TempFolder } from "../support/command-line.ts";
 
 const folder = new TempFolder();

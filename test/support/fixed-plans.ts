@@ -7,6 +7,7 @@ import type { PlainValue } from "../../src/shared/codec.ts";
 import type { LabOverrides } from "../../src/shared/lab/compile.ts";
 import type { Plan } from "../../src/shared/plan.ts";
 import { labPlan } from "./lab-run.ts";
+import { processPlan } from "./process-plan.ts";
 import { programPlan } from "./program-plan.ts";
 import { tinyPlan } from "./tiny-plan.ts";
 
@@ -92,6 +93,7 @@ export const fixedPlans: { readonly [name: string]: () => Plan } = {
 	"mutual-exclusion": () => fromLab("mutual-exclusion"),
 	"one-box-or-many": () => fromLab("one-box-or-many"),
 	ping: () => fromLab("ping"),
+	process: processPlan,
 	program: programPlan,
 	"quorum-of-three": () =>
 		fromLab("quorum-of-three", {

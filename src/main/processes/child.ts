@@ -1,0 +1,121 @@
+/** One child process with line-based input and output, in a process group of its own so that its descendants can be killed too. */
+import { type ChildProcessWithoutNullStreams, spawn, spawnSync } from "node:child_process";
+import { accessSync, constants, statSync } from "node:fs";
+import { basename, resolve } from "node:path";
+import type { Readable } from "node:stream";
+import { QuorateError } from "../../shared/errors.ts";
+
+export interface CommandLine {
+	readonly command: string;
+	readonly args: readonly string[];
+}
+
+export interface ChildListener {
+	/** A line over `lineLengthMax` is reported once, with more characters than that but possibly incomplete. */
+	onLine(stream: "stdout" | "stderr", line: string): void;
+	/** `cause` completes the sentence "the process ...". All output has been reported. */
+	onEnd(cause: string): void;
+}
+
+export const lineLengthMax = 1_000_000;
+const isWindows = process.platform === "win32";
+/** How long a descendant that has left the group can keep the pipes open after the process has ended. */
+const drainMs = 500;
+
+/**
+ * A file's path is made absolute. Any other bare name is left to the PATH.
+ * @throws QuorateError `usage`
+ */
+export function resolveCommand(command: string): string {
+	const stats = statSync(command, { throwIfNoEntry: false });
+	if (basename(command) === command && stats?.isFile() !== true) return command;
+	if (stats?.isFile() !== true) throw new QuorateError("usage", stats === undefined ? `${command} does not exist` : `${command} is not a file`);
+	try {
+		accessSync(command, constants.X_OK);
+	} catch {
+		throw new QuorateError("usage", `${command} is not executable`, { advice: `Run chmod +x on it, or name its interpreter: --bin python3 ${command}` });
+	}
+	return resolve(command);
+}
+
+function startError(command: string, { code }: NodeJS.ErrnoException): QuorateError {
+	if (basename(command) === command && code === "ENOENT") return new QuorateError("usage", `${command} is not a file here, nor a command on the PATH`);
+	const advice = isWindows
+		? "Name the interpreter of a script: --bin python program.py"
+		: "Check that its first line (#!) names an installed interpreter, and that the file has no byte order mark and no Windows line endings.";
+	return new QuorateError("usage", `${command} cannot be started (${code})`, { advice });
+}
+
+function readLines(stream: Readable, onLine: (line: string) => void): void {
+	let pending = "";
+	let isSkipping = false;
+	stream.setEncoding("utf8");
+	stream.on("data", (chunk: string) => {
+		const pieces = chunk.split("\n");
+		for (const [index, piece] of pieces.entries()) {
+			const isComplete = index < pieces.length - 1;
+			if (!isSkipping) pending += piece;
+			if (!isComplete && pending.length <= lineLengthMax) continue;
+			if (!isSkipping) onLine(pending.endsWith("\r") ? pending.slice(0, -1) : pending);
+			pending = "";
+			isSkipping = !isComplete;
+		}
+	});
+	stream.on("end", () => pending !== "" && onLine(pending));
+}
+
+export class Child {
+	/** Resolves when the process has ended, with an error if it could not be started. */
+	readonly ended: Promise<QuorateError | null>;
+	readonly #process: ChildProcessWithoutNullStreams;
+	#isKilled = false;
+
+	/** @throws QuorateError `usage` */
+	constructor({ command, args }: CommandLine, listener: ChildListener) {
+		try {
+			this.#process = spawn(command, args, { detached: !isWindows, windowsHide: true });
+		} catch (error) {
+			throw startError(command, error as NodeJS.ErrnoException);
+		}
+		const child = this.#process;
+		this.ended = new Promise((settle) => {
+			child.on("error", (error) => settle(startError(command, error)));
+			child.on("close", (code, signal) => {
+				if (child.pid === undefined) return;
+				listener.onEnd(signal === null ? `exited with status ${code}` : `was ended by the signal ${signal}`);
+				settle(null);
+			});
+		});
+		// Without file descriptors, there are no streams.
+		if (child.pid === undefined) return;
+		for (const name of ["stdout", "stderr"] as const) readLines(child[name], (line) => listener.onLine(name, line));
+		// A closed stdin shows as an exit, or as silence.
+		child.stdin.on("error", () => {});
+		child.on("exit", () => {
+			this.kill();
+			setTimeout(() => [child.stdout.destroy(), child.stderr.destroy()], drainMs).unref();
+		});
+	}
+
+	/** Bytes written that the process has not read. */
+	get backlogBytes(): number {
+		return this.#process.stdin?.writableLength ?? 0;
+	}
+
+	writeLine(line: string): void {
+		if (this.#process.stdin?.writable === true) this.#process.stdin.write(`${line}\n`);
+	}
+
+	/** Kills the process and its descendants. Synchronous, so that it works while Quorate exits. */
+	kill(): void {
+		const { pid } = this.#process;
+		if (pid === undefined || this.#isKilled) return;
+		this.#isKilled = true;
+		try {
+			if (!isWindows) process.kill(-pid, "SIGKILL");
+			else if (this.#process.exitCode === null) spawnSync("taskkill", ["/pid", String(pid), "/t", "/f"], { windowsHide: true });
+		} catch {
+			// The group has no members left.
+		}
+	}
+}

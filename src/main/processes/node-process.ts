@@ -1,0 +1,159 @@
+/** Speaks Maelstrom's protocol with the process of one node, and queues what it writes. */
+import type { ProcessMessage, ProcessOutput } from "../../os/process/recording.ts";
+import { shorten } from "../../os/program/program-log.ts";
+import { logLineLengthMax, logLinesMax } from "../../os/program/protocol.ts";
+import { parseStdoutLine } from "../../os/program/stdout-line.ts";
+import type { MaelstromBody } from "../../shared/program/message.ts";
+import { formatThousands } from "../../shared/units.ts";
+import { Child, type CommandLine, lineLengthMax } from "./child.ts";
+
+export interface ProcessLimits {
+	/** Real time for the reply to `init`. */
+	readonly initMs: number;
+	/** Per start of a node. */
+	readonly messages: number;
+	/** Of all nodes. The recording is part of the plan, which a session limits to 64 MiB. */
+	readonly recordingBytes: number;
+	readonly backlogBytes: number;
+}
+
+export const processLimits: ProcessLimits = { initMs: 10_000, messages: 250_000, recordingBytes: 48 * 1_048_576, backlogBytes: 16 * 1_048_576 };
+
+export interface NodeProcessOptions {
+	readonly commandLine: CommandLine;
+	readonly name: string;
+	/** The nodes that run the command. */
+	readonly servers: readonly string[];
+	/** All nodes. */
+	readonly addresses: readonly string[];
+	readonly limits: ProcessLimits;
+	/** Shared by all processes of a run. */
+	readonly recorded: { bytes: number };
+}
+
+const initSender = "c0";
+const initId = 1;
+const stderrLinesShown = 20;
+const stderrLineLengthShown = 300;
+const typeLengthMax = 100;
+/** The times and brackets around an output in the plan. */
+const batchBytes = 32;
+const flushAdvice = "Does it flush stdout after each line?";
+
+/** The body as JSON. Integers beyond 2^53, such as the IDs of Go and Python programs, keep their digits. */
+function bodyText(line: string, body: MaelstromBody): string {
+	if (!/\d{16}/.test(line)) return JSON.stringify(body);
+	const { rawJSON } = JSON as unknown as { rawJSON(text: string): unknown };
+	const keepDigits = (_key: string, value: unknown, context?: { readonly source: string }): unknown =>
+		typeof value === "number" && context !== undefined ? rawJSON(context.source) : value;
+	return JSON.stringify((JSON.parse(line, keepDigits) as { readonly body: unknown }).body);
+}
+
+export class NodeProcess {
+	readonly child: Child;
+	readonly #options: NodeProcessOptions;
+	readonly #initTimer: NodeJS.Timeout;
+	#outputs: ProcessOutput[] = [];
+	/** Input that waits for `init_ok`; null after that. */
+	#heldLines: string[] | null = [];
+	readonly #stderrTail: string[] = [];
+	#stderrLineCount = 0;
+	#messageCount = 0;
+	#problem: string | null = null;
+	#hasEnded = false;
+
+	/** @throws QuorateError `usage` */
+	constructor(options: NodeProcessOptions) {
+		const { commandLine, name, servers, limits } = options;
+		this.#options = options;
+		this.child = new Child(commandLine, {
+			onLine: (stream, line) => (stream === "stdout" ? this.#readMessage(line) : this.#readLogLine(line)),
+			onEnd: (cause) => {
+				this.#problem ??= `the process ${cause}`;
+				this.#hasEnded = true;
+			},
+		});
+		this.#initTimer = setTimeout(() => this.fail(`the process did not answer init within ${limits.initMs / 1_000} s. ${flushAdvice}`), limits.initMs);
+		void this.child.ended.then(() => clearTimeout(this.#initTimer));
+		this.child.writeLine(JSON.stringify({ src: initSender, dest: name, body: { type: "init", msg_id: initId, node_id: name, node_ids: servers } }));
+	}
+
+	get isInitialised(): boolean {
+		return this.#heldLines === null;
+	}
+
+	get hasFailed(): boolean {
+		return this.#problem !== null;
+	}
+
+	get hasEnded(): boolean {
+		return this.#hasEnded;
+	}
+
+	get hasSent(): boolean {
+		return this.#messageCount > 0;
+	}
+
+	deliver(from: string, [, json, src = from]: ProcessMessage): void {
+		const line = `{"src":${JSON.stringify(src)},"dest":${JSON.stringify(this.#options.name)},"body":${json}}`;
+		if (this.#heldLines !== null) this.#heldLines.push(line);
+		else this.child.writeLine(line);
+		if (this.child.backlogBytes > this.#options.limits.backlogBytes) this.fail("the process has stopped reading stdin");
+	}
+
+	/** The output since the last call. A failure comes last, once the process has ended and all of its stderr is known. */
+	takeOutputs(): readonly ProcessOutput[] {
+		const outputs = this.#outputs;
+		this.#outputs = [];
+		if (!this.#hasEnded) return outputs;
+		const stderr = this.#stderrTail.length === 0 ? ["It wrote nothing to stderr."] : ["Its last lines on stderr:", ...this.#stderrTail];
+		return [...outputs, ["fail", [this.#problem, ...stderr].join("\n")]];
+	}
+
+	failAsSilent(): void {
+		this.fail(`the process received requests, but no process has written a message since init_ok. ${flushAdvice}`);
+	}
+
+	fail(problem: string): void {
+		this.#problem ??= problem;
+		this.child.kill();
+	}
+
+	#readMessage(line: string): void {
+		const { name, addresses, limits } = this.#options;
+		if (this.hasFailed || line.trim() === "") return;
+		const isTooLong = line.length > lineLengthMax || Buffer.byteLength(line) > lineLengthMax;
+		const message = isTooLong ? { problem: `a line on stdout has more than ${formatThousands(lineLengthMax)} bytes` } : parseStdoutLine(line, name, addresses);
+		if ("problem" in message) this.fail(message.problem);
+		else if (message.dest === initSender && !this.isInitialised) this.#readInitReply(message.body);
+		else if (++this.#messageCount > limits.messages) this.fail(`the process sent more than ${formatThousands(limits.messages)} messages`);
+		else if (addresses.includes(message.dest)) {
+			const { src, dest, body } = message;
+			const parts = [typeof body.type === "string" ? shorten(body.type, typeLengthMax) : "", bodyText(line, body)] as const;
+			this.#queue(["send", dest, src === name ? parts : [...parts, src]]);
+		} else if (message.dest !== initSender) this.fail(`there is no node called ${shorten(JSON.stringify(message.dest), typeLengthMax)}`);
+	}
+
+	#readInitReply(body: MaelstromBody): void {
+		if (body.type !== "init_ok" || body.in_reply_to !== initId) {
+			this.fail(`the reply to init must have "type": "init_ok" and "in_reply_to": ${initId}. It was: ${shorten(JSON.stringify(body), stderrLineLengthShown)}`);
+			return;
+		}
+		clearTimeout(this.#initTimer);
+		for (const line of this.#heldLines ?? []) this.child.writeLine(line);
+		this.#heldLines = null;
+	}
+
+	#readLogLine(line: string): void {
+		if (this.#stderrTail.push(shorten(line, stderrLineLengthShown)) > stderrLinesShown) this.#stderrTail.shift();
+		if (++this.#stderrLineCount <= logLinesMax) this.#queue(["log", shorten(line, logLineLengthMax)]);
+		if (this.#stderrLineCount === logLinesMax) this.#queue(["log", `The log keeps only the first ${formatThousands(logLinesMax)} lines after a node starts.`]);
+	}
+
+	#queue(output: ProcessOutput): void {
+		const { recorded, limits } = this.#options;
+		recorded.bytes += Buffer.byteLength(JSON.stringify(output)) + batchBytes;
+		if (recorded.bytes <= limits.recordingBytes) this.#outputs.push(output);
+		else this.fail(`the processes wrote more than ${limits.recordingBytes / 1_048_576} MiB, which is too much to record`);
+	}
+}

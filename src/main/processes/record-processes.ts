@@ -1,0 +1,202 @@
+/**
+ * Runs a plan at real-time pace, with a real process for each node that has the service `process`, and records their output. The result
+ * is an ordinary plan, which repeats the run without them. Only `quorate test --bin` may import this folder. Thread: main.
+ */
+import { setTimeout as sleep } from "node:timers/promises";
+import { InlineExecutor } from "../../core/inline-executor.ts";
+import { Kernel } from "../../core/kernel.ts";
+import type { NodeContext, PlainValue, ServiceDefinition } from "../../core/node-api.ts";
+import { processDefinition } from "../../os/process/process.ts";
+import { type ProcessBoot, processService } from "../../os/process/recording.ts";
+import { registry } from "../../os/registry.ts";
+import { parseRule } from "../../shared/command-rule.ts";
+import { QuorateError } from "../../shared/errors.ts";
+import { kindId, readUs, recordAtWord, recordNodeWord } from "../../shared/event-record.ts";
+import type { Plan } from "../../shared/plan.ts";
+import { type CommandLine, resolveCommand } from "./child.ts";
+import { LiveNode } from "./live-node.ts";
+import { NodeProcess, type ProcessLimits, processLimits } from "./node-process.ts";
+
+export interface RecordOptions extends CommandLine {
+	readonly plan: Plan;
+	readonly seed: number;
+	readonly signal?: AbortSignal | undefined;
+	readonly limits?: Partial<ProcessLimits>;
+}
+
+/** After a stall of this computer, simulation time falls behind. A jump would let requests time out that no process has seen. */
+const advanceUsMax = 10_000;
+const silenceUsMax = 5_000_000;
+const unsupportedFaults: ReadonlySet<string> = new Set(["pause", "slow", "clockStep", "clockDrift"]);
+const terminationSignals = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
+
+interface Boot {
+	readonly name: string;
+	readonly node: LiveNode;
+	readonly incarnation: number;
+	readonly atUs: number;
+	isUp: boolean;
+}
+
+class ProcessRun {
+	readonly #options: RecordOptions;
+	readonly #servers: readonly string[];
+	readonly #recorded = { bytes: 0 };
+	readonly #processes: NodeProcess[] = [];
+	/** Started before simulation time, for the first boot of each node. */
+	readonly #firstProcesses = new Map<string, NodeProcess>();
+	readonly #boots: Boot[] = [];
+	readonly #bootTimesUs = new Map<string, number>();
+	#error: unknown = null;
+
+	constructor(options: RecordOptions) {
+		this.#options = options;
+		this.#servers = options.plan.nodes.filter(({ services }) => services.some(({ service }) => service === processService)).map(({ name }) => name);
+	}
+
+	async run(): Promise<Plan> {
+		for (const name of this.#servers) this.#firstProcesses.set(name, this.#startProcess(name));
+		while (!this.#processes.every(({ isInitialised }) => isInitialised) && !this.#processes.some(({ hasEnded }) => hasEnded)) await this.#wait();
+		const kernel = this.#createKernel();
+		try {
+			await this.#simulate(kernel);
+		} finally {
+			kernel.close();
+		}
+		return this.#recordedPlan();
+	}
+
+	readonly kill = (): void => {
+		for (const { child } of this.#processes) child.kill();
+	};
+
+	async stop(): Promise<void> {
+		this.kill();
+		await Promise.all(this.#processes.map(({ child }) => child.ended));
+	}
+
+	async #wait(): Promise<void> {
+		await sleep(1);
+		if (this.#error !== null) throw this.#error;
+		if (this.#options.signal?.aborted === true) throw new QuorateError("cancelled", "The test was interrupted");
+	}
+
+	#startProcess(name: string): NodeProcess {
+		const { plan, limits } = this.#options;
+		const addresses = plan.nodes.map((node) => node.name);
+		const shared = { commandLine: this.#options, servers: this.#servers, addresses, recorded: this.#recorded };
+		const started = new NodeProcess({ ...shared, name, limits: { ...processLimits, ...limits } });
+		this.#processes.push(started);
+		void started.child.ended.then((error) => {
+			this.#error ??= error;
+		});
+		return started;
+	}
+
+	#bootNode(ctx: NodeContext): LiveNode {
+		const { name } = ctx.self;
+		try {
+			const node = new LiveNode(ctx, (ctx.incarnation === 1 ? this.#firstProcesses.get(name) : undefined) ?? this.#startProcess(name));
+			this.#boots.push({ name, node, incarnation: ctx.incarnation, atUs: this.#bootTimesUs.get(name) ?? 0, isUp: true });
+			return node;
+		} catch (error) {
+			// The kernel would only crash the node.
+			this.#error ??= error;
+			throw error;
+		}
+	}
+
+	#createKernel(): Kernel {
+		const { plan, seed } = this.#options;
+		const live: ServiceDefinition = { ...processDefinition, start: (ctx) => this.#bootNode(ctx) };
+		const kernel = new Kernel({ plan, seed, executor: new InlineExecutor(new Map([...registry, [processService, live]])) });
+		const bootedId = kindId("nodeBooted");
+		kernel.log.observe({
+			kindIds: new Set([bootedId, kindId("nodeCrashed")]),
+			onEvent: (words, start) => {
+				const name = plan.nodes[words[start + recordNodeWord] as number]?.name ?? "";
+				if (words[start] === bootedId) this.#bootTimesUs.set(name, readUs(words, start + recordAtWord));
+				else this.#onCrash(name);
+			},
+		});
+		return kernel;
+	}
+
+	#onCrash(name: string): void {
+		this.#firstProcesses.get(name)?.child.kill();
+		for (const boot of this.#boots.filter((candidate) => candidate.name === name)) {
+			boot.isUp = false;
+			boot.node.process.child.kill();
+		}
+	}
+
+	/** Ends at the plan's end, or at the first failure of a process. */
+	async #simulate(kernel: Kernel): Promise<void> {
+		const { untilUs } = this.#options.plan;
+		let lastMs = performance.now();
+		while (kernel.nowUs < untilUs && !this.#boots.some(({ node }) => node.hasFailed)) {
+			await this.#wait();
+			const nowMs = performance.now();
+			const stepUs = Math.min(advanceUsMax, Math.round((nowMs - lastMs) * 1_000));
+			lastMs = nowMs;
+			const running = this.#boots.filter(({ isUp }) => isUp).map(({ node }) => node);
+			// Time stands still until the stderr of a failed process is complete.
+			if (running.some(({ process }) => process.hasFailed && !process.hasEnded)) continue;
+			const isLastChance = kernel.nowUs + 2 * advanceUsMax >= untilUs;
+			if (!this.#failIfSilent(running, isLastChance ? Math.min(silenceUsMax, untilUs / 2) : silenceUsMax))
+				kernel.advance({ untilUs: Math.min(untilUs, kernel.nowUs + stepUs) });
+		}
+	}
+
+	/** A single node may have reasons not to answer, but not the whole cluster. */
+	#failIfSilent(running: readonly LiveNode[], ageUsMax: number): boolean {
+		if (this.#processes.some(({ hasSent }) => hasSent) || running.some(({ process }) => process.hasFailed)) return false;
+		const silent = running.find(({ requestAgeUs }) => requestAgeUs > ageUsMax);
+		silent?.process.failAsSilent();
+		return silent !== undefined;
+	}
+
+	#recordedPlan(): Plan {
+		const { plan } = this.#options;
+		const failed = this.#boots.find(({ node }) => node.hasFailed);
+		const configOf = (name: string): PlainValue => {
+			const boots = this.#boots.filter((boot) => boot.name === name);
+			if (failed !== undefined && boots.at(-1)?.isUp === true) boots.at(-1)?.node.recordNote(`Quorate stopped this process, because ${failed.name} failed.`);
+			const recorded = boots.map(({ node, incarnation, atUs }): ProcessBoot => ({ incarnation, batches: node.batches, endLocalUs: plan.untilUs - atUs }));
+			return { boots: recorded } as unknown as PlainValue;
+		};
+		const nodes = plan.nodes.map((node) => ({
+			...node,
+			services: node.services.map((entry) => (entry.service === processService ? { ...entry, config: configOf(node.name) } : entry)),
+		}));
+		return { ...plan, nodes };
+	}
+}
+
+/**
+ * A process that exits, or breaks the protocol or a limit, crashes its node in the returned plan. No process outlives the call.
+ * @throws QuorateError `usage` if the command cannot be started or the scenario has a fault that a process cannot suffer; `cancelled`
+ */
+export async function recordProcesses(options: RecordOptions): Promise<Plan> {
+	const { plan, command } = options;
+	const unsupported = plan.story.find(({ line }) => unsupportedFaults.has(parseRule(line, plan).template.kind));
+	if (unsupported !== undefined) throw new QuorateError("usage", `"${unsupported.line}" is not possible with --bin: real processes use this computer's clock`);
+	const interruption = new AbortController();
+	const signals = options.signal === undefined ? [interruption.signal] : [interruption.signal, options.signal];
+	const run = new ProcessRun({ ...options, command: resolveCommand(command), signal: AbortSignal.any(signals) });
+	// Being in groups of their own, the processes do not get the signals that end Quorate.
+	const onSignal = (signal: NodeJS.Signals): void => {
+		interruption.abort();
+		run.kill();
+		if (process.listenerCount(signal) === 0) process.kill(process.pid, signal);
+	};
+	process.on("exit", run.kill);
+	for (const signal of terminationSignals) process.once(signal, onSignal);
+	try {
+		return await run.run();
+	} finally {
+		await run.stop();
+		process.off("exit", run.kill);
+		for (const signal of terminationSignals) process.off(signal, onSignal);
+	}
+}
