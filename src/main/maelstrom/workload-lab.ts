@@ -81,6 +81,14 @@ function clientConfig(options: WorkloadOptions): object {
 	};
 }
 
+const rounded = (ratio: number): number => Math.round(ratio * 100) / 100;
+
+/** The servers form a ring between the column of clients and that of services. */
+function serverPosition(index: number, count: number): readonly [number, number] {
+	const angle = (2 * Math.PI * (index + (count % 2 === 0 ? 0.5 : 0))) / count;
+	return count === 1 ? [0.5, 0.5] : [rounded(0.5 + 0.2 * Math.sin(angle)), rounded(0.5 - 0.5 * Math.cos(angle))];
+}
+
 /** The text does not depend on the nemesis, so that a failure can be repeated by listing its faults. */
 export function workloadLab(options: WorkloadOptions, { service, files }: ServerProgram): LabText {
 	const { workload, nodeCount } = options;
@@ -93,14 +101,14 @@ export function workloadLab(options: WorkloadOptions, { service, files }: Server
 		shows: `Clients test a program with the workload ${workload}.`,
 		duration: formatDurationUs(durationUs(options)),
 		nodes: [
-			...servers.map((name) => ({ name, role: "server", services: [{ service }] })),
-			{ name: "c{n}", count: options.clientCount, role: "client", services: [{ service: clientService, config: clientConfig(options) }] },
-			...serviceNames.map((name) => ({ name, role: "store", disk: instantDisk, services: [{ service: name }] })),
+			...servers.map((name, index) => ({ name, role: "server", position: serverPosition(index, nodeCount), services: [{ service }] })),
+			{ name: "c{n}", count: options.clientCount, role: "client", positions: { from: [0, 0], to: [0, 1] }, services: [{ service: clientService, config: clientConfig(options) }] },
+			...serviceNames.map((name, index) => ({ name, role: "store", position: [1, rounded(index / (serviceNames.length - 1))], disk: instantDisk, services: [{ service: name }] })),
 		],
 		links: [
 			...(nodeCount > 1 ? [{ between: ["n*", "n*"], ...serverLink(options) }] : []),
 			{ between: ["n*", serviceNames], ...serverLink(options) },
-			{ between: ["c*", ["n*", ...serviceNames]], latency: formatDurationUs(loopbackUs) },
+			{ between: ["c*", "n*"], latency: formatDurationUs(loopbackUs) },
 		],
 		checks: [
 			{ id: "valid-replies", expression: `holds ${validReplies.name}`, shows: validReplies.shows },
