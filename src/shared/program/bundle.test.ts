@@ -144,6 +144,7 @@ describe("problems", () => {
 		["a.js", "}); leak(); (function () {", 'a.js:1:1: syntax error: unexpected "}"'],
 		["a.js", "[".repeat(100_000), "a.js:1:1: the code is nested too deeply"],
 		["a.js", `${"(a = ".repeat(60)}1${") => 1".repeat(60)}`, "a.js:1:1: the code is nested too deeply"],
+		["a.js", Array.from({ length: 201 }, (_, index) => `import "m${index}";`).join(""), "a.js:1:1: the file has more than 200 imports"],
 	])("%s %#", (path, source, expected) => {
 		expect(findProblems({ path, source, files: new Map() }).map(formatProgramProblem)).toEqual([expect.stringContaining(expected)]);
 	});

@@ -28,8 +28,6 @@ export interface SourceFile {
 }
 
 const problemsPerFileMax = 20;
-/** Each distinct specifier costs several lookups on disk. */
-const importsPerFileMax = 200;
 
 export const formatProgramProblem = ({ path, line, column, message }: ProgramProblem): string => `${path}:${line}:${column}: ${message}`;
 
@@ -50,10 +48,9 @@ function linkModule(file: SourceFile, entry: string, find: FindSource): LinkedMo
 	if (topLevelAwait !== undefined && file.path !== entry)
 		problems.push({ ...topLevelAwait, message: `await outside a function is only possible in the program's main file, ${entry}` });
 	const distinct = [...new Map(specifiers.filter(({ value }) => isFileSpecifier(value)).map((specifier) => [specifier.value, specifier])).values()];
-	if (distinct.length > importsPerFileMax) problems.push({ from: 0, to: 1, message: `the file has more than ${importsPerFileMax} imports` });
 	const imports: { [specifier: string]: string } = {};
 	const imported: SourceFile[] = [];
-	for (const { value, from, to } of distinct.slice(0, importsPerFileMax)) {
+	for (const { value, from, to } of distinct) {
 		const resolution = resolveImport(value, { importer: file.path, programFolder: folderOf(entry), find });
 		if ("problem" in resolution) problems.push({ from, to, message: resolution.problem, ...(resolution.isRefusal && { isRefusal: true }) });
 		else {

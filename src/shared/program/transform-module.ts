@@ -17,6 +17,8 @@ export interface TransformedModule {
 	readonly problems: readonly SourceProblem[];
 }
 
+/** Sucrase takes quadratic time in their number, and each costs several lookups on disk. */
+const importsMax = 200;
 const strictDirective = '"use strict";';
 
 const failure = (problem: SourceProblem): TransformedModule => ({ code: "", specifiers: [], topLevelAwait: undefined, problems: [problem] });
@@ -58,6 +60,8 @@ function transformScript(path: string, original: string, isTypeScript: boolean):
 	// A shebang is only valid at the very start, which a function body is not.
 	const source = original.replace(/^#!/, "//");
 	const scan = scanModule(source, isTypeScript);
+	if (new Set(scan.specifiers.map(({ value }) => value)).size > importsMax)
+		return failure({ from: 0, to: 1, message: `the file has more than ${importsMax} imports` });
 	const { topLevelAwait } = scan;
 	const problems = scan.computedImports.map((span) => ({
 		...span,
