@@ -1,11 +1,11 @@
 /** Lists and describes labs for the window. Only reads files. */
+import { basename } from "node:path";
 import type { ServiceRegistry } from "../../core/node-api.ts";
 import type { CallReply } from "../../shared/contract/calls.ts";
-import { labProblemsMax } from "../../shared/contract/editor-calls.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { describeLab } from "../../shared/lab/compile.ts";
-import { checkLab } from "../../shared/lab-editor/check-lab.ts";
 import type { CatalogFolders } from "../run/catalog-folders.ts";
+import { fileStampSync } from "../run/file-stamp.ts";
 import { FileSummaries } from "../run/file-summaries.ts";
 import { compile, guideOfIdenticalLab, type LabText, readCatalogue, readLab, readLabFile, resolveLabName, stripFileName } from "../run/lab-catalog.ts";
 import { buildClusterThumbnail } from "./cluster-thumbnail.ts";
@@ -62,24 +62,24 @@ export interface UserLabResult {
 	readonly stored: StoredLab | null;
 	readonly lab: { readonly id: string; readonly title: string } | null;
 	readonly problem: string;
+	/** By path: the program files that were looked for, each stamped before it was read. */
+	readonly programStamps?: ReadonlyMap<string, string>;
 }
 
-/** Reads and compiles a user's lab file without running it. @param fileName used in error messages */
+function refuseUploadedPrograms(): never {
+	throw new QuorateError("lab-invalid", "This lab runs program files, which did not come with it. Put the lab's folder into the folder labs of your library.");
+}
+
+/** Reads and compiles a user's lab file without running it. @param fileName used in error messages; an uploaded copy has another name */
 export function readUserLab({ path, fileName }: { readonly path: string; readonly fileName: string }, registry: ServiceRegistry): UserLabResult {
+	const programStamps = new Map<string, string>();
+	const stamp = (program: string): void => void programStamps.set(program, programStamps.get(program) ?? fileStampSync(program));
 	try {
-		const lab = readLabFile(path, fileName);
+		const lab = readLabFile(path, fileName, basename(path) === fileName ? stamp : refuseUploadedPrograms);
 		const { id, title } = compile(lab, registry, {}).description;
-		return { stored: { text: lab.text, guide: lab.guide }, lab: { id, title }, problem: "" };
+		return { stored: { text: lab.text, guide: lab.guide }, lab: { id, title }, problem: "", programStamps };
 	} catch (error) {
 		if (!(error instanceof QuorateError) || error.code === "internal") throw error;
-		return { stored: null, lab: null, problem: stripFileName(error.message, fileName).slice(0, problemCharsMax) };
+		return { stored: null, lab: null, problem: stripFileName(error.message, fileName).slice(0, problemCharsMax), programStamps };
 	}
-}
-
-/** Limits the problems to what the contract carries. */
-export function checkLabText(text: string, registry: ServiceRegistry): CallReply<"editor.check"> {
-	const problems = checkLab({ text, services: registry.values() }).problems.slice(0, labProblemsMax);
-	return {
-		problems: problems.map((problem) => ({ ...problem, message: problem.message.slice(0, problemCharsMax), variant: problem.variant.slice(0, 1_024) })),
-	};
 }

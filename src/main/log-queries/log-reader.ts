@@ -13,6 +13,7 @@ import { prepareSearch } from "../batch/search-setup.ts";
 import { prepareSweep } from "../batch/sweep.ts";
 import { SeriesFold } from "../export/series.ts";
 import { exportLessons } from "../lesson-export/export-lessons.ts";
+import { checkEditedLab } from "../run/editor-check.ts";
 import { externalCommands } from "../run/external-commands.ts";
 import { FileSummaries } from "../run/file-summaries.ts";
 import { resolveLabName } from "../run/lab-catalog.ts";
@@ -32,7 +33,7 @@ import { computeCausalCone, eventAt } from "./causality.ts";
 import { computeChart } from "./chart.ts";
 import { compareLogs } from "./compare.ts";
 import { exportLog } from "./export-job.ts";
-import { checkLabText, describeLabFully, listLabs, readUserLab } from "./labs.ts";
+import { describeLabFully, listLabs, readUserLab } from "./labs.ts";
 import { manualCommandLines } from "./manual-commands.ts";
 import { findMessagesInRange } from "./messages.ts";
 import { findNeighbours } from "./neighbours.ts";
@@ -159,7 +160,7 @@ export class LogReader {
 		labs: ({ library }) => listLabs(this.#registry, { library, summaries: this.#summaries }),
 		lab: (params) => describeLabFully(params),
 		ownLab: (params) => readUserLab(params, this.#registry),
-		checkLab: ({ text }) => checkLabText(text, this.#registry),
+		checkLab: (request) => checkEditedLab(request, this.#registry.values()),
 		scenario: async ({ location }, hooks) => ({ lines: await manualCommandLines(this.#scanContext(location, hooks)) }),
 		lessons: ({ language, library }) => listLessons(language, { library, summaries: this.#summaries }),
 		lesson: ({ lesson, language, library }) => ({ lesson: readLesson(lesson, language, { library }).lesson }),

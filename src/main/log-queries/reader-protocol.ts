@@ -13,6 +13,7 @@ import type { AssignedLesson, LessonQuestions } from "../assignment/new-assignme
 import type { SavedBatch } from "../batch/saved-batch.ts";
 import type { SearchSetup } from "../batch/search-setup.ts";
 import type { SweepSetup } from "../batch/sweep-job.ts";
+import type { EditorCheck } from "../run/editor-check.ts";
 import type { LabText } from "../run/lab-catalog.ts";
 import type { ExecutorOverrides, LabOptions } from "../run/options.ts";
 import type { BranchOptions } from "../run/session-fork.ts";
@@ -62,7 +63,7 @@ interface OtherQueries {
 	readonly lab: { readonly params: InLibrary & { readonly lab: string; readonly stored?: StoredLab | undefined }; readonly result: CallReply<"labs.describe"> };
 	/** Reads and compiles a user's own lab file. */
 	readonly ownLab: { readonly params: { readonly path: string; readonly fileName: string }; readonly result: UserLabResult };
-	readonly checkLab: { readonly params: CallRequest<"editor.check">; readonly result: CallReply<"editor.check"> };
+	readonly checkLab: { readonly params: EditorCheck; readonly result: CallReply<"editor.check"> };
 	readonly scenario: { readonly params: { readonly location: LogLocation }; readonly result: CallReply<"editor.scenario"> };
 	readonly lessons: { readonly params: InLibrary & CallRequest<"lessons.list">; readonly result: CallReply<"lessons.list"> };
 	readonly lesson: { readonly params: InLibrary & CallRequest<"lessons.read">; readonly result: CallReply<"lessons.read"> };
