@@ -15,6 +15,7 @@ import { benchFirstRun } from "./first-run.ts";
 import { benchManyRuns } from "./many-runs.ts";
 import { benchMarking } from "./marking.ts";
 import { benchMillion } from "./million.ts";
+import { benchExercise, benchPrograms } from "./programs.ts";
 import { benchRaft } from "./raft.ts";
 import { benchRealTime, busiestLabs } from "./real-time.ts";
 import { benchRecording } from "./recording.ts";
@@ -43,6 +44,8 @@ const benchmarks: { readonly [name: string]: () => Promise<BenchResult> } = {
 	marking: benchMarking,
 	sweep: benchSweep,
 	"sweep-memory": benchSweepMemory,
+	programs: benchPrograms,
+	exercise: benchExercise,
 	service: benchService,
 	"many-runs": benchManyRuns,
 	window: benchWindow,
