@@ -47,6 +47,23 @@ describe("messages", () => {
 		expect([run.log(), run.crashes]).toEqual([["1", "2"], []]);
 	});
 
+	test("random JSON survives a message, the disk and a reply unchanged (seed 1)", () => {
+		const client = `
+			const pick = (items) => items[Math.floor(node.random() * items.length)];
+			const texts = ["", "__proto__", "constructor", "\\0", "\\ud800", "😀", '"\\\\\\n', "\\u2028", "7"];
+			const list = (depth) => Array.from({ length: pick([0, 1, 3]) }, () => value(depth - 1));
+			const object = (depth) => Object.fromEntries(list(depth).map((item) => [pick(texts), item]));
+			const value = (depth) => depth <= 0 ? pick([...texts, null, true, -1.5, 1e300, 2 ** 53]) : pick([value, list, object])(depth - 1);
+			let equalCount = 0;
+			for (let round = 0; round < 60; round++) {
+				const body = object(3);
+				if (JSON.stringify((await node.call("n1", "store", body)).body) === JSON.stringify(body)) equalCount++;
+			}
+			node.log(equalCount);`;
+		const run = runApi(`node.on("store", async (body) => { await node.disk.put("k", body); return node.disk.get("k"); });`, { client });
+		expect([run.crashes, run.log()]).toEqual([[], ["60"]]);
+	});
+
 	test("peers and nodes are the nodes with the same program, and config is the lab's", () => {
 		const run = runApi("node.log(node.id, node.peers, node.nodes, node.config);", { count: 2, config: { size: 3 }, client: "" });
 		expect(run.log("n2")).toEqual(["n2 [ 'n1' ] [ 'n1', 'n2' ] { size: 3 }"]);

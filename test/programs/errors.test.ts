@@ -41,6 +41,17 @@ test("a rejection that is handled later in the same step is no error", () => {
 	expect([run.log(), run.crashes]).toEqual([["handled"], []]);
 });
 
+test.each([
+	["node.sleep(5); node.sleep(6);", ["Nothing waited for node.sleep(5). Did you forget await?"]],
+	["node.sleep(5).then(() => {}); await Promise.race([node.sleep(5), node.sleep(6)]); await (async () => node.sleep(5))();", []],
+])("%s gives the warnings %j", (body, warnings) => {
+	expect(runApi(body).log()).toEqual(warnings);
+});
+
+test("a syntax error that only the engine finds has its line", () => {
+	expect(runApi("let twice;\nlet twice;").error).toMatchObject({ line: 3, message: expect.stringMatching(/^SyntaxError/), context: "while starting" });
+});
+
 test("a failed step keeps its log lines and sends nothing", () => {
 	const run = runApi(`node.log("before"); node.send("n1", "x"); null.x;`);
 	expect([run.log(), run.sent()]).toEqual([["before"], []]);
@@ -105,6 +116,12 @@ describe("limits", () => {
 		const run = runApi("for (let step = 0; step < 6; step++) { for (let line = 0; line < 1000; line++) node.log('x'); await node.sleep(1); }");
 		expect([run.log().length, run.crashes]).toEqual([5 * 201 + 1, []]);
 		expect(run.log().slice(-2)).toEqual(["The log keeps only the first 200 lines of a step.", "The log keeps only the first 5,000 lines after a node starts."]);
+	});
+
+	test("timers are limited even if the program makes the runtime forget them", () => {
+		const run = runApi(`for (;;) { const { set } = Map.prototype; Map.prototype.set = () => {};
+			for (let i = 0; i < 5000; i++) setTimeout(Object, 1e6); Map.prototype.set = set; await node.sleep(140); }`);
+		expect(run.error?.message).toBe("the program has more than 100,000 timers at once");
 	});
 
 	test("a message that is too long is refused", () => {

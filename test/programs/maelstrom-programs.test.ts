@@ -26,6 +26,11 @@ test.each([
 		`module.exports = class {}; if (require.main === module) (async () => { for await (const chunk of process.stdin) console.log(answer("" + chunk)); })();`,
 	],
 	[
+		"the main guard of an ES module",
+		`import path from "path"; import { fileURLToPath, pathToFileURL } from "url"; const __filename = fileURLToPath(import.meta.url);
+		if (__filename === path.resolve(process.argv[1]) && import.meta.url === pathToFileURL(__filename).href) ${onLine("console.log(answer(line));")}`,
+	],
+	[
 		"a reader that starts late",
 		`import { setTimeout } from "timers/promises"; import readline from "readline/promises"; await setTimeout(200);
 		const lines = readline.createInterface(process.stdin); for (;;) console.log(answer(await lines.question("")));`,
@@ -97,6 +102,9 @@ describe("compared with Node", () => {
 		const bytes = Buffer.concat([Buffer.from("é😀"), Buffer.from("00ff", "hex"), Buffer.from("aGk=", "base64")]);
 		say(bytes.toString("hex"), bytes.toString("base64"), bytes.toString("base64url"), bytes.subarray(0, 6).toString(), bytes.indexOf("hi"));
 		say(new TextDecoder().decode(new TextEncoder().encode("größe")), JSON.stringify(Buffer.from("a")));
+
+		const path = require("path").posix;
+		new console.Console(process.stderr).log(path.join("a", "../../b", "./c"), path.resolve("/a/b", "../c"), path.dirname("/a/b.js"), path.basename("a/b.js", ".js"));
 
 		const original = { map: new Map([[1, { list: [1] }]]), date: new Date(5), set: new Set([1, 2]) };
 		const copy = structuredClone(original);

@@ -32,7 +32,7 @@ export class ApiMessages {
 	apply(effect: MessageEffect): void {
 		const [, to, type, fields] = effect;
 		// `type` comes first for readers, and again last so that no field replaces it.
-		const body = Object.assign({ type }, fields, { type });
+		const body = { ...{ type }, ...fields, ...{ type } };
 		if (effect[0] === "send") this.#guest.send(to, body);
 		else if (effect[0] === "reply") this.#guest.send(to, Object.assign(body, { in_reply_to: effect[4] }));
 		else this.#guest.send(to, Object.assign(body, { msg_id: this.#openCall(to, { guestId: effect[4], timeoutUs: effect[5] }) }));

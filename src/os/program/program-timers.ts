@@ -1,7 +1,10 @@
 /** A program's timers, as timers of its node. */
 import type { NodeContext, Timer } from "../../core/node-api.ts";
+import { formatThousands } from "../../shared/units.ts";
 import { type GuestPort, timerName } from "./guest-port.ts";
 import type { TimerEffect } from "./protocol.ts";
+
+const timersMax = 100_000;
 
 export class ProgramTimers {
 	readonly #ctx: NodeContext;
@@ -22,6 +25,7 @@ export class ProgramTimers {
 		this.#timers.get(id)?.cancel();
 		this.#timers.delete(id);
 		if (effect[0] === "cancel") return;
+		if (this.#timers.size === timersMax) this.#guest.fail({ message: `the program has more than ${formatThousands(timersMax)} timers at once` });
 		const [kind, , delayUs] = effect;
 		// A sleep continues its handler, whereas the others start something new.
 		const cause = kind === "sleep" ? this.#guest.cause : { ...this.#guest.cause, isTimer: true };

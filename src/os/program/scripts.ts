@@ -4,14 +4,17 @@ import type { Program, ProgramModule } from "../../shared/program/program.ts";
 import { guestCode } from "./guest-code.ts";
 
 /** A false match costs only memory. */
-const nodeFeaturePattern = /\b(process|Buffer|crypto|TextEncoder|TextDecoder|AbortController)\b|\brequire\b(?!\(["'](\.|quorate["']))/;
+const nodeFeaturePattern = /\b(process|Buffer|crypto|TextEncoder|TextDecoder)\b|\brequire\b(?!\(["'](\.|quorate["']))/;
 
 // Not written out, because electron-vite injects a CommonJS shim into any bundle whose text has these names.
 const pathParameters = ["filename", "dirname"].map((name) => `__${name}`).join(", ");
 
-/** The wrapper starts on the first line, so that stack traces have the source's line numbers. */
+/**
+ * The wrapper starts on the first line, so that stack traces have the source's line numbers. It has two levels, because an ES module
+ * may declare the names of CommonJS for itself.
+ */
 function wrapModule({ path, code, imports, isAsync }: ProgramModule): SandboxScript {
-	const header = `${isAsync ? "async " : ""}function (exports, require, module, ${pathParameters})`;
+	const header = `(exports, require, module, ${pathParameters}) => ${isAsync ? "async " : ""}function ()`;
 	return { name: path, code: `quorateHost.define(${header} {${code}\n}, ${JSON.stringify(path)}, ${JSON.stringify(imports)});` };
 }
 

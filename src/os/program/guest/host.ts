@@ -4,7 +4,7 @@
  */
 import type { Effect } from "../protocol.ts";
 
-export type ModuleFactory = (this: unknown, exports: unknown, require: unknown, module: unknown, filename: string, dirname: string) => unknown;
+export type ModuleFactory = (exports: unknown, require: unknown, module: unknown, filename: string, dirname: string) => (this: unknown) => unknown;
 
 /** See core/sandbox/sandbox-api.ts. `define` is called by the scripts of scripts.ts. */
 interface Host {

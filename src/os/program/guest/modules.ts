@@ -46,7 +46,7 @@ export function runEntry(entry: string, loadBuiltin: BuiltinLoader): { readonly 
 		require.main = main;
 		modules.set(module.id, module);
 		const dirname = module.filename.slice(0, module.filename.lastIndexOf("/")) || "/";
-		return factory.call(module.exports, module.exports, require, module, module.filename, dirname);
+		return factory(module.exports, require, module, module.filename, dirname).call(module.exports);
 	}
 
 	return { module: main, completion: run(main) };

@@ -13,10 +13,15 @@ const timers = new Map<number, Timeout>();
 const resolvers = new Map<number, (value: never) => void>();
 
 /** @param begin emits the effect whose result the service will send under this id; it may throw */
-export function waitFor<Value>(begin: (id: number) => void): Promise<Value> {
+export function waitFor<Value>(begin: (id: number) => void, onResult?: () => void): Promise<Value> {
 	const id = ++lastId;
 	begin(id);
-	return new Promise((resolve) => resolvers.set(id, resolve));
+	return new Promise((resolve) => {
+		resolvers.set(id, (value) => {
+			onResult?.();
+			resolve(value);
+		});
+	});
 }
 
 export function deliverResult(id: number, value: unknown): void {

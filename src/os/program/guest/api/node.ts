@@ -1,7 +1,7 @@
 /** The `Node` of resources/programs/quorate.d.ts. Arguments are `unknown` here, because programs are not type-checked. */
 import { uptimeMs, wallMs } from "../clock.ts";
 import { type Callback, reportError, requireFunction, UsageError } from "../errors.ts";
-import { format } from "../format.ts";
+import { format, inspect } from "../format.ts";
 import { emit } from "../host.ts";
 import { log } from "../output.ts";
 import { random } from "../random.ts";
@@ -19,6 +19,28 @@ const toType = (type: unknown): string => toText(type, "the type of a message");
 function startTimer(kind: "after" | "every", duration: unknown, action: unknown): { cancel(): void } {
 	const timer = new Timeout(kind, toDurationUs(duration), requireFunction(action, `the second argument of node.${kind}`));
 	return { cancel: () => void timer.close() };
+}
+
+let hasWarnedOfSleep = false;
+
+/** Only a warning, because a program may start a sleep, do something longer, and then await it. */
+function sleep(duration: unknown): Promise<void> {
+	let isAwaited = false;
+	const promise = waitFor<void>(
+		(id) => emit(["sleep", id, toDurationUs(duration)]),
+		() => {
+			if (isAwaited || hasWarnedOfSleep) return;
+			hasWarnedOfSleep = true;
+			log("warn", [`Nothing waited for node.sleep(${inspect(duration)}). Did you forget await?`]);
+		},
+	);
+	// Both `await` and `then` read a promise's constructor.
+	return Object.defineProperty(promise, "constructor", {
+		get(): unknown {
+			isAwaited = true;
+			return Promise;
+		},
+	});
 }
 
 function requireJudge(): void {
@@ -43,7 +65,7 @@ const methods = {
 	call: (to: unknown, type: unknown, body?: unknown, timeout: unknown = defaultTimeoutMs): Promise<unknown> =>
 		waitFor((id) => emit(["call", toAddress(to), toType(type), toBody(body, "body"), id, toDurationUs(timeout)])),
 	error: (code: unknown, text: unknown): Error => new Refusal(code, text),
-	sleep: (duration: unknown): Promise<void> => waitFor((id) => emit(["sleep", id, toDurationUs(duration)])),
+	sleep,
 	after: (delay: unknown, action: unknown) => startTimer("after", delay, action),
 	every: (period: unknown, action: unknown) => startTimer("every", period, action),
 	now: wallMs,

@@ -12,6 +12,7 @@ import { bufferGlobals, chunkToText } from "./buffer.ts";
 import { cryptoModule, webcrypto } from "./crypto.ts";
 import { isDeepStrictEqual } from "./deep-equal.ts";
 import { eventsModule } from "./events.ts";
+import { pathModule, urlModule } from "./paths.ts";
 import { guestProcess } from "./process.ts";
 import { readlineModule } from "./readline.ts";
 import { stderr, stdout } from "./streams.ts";
@@ -62,6 +63,21 @@ function promisify(action: (...values: unknown[]) => unknown): unknown {
 	};
 }
 
+interface Writable {
+	write(text: string): unknown;
+}
+
+/** Programs use it to send `log` to stderr. */
+function Console(first: Writable | { readonly stdout: Writable; readonly stderr?: Writable }, second?: Writable): object {
+	const [output, errors = output] = "stdout" in first ? [first.stdout, first.stderr] : [first, second];
+	const printTo =
+		(stream: Writable) =>
+		(...values: unknown[]): unknown =>
+			stream.write(`${format(...values)}\n`);
+	const [print, printError] = [printTo(output), printTo(errors)];
+	return { ...guestConsole, log: print, info: print, debug: print, dir: print, table: print, warn: printError, error: printError };
+}
+
 const { Buffer, ...textCoders } = bufferGlobals;
 const filePromises = withRefusals("fs/promises", {}, noFiles);
 
@@ -70,13 +86,13 @@ const modules = new Map<string, unknown>(
 		assert: assertModule,
 		"assert/strict": strictAssertModule,
 		buffer: { Buffer },
-		console: guestConsole,
+		console: Object.assign(guestConsole, { Console }),
 		crypto: withRefusals("crypto", cryptoModule),
 		events: eventsModule,
 		fs: withRefusals("fs", { writeSync, writeFileSync: writeSync, appendFileSync: writeSync, promises: filePromises }, noFiles),
 		"fs/promises": filePromises,
 		os: withRefusals("os", { EOL: "\n", hostname: (): string => state.info.id }, "a program in the sandbox cannot see the computer"),
-		path: withRefusals("path", {}, noFiles),
+		path: withRefusals("path", { ...pathModule, posix: pathModule }),
 		perf_hooks: { performance: guestPerformance },
 		process: guestProcess,
 		readline: readlineModule,
@@ -84,6 +100,7 @@ const modules = new Map<string, unknown>(
 		stream: withRefusals("stream", {}),
 		timers: { ...timerFunctions, promises: timerPromises },
 		"timers/promises": timerPromises,
+		url: withRefusals("url", urlModule),
 		util: withRefusals("util", { format, inspect, promisify, isDeepStrictEqual, ...textCoders }),
 	}),
 );
