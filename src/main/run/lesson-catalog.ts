@@ -168,8 +168,9 @@ export function listLessons(language: string, { summaries = new FileSummaries(),
 	for (const id of allLessonIds(folders).slice(0, listedLessonsMax)) {
 		const file = locateLesson(id, language, folders);
 		try {
-			const text = loadText(file);
-			const summary = summaries.getOrCompute({ kind: "lesson", id: `${id} ${file.language}`, text: text.text }, () => parseSummary(text));
+			// A summary does not depend on the lesson's labs, whose programs are slow to collect.
+			const text = readTextFile(file.path, { fileName: file.fileName, bytesMax: lessonFileBytesMax });
+			const summary = summaries.getOrCompute({ kind: "lesson", id: `${id} ${file.language}`, text }, () => parseSummary({ ...file, text }));
 			lessons.push(file.library === undefined ? summary : { ...summary, isOwn: true });
 		} catch (error) {
 			if (!(error instanceof QuorateError) || error.code === "internal") throw error;

@@ -6,7 +6,7 @@ import type { Lesson } from "../../shared/lesson/lesson.ts";
 import { fillPlaceholders } from "../../shared/lesson/lesson-text.ts";
 import { suggestionHint } from "../../shared/nearest.ts";
 import type { LabText } from "./lab-catalog.ts";
-import { allLessonIds, embeddedLab, listLessons, parseWithLabs, readNamedLessonText } from "./lesson-catalog.ts";
+import { allLessonIds, embeddedLab, lessonIds, libraryLessonsFolder, listLessons, parseWithLabs, readNamedLessonText } from "./lesson-catalog.ts";
 
 const shippedPrefix = "exercise-";
 
@@ -25,8 +25,9 @@ export const labWithCode = (lesson: Pick<Lesson, "labs">, block: ProgramBlock, c
 
 /** The names that `readExercise` accepts, other than paths. */
 export function exerciseNames(library: string): readonly string[] {
-	const exercises = listLessons("en", { library }).lessons.filter(({ isExercise }) => isExercise);
-	return exercises.map(({ id, isOwn }) => (!isOwn && id.startsWith(shippedPrefix) ? id.slice(shippedPrefix.length) : id));
+	const shipped = lessonIds().flatMap((id) => (id.startsWith(shippedPrefix) ? [id.slice(shippedPrefix.length)] : []));
+	const own = listLessons("en", { folder: libraryLessonsFolder(library) }).lessons.flatMap(({ id, isExercise }) => (isExercise ? [id] : []));
+	return [...shipped, ...own];
 }
 
 function resolveLessonName(name: string, library: string): string {
