@@ -144,7 +144,7 @@ export function workCommand(path: string, { name, number, answers, out }: WorkFl
 	const sheet = answers === undefined ? AnswerSheet.empty : AnswerSheet.read(answers);
 	const simulator = new LessonSimulator(createPlanCache());
 	const print = (text: string): void => {
-		if (out === undefined) terminal.line(text);
+		if (out === undefined) terminal.line(text.replaceAll(/[^\t\n\P{Cc}]/gu, " "));
 	};
 	const { lessons, missing, unsolved, failedTests } = applyAnswerSheet({ cases: assignCases(assignment, student.data), sheet, simulator, print });
 	sheet.rejectUnknownQuestions();
