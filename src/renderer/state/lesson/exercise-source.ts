@@ -91,6 +91,7 @@ export class ExerciseSource implements CodeSource {
 
 	/** Makes an earlier version current, and keeps the code that it replaces. */
 	restore(version: string): Promise<void> {
+		this.store.set({ chosenText: version });
 		return this.#replaceCode(version, { keepsCurrent: true });
 	}
 
