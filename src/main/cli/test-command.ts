@@ -1,5 +1,6 @@
 /** `quorate test`: tests a program with a Maelstrom workload, or against an exercise. Thread: main. */
 import type { Command } from "commander";
+import { processService } from "../../os/process/recording.ts";
 import type { SearchResult } from "../../shared/batch/search-spec.ts";
 import { testVerdict } from "../../shared/batch/test-verdict.ts";
 import { programErrorsCheck } from "../../shared/check/check.ts";
@@ -9,8 +10,9 @@ import { BatchPool } from "../batch/batch-pool.ts";
 import { findFailure } from "../batch/search.ts";
 import type { SearchSetup } from "../batch/search-setup.ts";
 import { prepareExerciseTest } from "../maelstrom/exercise-files.ts";
-import { observeResult, saveRun, type TestOutcome, testInTurn } from "../maelstrom/test-run.ts";
+import { observeResult, type RecordRun, relevantVerdicts, saveRun, type TestOutcome, testInTurn } from "../maelstrom/test-run.ts";
 import { prepareWorkloadTest } from "../maelstrom/workload-lab.ts";
+import { recordProcesses } from "../processes/record-processes.ts";
 import { readExercise } from "../run/lesson-exercise.ts";
 import { readProgram } from "../run/program-files.ts";
 import { requireNewSessionPath } from "../run/session-file.ts";
@@ -32,14 +34,25 @@ export function addTestCommand(program: Command, terminal: Terminal, finish: (co
 	addTestOptions(command).action(async (args: readonly string[], flags: TestFlags) => finish(await testCommand(args, flags, terminal)));
 }
 
+interface RunToRepeat {
+	readonly seed: number;
+	readonly faults: readonly string[];
+}
+
 interface Test {
 	readonly setup: SearchSetup;
 	readonly title: string;
+	/** Only with `--bin`. */
+	readonly record?: RecordRun;
 	/** The arguments that repeat one run. */
-	repeatArguments(run: Pick<TestReport, "faults"> & { readonly seed: number }): readonly string[];
+	repeatArguments(run: RunToRepeat): readonly string[];
 }
 
 const atArguments = (lines: readonly string[]): readonly string[] => lines.flatMap((line) => ["--at", line]);
+
+function workloadArguments(flags: TestFlags, { seed, faults }: RunToRepeat): readonly string[] {
+	return [...labArguments(flags), "--seed", String(seed), ...atArguments([...flags.at, ...faults])];
+}
 
 function requireOneFile(args: readonly string[]): string {
 	const [file, other] = args;
@@ -62,14 +75,26 @@ function exerciseTest(args: readonly string[], name: string, flags: TestFlags): 
 	};
 }
 
+/** Ctrl-C needs no handler here: `recordProcesses` kills the processes, and then lets the signal end Quorate. */
+function processTest(args: readonly string[], command: string, flags: TestFlags): Test {
+	const options = parseWorkloadOptions(flags);
+	return {
+		setup: prepareWorkloadTest(options, { service: processService, files: new Map() }, parseSpecOverrides(flags)),
+		title: `Testing ${joinShellWords([command, ...args])} in real time with the workload ${options.workload} on ${pluralise(options.nodeCount, "node")}`,
+		record: (run) => recordProcesses({ ...run, command, args }),
+		repeatArguments: (run) => ["--bin", command, ...workloadArguments(flags, run), ...(args.length === 0 ? [] : ["--", ...args])],
+	};
+}
+
 function workloadTest(args: readonly string[], flags: TestFlags): Test {
+	if (flags.bin !== undefined) return processTest(args, flags.bin, flags);
 	const file = requireOneFile(args);
 	const options = parseWorkloadOptions(flags);
 	const { entry, files } = readProgram(file);
 	return {
 		setup: prepareWorkloadTest(options, { service: `./${entry}`, files }, parseSpecOverrides(flags)),
 		title: `Testing ${file} with the workload ${options.workload} on ${pluralise(options.nodeCount, "node")}`,
-		repeatArguments: ({ seed, faults }) => [file, ...labArguments(flags), "--seed", String(seed), ...atArguments([...flags.at, ...faults])],
+		repeatArguments: (run) => [file, ...workloadArguments(flags, run)],
 	};
 }
 
@@ -86,8 +111,8 @@ function search(setup: SearchSetup, flags: TestFlags, terminal: Terminal): Promi
 	});
 }
 
-async function execute({ setup }: Test, flags: TestFlags, terminal: Terminal): Promise<TestOutcome> {
-	if (setup.spec.seeds === 1 && setup.space.kinds.length === 0) return testInTurn(setup);
+async function execute({ setup, record }: Test, flags: TestFlags, terminal: Terminal): Promise<TestOutcome> {
+	if (record !== undefined || (setup.spec.seeds === 1 && setup.space.kinds.length === 0)) return testInTurn(setup, record);
 	return observeResult(setup, await search(setup, flags, terminal), flags.save !== undefined);
 }
 
@@ -95,7 +120,8 @@ function buildReport({ setup, repeatArguments }: Test, { result, run }: TestOutc
 	const verdict = testVerdict(result, setup.spec);
 	const seed = run?.seed ?? verdict.seed;
 	const faults = run?.commands ?? [];
-	const statistics = run === null || run.checked === null ? null : run.summary.statistics();
+	const checked = run?.checked ?? null;
+	const statistics = run === null || checked === null ? null : run.summary.statistics();
 	// Without the run, its faults are not known and must be drawn again.
 	const redraw = run === null && flags.nemesis !== undefined ? [...nemesisArguments(flags), "--seeds", "1"] : [];
 	const limit = flags.maxEvents === undefined ? [] : ["--max-events", flags.maxEvents];
@@ -106,10 +132,10 @@ function buildReport({ setup, repeatArguments }: Test, { result, run }: TestOutc
 		seedsTried: Math.max(result.tried.seeds, result.failure === null ? 0 : 1),
 		seed,
 		faults,
-		checks: run?.checked?.verdicts ?? [],
+		checks: checked === null ? [] : relevantVerdicts(setup, checked),
 		errors: run?.summary.errors ?? [],
 		statistics: statistics?.operations === 0 ? null : statistics,
-		digest: run?.checked?.digest ?? null,
+		digest: checked?.digest ?? null,
 		saved: null,
 		command: seed === null ? null : joinShellWords([...ownCommand(), "test", ...redraw, ...limit, ...repeatArguments({ seed, faults })]),
 	};

@@ -82,7 +82,7 @@ export function testReportLines(report: TestReport, isProgramError: boolean): re
 		...labelled("requests", historyLines(checks)),
 		...errorLines(errors),
 		...(isFailure ? labelled("faults", faults) : labelled("last run", digest === null ? [] : [`seed ${seed}, ${pluralise(faults.length, "fault")}`])),
-		...(statistics === null ? [] : statisticsLines(statistics)),
+		...(statistics === null || isProgramError ? [] : statisticsLines(statistics)),
 		...labelled("digest", optional(digest)),
 		...labelled("saved", optional(saved)),
 		...labelled("again", isFailure ? optional(command) : []),

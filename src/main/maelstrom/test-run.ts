@@ -70,9 +70,14 @@ export async function observeResult(setup: SearchSetup, result: SearchResult, in
 	return { result, run: await observe(setup, lastSeed, firstRunOfSeed(setup, lastSeed)) };
 }
 
+/** Leaves out the undecided invariants that the lab does not check, such as that of a judge in a lab without one. */
+export function relevantVerdicts({ checks }: SearchSetup, { verdicts }: CheckedRun): CheckedRun["verdicts"] {
+	return verdicts.filter(({ id, result }) => result !== "undecided" || checks.some((check) => check.id === id && !check.isAdded));
+}
+
 function seedResultOf(setup: SearchSetup, checked: CheckedRun | null, faults: readonly Fault[]): SeedResult {
 	if (checked === null) return overEventLimit(setup);
-	const undecided = checked.verdicts.flatMap(({ id, result }) => (result === "undecided" ? [id] : []));
+	const undecided = relevantVerdicts(setup, checked).flatMap(({ id, result }) => (result === "undecided" ? [id] : []));
 	const undecidedRuns = undecided.length > 0 && failedVerdicts(checked).length === 0 ? 1 : 0;
 	return { status: "finished", runs: 1, faults: sumByKind(faults.map(({ kind }) => ({ kind, count: 1 }))), undecidedRuns, undecided, failure: null };
 }

@@ -102,8 +102,20 @@ export function workloadLab(options: WorkloadOptions, { service, files }: Server
 		duration: formatDurationUs(durationUs(options)),
 		nodes: [
 			...servers.map((name, index) => ({ name, role: "server", position: serverPosition(index, nodeCount), services: [{ service }] })),
-			{ name: "c{n}", count: options.clientCount, role: "client", positions: { from: [0, 0], to: [0, 1] }, services: [{ service: clientService, config: clientConfig(options) }] },
-			...serviceNames.map((name, index) => ({ name, role: "store", position: [1, rounded(index / (serviceNames.length - 1))], disk: instantDisk, services: [{ service: name }] })),
+			{
+				name: "c{n}",
+				count: options.clientCount,
+				role: "client",
+				positions: { from: [0, 0], to: [0, 1] },
+				services: [{ service: clientService, config: clientConfig(options) }],
+			},
+			...serviceNames.map((name, index) => ({
+				name,
+				role: "store",
+				position: [1, rounded(index / (serviceNames.length - 1))],
+				disk: instantDisk,
+				services: [{ service: name }],
+			})),
 		],
 		links: [
 			...(nodeCount > 1 ? [{ between: ["n*", "n*"], ...serverLink(options) }] : []),
