@@ -46,6 +46,7 @@ beforeAll(async () => {
 	writeFileSync(prepareInputPath("my-lesson/lesson.md"), readFirstCodeBlock("docs/assignments.md", "markdown"));
 	writeFileSync(prepareInputPath("ada.yaml"), readFirstCodeBlock("docs/assignments.md", "yaml"));
 	writeFileSync(prepareInputPath("my-lab/lab.yaml"), readFirstCodeBlock("docs/lab-format.md", "yaml"));
+	writeFileSync(prepareInputPath("broadcast.js"), readFirstCodeBlock("docs/maelstrom.md", "js"));
 	for (const name of ["homework.quorate", "class-3b/ada.quorate"]) recordPing(prepareInputPath(name));
 	await execute('assignment new my-lesson/lesson.md --title "Week 3" --seeds 1', inputsFolder);
 	await execute("assignment work week-3.assignment.json --name Ada --answers ada.yaml --out hand-ins", inputsFolder);
