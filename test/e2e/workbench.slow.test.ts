@@ -39,7 +39,8 @@ test("the editor completes and marks errors, Test opens the violation, and Save 
 		expect(await driver.axe(["color-contrast"])).toEqual([]);
 		await page.emulateMedia({ colorScheme: "light" });
 	};
-	await driver.openLesson("Greeting");
+	await page.getByText("Greeting", { exact: true }).click();
+	await driver.button("Work without a name").click();
 	await page.getByText("Greet the judge.").waitFor();
 
 	// "/" and "?" are keys of the window too.
@@ -65,6 +66,7 @@ test("the editor completes and marks errors, Test opens the violation, and Save 
 
 	await driver.button("Explore with all tools").first().click();
 	await page.locator(".clock", { hasText: "05.5" }).waitFor();
+	await driver.row("greeter").waitFor();
 	await driver.button("Lesson").click();
 	await workbench.setCode(retrying);
 	await page.getByText("This result is for earlier code.").waitFor();

@@ -47,6 +47,7 @@ export const workbenchStrings = {
 		task: "Task",
 		run: "Run",
 		explore: "Explore with all tools",
+		exploreShort: "Explore",
 		noRun: "No run. Correct the code, then save it.",
 		starting: "Running…",
 		unfinished: "Not finished",
@@ -63,8 +64,8 @@ export const workbenchStrings = {
 		commandHint: "The run is repeated with this command at the displayed time.",
 		faultAtEnd: "The run has ended. Move the time slider back, then add the fault.",
 		faults: {
-			count: (count: number) => plural(count, "added fault"),
-			none: "No added faults. Move the time slider back, then select a node or link.",
+			count: (count: number) => (count === 0 ? "No added faults" : plural(count, "added fault")),
+			none: "To add a fault, move the time slider back, then select a node or link.",
 			remove: (fault: string) => `Remove: ${fault}`,
 			removeAll: "Remove all faults",
 			sentence: (atUs: number, text: string, durationUs: number | null) => `At ${time(atUs)}, ${text}${durationUs === null ? "" : ` for ${time(durationUs)}`}.`,

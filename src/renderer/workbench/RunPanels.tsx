@@ -8,7 +8,7 @@ import type { OpenSource } from "../panels/program/CrashError.tsx";
 import { ProgramLog } from "../panels/program/ProgramLog.tsx";
 import { ProgramStates } from "../panels/program/ProgramStates.tsx";
 import { ProgramSteps } from "../panels/program/ProgramSteps.tsx";
-import { RunContext, useRunState } from "../parts/context.ts";
+import { RunContext, useRun, useRunState } from "../parts/context.ts";
 import { useStore } from "../state/store.ts";
 import { type WorkbenchPanel, workbenchPanels } from "../state/workbench/workbench-controller.ts";
 import { unattendedEventsMax } from "../state/workbench/workbench-run.ts";
@@ -42,18 +42,20 @@ export function RunPanels(): ReactElement {
 			</Tabs.List>
 			{workbenchPanels.map((tab) => (
 				<Tabs.Content key={tab} value={tab} className="workbench-panel" tabIndex={-1}>
-					{tab === "test" ? <TestPanel /> : run !== null && <RunPanel key={run.id} panel={tab} />}
+					{tab === "test" ? <TestPanel /> : run !== null && <RunPanel panel={tab} />}
 				</Tabs.Content>
 			))}
 		</Tabs.Root>
 	);
 }
 
+/** The panels whose buttons start a new run are not remounted for it, so that they keep the focus. */
 function RunPanel({ panel }: { readonly panel: Exclude<WorkbenchPanel, "test"> }): ReactElement {
 	const workbench = useWorkbench();
 	const showsEvents = useRunState(({ side }) => side === "events");
 	const runError = useStore(workbench.runs.store, (state) => state.runError);
 	const isOverLimit = useRunState(({ run }) => run.mode === "paused" && run.events > unattendedEventsMax);
+	const { id } = useRun();
 	const openSource: OpenSource = ({ file, line }) => workbench.goTo(file, line);
 	switch (panel) {
 		case "checks":
@@ -65,12 +67,12 @@ function RunPanel({ panel }: { readonly panel: Exclude<WorkbenchPanel, "test"> }
 				</>
 			);
 		case "states":
-			return <ProgramStates />;
+			return <ProgramStates key={id} />;
 		case "steps":
-			return <ProgramSteps onOpenSource={openSource} />;
+			return <ProgramSteps key={id} onOpenSource={openSource} />;
 		case "log":
-			return <ProgramLog onOpenSource={openSource} />;
+			return <ProgramLog key={id} onOpenSource={openSource} />;
 		case "inspect":
-			return showsEvents ? <Events /> : <Inspector />;
+			return showsEvents ? <Events key={id} /> : <Inspector />;
 	}
 }

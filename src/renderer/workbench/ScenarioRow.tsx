@@ -3,6 +3,7 @@ import * as Menu from "@radix-ui/react-dropdown-menu";
 import { ChevronDown, Dices, X } from "lucide-react";
 import type { ReactElement } from "react";
 import { useRun, useRunState } from "../parts/context.ts";
+import { NoWrapUnits } from "../parts/NoWrapUnits.tsx";
 import { useStore } from "../state/store.ts";
 import { faultText } from "../state/workbench/fault-text.ts";
 import { strings } from "../strings.ts";
@@ -38,7 +39,7 @@ export function ScenarioRow(): ReactElement {
 						{faults.map((line, index) => (
 							// biome-ignore lint/suspicious/noArrayIndexKey: a line can occur twice
 							<Menu.Item key={index} className="menu-item" aria-label={labels.faults.remove(faultText(line, plan))} onSelect={keep(faults.toSpliced(index, 1))}>
-								<X size={16} aria-hidden="true" /> {faultText(line, plan)}
+								<X size={16} aria-hidden="true" /> <span><NoWrapUnits text={faultText(line, plan)} /></span>
 							</Menu.Item>
 						))}
 						{faults.length > 0 && <Menu.Separator className="menu-line" />}

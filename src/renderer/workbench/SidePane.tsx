@@ -114,8 +114,9 @@ function ExploreButton(): ReactElement | null {
 		app.store.set({ isOpening: false });
 	};
 	return (
-		<button type="button" className="button quiet workbench-explore" aria-label={labels.explore} title={labels.explore} onClick={() => void explore()}>
-			<Wrench aria-hidden="true" /> <span>{labels.explore}</span>
+		<button type="button" className="button quiet" aria-label={labels.explore} title={labels.explore} onClick={() => void explore()}>
+			<Wrench aria-hidden="true" /> <span className="workbench-wide">{labels.explore}</span>
+			<span className="workbench-narrow">{labels.exploreShort}</span>
 		</button>
 	);
 }

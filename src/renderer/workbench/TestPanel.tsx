@@ -4,6 +4,7 @@ import type { ReactElement } from "react";
 import { faultKindWords } from "../../shared/batch/fault-kinds.ts";
 import type { SearchProgress } from "../../shared/batch/search-spec.ts";
 import { useApp } from "../parts/context.ts";
+import { NoWrapUnits } from "../parts/NoWrapUnits.tsx";
 import { Scroll } from "../parts/Scroll.tsx";
 import { useStore } from "../state/store.ts";
 import type { FinishedTest } from "../state/workbench/code-test.ts";
@@ -86,7 +87,7 @@ function Result({ test }: { readonly test: FinishedTest }): ReactElement {
 					{failure.commands.map((line, index) => (
 						// biome-ignore lint/suspicious/noArrayIndexKey: a line can occur twice
 						<li key={index} title={line}>
-							{faultText(line, plan)}
+							<NoWrapUnits text={faultText(line, plan)} />
 						</li>
 					))}
 				</ul>

@@ -66,7 +66,8 @@ export class RunSlot {
 		const { atUs, eventIndex } = outcome.violation;
 		if (run.controller.state.isReplaying) void run.controller.pause();
 		run.controller.seek(atUs);
-		if (eventIndex !== null) void run.controller.select({ kind: "event", index: eventIndex });
+		// The selection leads Steps to the step that threw. For other failures, its causes would only clutter the drawing.
+		if (eventIndex !== null && outcome.errors.some((error) => error.atUs === atUs)) void run.controller.select({ kind: "event", index: eventIndex });
 	}
 
 	close(): void {
