@@ -64,7 +64,6 @@ export const clientSettings = [
 		help: "The pause between the time limit and the final requests.",
 		type: { kind: "duration", from: "0us" },
 		default: "10s",
-		isBasic: true,
 	},
 	{ key: "timeout", label: "Timeout", help: "How long the client waits for a reply.", type: { kind: "duration", from: "1ms" }, default: "5s" },
 	{
