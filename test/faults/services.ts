@@ -47,6 +47,7 @@ export const servicesUnderTest: readonly ServiceUnderTest[] = [
 ];
 
 const noGuarantees = "has no guarantees that faults could violate";
+const judgesExercise = "is part of an exercise; scripts/test-exercises.ts runs it under random faults";
 
 /** Reasons for skipping, by service name. */
 export const servicesNotTested: { readonly [service: string]: string } = {
@@ -55,6 +56,13 @@ export const servicesNotTested: { readonly [service: string]: string } = {
 	drives: "measures data loss over a year of drive failures; tests in src/os/drives compare it with the theory",
 	"drives-coordinator": "see drives",
 	echo: noGuarantees,
+	"exercise-backend": judgesExercise,
+	"exercise-bank": judgesExercise,
+	"exercise-customer": judgesExercise,
+	"exercise-lamport-judge": judgesExercise,
+	"exercise-leader-judge": judgesExercise,
+	"exercise-register-probe": judgesExercise,
+	"exercise-visitor": judgesExercise,
 	"lin-tso": "stores its counter like lin-kv; tests in src/os/maelstrom restart it",
 	"lww-kv": noGuarantees,
 	misbehaving: "fails on purpose",

@@ -6,6 +6,8 @@ import { registry } from "../../src/os/registry.ts";
 import type { PlainValue } from "../../src/shared/codec.ts";
 import type { LabOverrides } from "../../src/shared/lab/compile.ts";
 import type { Plan } from "../../src/shared/plan.ts";
+import { exerciseLab, solutionOf } from "../exercises/exercise-cases.ts";
+import type { ExerciseName } from "../exercises/mistakes.ts";
 import { labPlan } from "./lab-run.ts";
 import { processPlan } from "./process-plan.ts";
 import { programPlan } from "./program-plan.ts";
@@ -37,6 +39,9 @@ function fromLab(lab: string, { overrides, story, extraService }: PlanChanges = 
 		parameters: {},
 	};
 }
+
+/** An exercise with its reference solution. */
+const fromExercise = (name: ExerciseName): Plan => ({ ...labPlan(name, {}, exerciseLab(name, solutionOf(name)).text), checks: [] });
 
 const ms = 1_000;
 const crashAndRestart = (node: string): Scenario => [
@@ -70,6 +75,11 @@ export const fixedPlans: { readonly [name: string]: () => Plan } = {
 	"clock-sync": () => fromLab("clock-sync"),
 	deadlock: () => fromLab("deadlock"),
 	elections: () => fromLab("elections"),
+	"exercise-at-most-once": () => fromExercise("at-most-once"),
+	"exercise-lamport-clocks": () => fromExercise("lamport-clocks"),
+	"exercise-leader-election": () => fromExercise("leader-election"),
+	"exercise-load-balancer": () => fromExercise("load-balancer"),
+	"exercise-register": () => fromExercise("register"),
 	"failure-detectors": () => fromLab("failure-detectors", { story: crashAndRestart("node-3") }),
 	"files-user": () =>
 		fromLab("three-copies", {
