@@ -91,6 +91,6 @@ export function portableContents(options: ContentsOptions): readonly PortableFil
 		{ path: isWindows ? "program/node.exe" : "program/node", bytes: node, isExecutable: true },
 		{ path: "program/NODE-LICENSE.txt", bytes: nodeLicense, isExecutable: false },
 		{ path: `program/out/${noticesFileName}`, bytes: readFileSync(join(rootDirectory, "out", noticesFileName)), isExecutable: false },
-		...copied.map((path) => ({ path: `program/${path}`, bytes: readFileSync(join(rootDirectory, path)), isExecutable: false })),
+		...copied.map((path) => ({ path: `program/${path}`, bytes: readFileSync(join(rootDirectory, path)), isExecutable: path.endsWith(".py") })),
 	];
 }

@@ -41,7 +41,10 @@ const trap: Code = [op.unreachable];
 
 const checkFuel = ifLess(get("fuel"), constant(-overdraftFuel), trap);
 const loopCode = [...add("fuel", -1), ...checkFuel];
-const dispatchCode = [...add("fuel", -1), ...ifLess(get("fuel"), constant(0), [op.localGet, pinned.interpreter.programCounter, ...set("programCounter"), ...trap])];
+const dispatchCode = [
+	...add("fuel", -1),
+	...ifLess(get("fuel"), constant(0), [op.localGet, pinned.interpreter.programCounter, ...set("programCounter"), ...trap]),
+];
 /** The length is on top of the operand stack, and stays there. */
 const bulkCode = [...set("scratch"), ...get("fuel"), ...get("scratch"), ...constant(bulkShift), op.i32ShiftRight, op.i32Sub, ...set("fuel"), ...get("scratch")];
 const stackCode = ifLess(get("stackPointer"), get("stackLow"), [

@@ -10,13 +10,20 @@ const noticesPath = "out/THIRD-PARTY-NOTICES.txt";
 const read = (path: string): string => readFileSync(join(rootDirectory, path), "utf8");
 const manifest = JSON.parse(read("package.json")) as { readonly files: readonly string[]; readonly optionalDependencies: Record<string, string> };
 
-test.each(["commander", "workerpool", "msgpackr", "react", "cytoscape", "@fontsource/ibm-plex-mono", "@fontsource-variable/ibm-plex-sans", "better-sqlite3", "@jitl/quickjs-ng-wasmfile-release-sync"])(
-	"the third-party notices contain the licence text of %s exactly once",
-	(name) => {
-		const sections = read(noticesPath).split(/^={80}\n/m);
-		expect(sections.filter((section) => section.startsWith(`${name} `))).toEqual([expect.stringMatching(/permission/i)]);
-	},
-);
+test.each([
+	"commander",
+	"workerpool",
+	"msgpackr",
+	"react",
+	"cytoscape",
+	"@fontsource/ibm-plex-mono",
+	"@fontsource-variable/ibm-plex-sans",
+	"better-sqlite3",
+	"@jitl/quickjs-ng-wasmfile-release-sync",
+])("the third-party notices contain the licence text of %s exactly once", (name) => {
+	const sections = read(noticesPath).split(/^={80}\n/m);
+	expect(sections.filter((section) => section.startsWith(`${name} `))).toEqual([expect.stringMatching(/permission/i)]);
+});
 
 test("the npm package, the desktop application and the portable folder contain the notices", () => {
 	expect(manifest.files).toContain(noticesPath);

@@ -47,15 +47,18 @@ test("the tarball contains only runtime files", () => {
 				),
 		),
 	).toEqual([]);
-	expect(paths.filter((path) => /\.(ts|tsx|map|test\.\w+)$/.test(path))).toEqual([]);
+	expect(paths.filter((path) => /\.(ts|tsx|map|test\.\w+)$/.test(path) && !path.startsWith("resources/programs/"))).toEqual([]);
 });
 
-test("installed from the tarball, the package runs, saves, verifies, exports and serves", async () => {
+test("installed from the tarball, the package runs, saves, verifies, exports, runs programs and serves", async () => {
 	const folder = emptyFolder("from archive");
 	install(folder, archive);
 	expect(quorate(folder, "run", "ping", "--save", "monday.quorate")).toMatch(/again +npx quorate run ping --seed 1/);
 	expect(quorate(folder, "verify", "monday.quorate")).toMatch(/^PASS: \d+ events match/);
 	expect(quorate(folder, "export", "monday.quorate", "--format", "html")).toMatch(/^<!DOCTYPE html>/);
+	const programs = "node_modules/quorate/resources/programs";
+	expect(paths).toEqual(expect.arrayContaining(["resources/programs/quorate.d.ts", "resources/programs/examples/broadcast.py"]));
+	expect(quorate(folder, "run", `${programs}/examples/tickets`, "--executor", "threads")).toContain("PASS");
 	const server = await serveAsUser(folder, "npx", ["--no", "quorate", "serve", "--no-open", "--library", "library"]);
 	expect((await fetch(server.address, { redirect: "manual" })).status).toBeLessThan(400);
 	await server.stop();

@@ -22,7 +22,7 @@ describe.each(Object.keys(portableSystems))("the portable folder for %s", (syste
 		expect(paths).toEqual(
 			expect.arrayContaining([
 				isWindows ? "program/node.exe" : "program/node",
-				...["out/main/web.js", "out/main/cli.js", "out/renderer/index.html", "resources/labs/front-door/lab.yaml", "package.json"].map(
+				...["out/main/web.js", "out/main/cli.js", "out/main/quickjs.wasm", "out/renderer/index.html", "resources/labs/front-door/lab.yaml", "package.json"].map(
 					(path) => `program/${path}`,
 				),
 			]),
@@ -51,13 +51,16 @@ describe.runIf(isLinux)("the unpacked portable folder for Linux", () => {
 	const env = { HOME: home, PATH: tools };
 	let installFolder = "";
 
-	test("runs a lab and serves the window with an empty home and no Node or npm on the path", async () => {
+	test("runs a lab, tests a program and serves the window with an empty home and no Node or npm on the path", async () => {
 		for (const path of [folder, home, tools]) mkdirSync(path);
 		for (const name of ["sh", "dirname", "uname", "mkdir", "cp", "chmod", "mv", "rm"]) symlinkSync(join("/bin", name), join(tools, name));
 		const zip = runAsUser(rootDirectory, process.execPath, ["scripts/portable/make.ts", "linux-x64"]).trim();
 		runAsUser(folder, "unzip", ["-q", zip]);
 		installFolder = join(folder, readdirSync(folder)[0] ?? "");
 		expect(runAsUser(home, join(installFolder, "Quorate.sh"), ["run", "ping"], env)).toMatch(/again +sh Quorate\.sh run ping/);
+		const example = join(installFolder, "program/resources/programs/examples/g-counter.js");
+		const testArguments = ["test", example, "--workload", "g-counter", "--time-limit", "1", "--seeds", "2"];
+		expect(runAsUser(home, join(installFolder, "Quorate.sh"), testArguments, env)).toMatch(/pass/i);
 
 		const server = await serveAsUser(home, join(installFolder, "Quorate.sh"), [], env);
 		const browser = await openBrowser();

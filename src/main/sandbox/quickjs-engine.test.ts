@@ -31,7 +31,11 @@ describe("a call", () => {
 		const code = `const host = quorateHost; let count = 0;
 			host.onCall = async () => { await 0; host.emit("job"); };
 			host.onIdle = () => { host.emit("idle"); if (count++ === 0) host.onCall(); };`;
-		expect(sandboxEngine().open([{ name: "p.js", code }], { sandboxCount: 1, nowUs: () => 0 }).call("").output).toEqual(["job", "idle", "job", "idle"]);
+		expect(
+			sandboxEngine()
+				.open([{ name: "p.js", code }], { sandboxCount: 1, nowUs: () => 0 })
+				.call("").output,
+		).toEqual(["job", "idle", "job", "idle"]);
 	});
 
 	test.each([

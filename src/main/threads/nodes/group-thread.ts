@@ -11,6 +11,7 @@ import { ByteArena } from "../../../shared/byte-range.ts";
 import { assert } from "../../../shared/errors.ts";
 import type { Plan } from "../../../shared/plan.ts";
 import { HandlerProgress } from "../handler-progress.ts";
+import { installSandbox } from "../install-sandbox.ts";
 import { WatchedExecutor } from "../watched-executor.ts";
 import {
 	encodeInspection,
@@ -26,7 +27,6 @@ import {
 	readNode,
 	readRun,
 } from "./node-protocol.ts";
-import { installSandbox } from "../install-sandbox.ts";
 
 export interface GroupThreadData {
 	readonly plan: Plan;
