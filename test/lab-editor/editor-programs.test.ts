@@ -69,6 +69,15 @@ test("the palette's program gets a starter file, which goes with Undo and is sav
 	expect([read("my-lab", "program.js"), editor.store.get().hasUnsavedChanges]).toEqual([starterSource, false]);
 });
 
+test("“Edit the program” creates the file that the lab lacks", async () => {
+	const source = createLab("lacking");
+	writeFileSync(pathOf("lacking", "lab.yaml"), read("lacking", "lab.yaml").replace("./program.js", "./src/lock.ts"));
+	const { editor, code } = await open(source);
+	await code.save(code.store.get().files);
+	expect(editor.editing.state.problems).toEqual([]);
+	expect(read("lacking", "src", "lock.ts")).toContain("function (node: Node)");
+});
+
 test("typed code survives in the draft, and a save keeps the file's encoding and line ends", async () => {
 	const source = createLab("typed");
 	writeFileSync(pathOf("typed", "program.js"), Buffer.from("\ufeff// a\r\n", "utf16le"));
@@ -92,7 +101,8 @@ test("a file that both editors have changed is not overwritten until the user de
 	const conflict = async (theirs: string): Promise<void> => {
 		code.change("program.js", "// mine");
 		writeFileSync(pathOf("both", "program.js"), theirs);
-		await editor.save();
+		await code.save(code.store.get().files);
+		expect(code.store.get().saveState).toBe("failed");
 		expect([read("both", "program.js"), textOf(code), editor.store.get().changedPrograms]).toEqual([theirs, "// mine", ["program.js"]]);
 	};
 	await conflict("// theirs");

@@ -60,6 +60,7 @@ export const editorStrings = {
 
 		editProgram: "Edit the program",
 		toLab: "Lab",
+		onlyInDraft: "Your changes are only in the draft.",
 		saveFirst: "Save the lab first.",
 
 		toEditor: "Editor",

@@ -1,5 +1,7 @@
 /** The starter program of the editor's palette, and the lab template that runs and judges it. Pure. */
 
+import { isTypeScriptPath } from "../program/source-path.ts";
+
 export const starterPath = "program.js";
 
 export const starterSource = `// Each node runs this function when it starts, and again after a restart.
@@ -25,6 +27,14 @@ export default function (node) {
   node.show(() => ({ alive: [...alive].sort() }));
 }
 `;
+
+export function starterFor(path: string): string {
+	if (!isTypeScriptPath(path)) return starterSource;
+	return starterSource
+		.replace(/\/\*\* @param.*/, 'import type { Node } from "quorate";\n')
+		.replace("function (node)", "function (node: Node)")
+		.replace("check(peer)", "check(peer: string)");
+}
 
 export const judgeSource = `// A judge is a client that decides whether a run passes.
 

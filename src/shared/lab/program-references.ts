@@ -10,6 +10,8 @@ import { valueAt } from "./shape.ts";
 /** The names of built-in services have no dot or slash. */
 export const isProgramReference = (service: string): boolean => /[\\/]|\.[A-Za-z]/.test(service);
 
+export const missingProgramMessage = (entry: string): string => `program file not found: ${entry}; it belongs in the lab's folder`;
+
 export function parseProgramReference(written: string): { readonly entry: string } | { readonly problem: string } {
 	const entry = isAbsolutePath(written) ? undefined : joinPath("", written);
 	if (entry === undefined) return { problem: "a program must be inside the lab's folder; give its path from there, such as ./lock.ts" };

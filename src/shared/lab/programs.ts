@@ -5,7 +5,7 @@ import type { Program } from "../program/program.ts";
 import { findIn } from "../program/resolve-import.ts";
 import { programLimits } from "../program/source-path.ts";
 import type { Path } from "./problems.ts";
-import { parseProgramReference } from "./program-references.ts";
+import { missingProgramMessage, parseProgramReference } from "./program-references.ts";
 import type { FileSource } from "./source.ts";
 
 /** The plan has a copy of a shared module for each program that imports it. */
@@ -47,8 +47,7 @@ export class LabPrograms {
 		const source = find(entry, "");
 		const exceededLimit = findExceededLimit(this.#files);
 		if (typeof source !== "string" || exceededLimit !== undefined) {
-			const missing =
-				typeof source === "object" ? `cannot use ${entry}: ${source.refusal}` : `program file not found: ${entry}; it belongs in the lab's folder`;
+			const missing = typeof source === "object" ? `cannot use ${entry}: ${source.refusal}` : missingProgramMessage(entry);
 			this.#source.report(path, exceededLimit ?? missing);
 			return undefined;
 		}

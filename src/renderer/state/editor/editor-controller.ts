@@ -2,9 +2,10 @@
 import type { CallRequest } from "../../../shared/contract/calls.ts";
 import { type LabDocument, labCharsMax, withFiles } from "../../../shared/contract/editor-calls.ts";
 import { QuorateError } from "../../../shared/errors.ts";
-import { mayHavePrograms } from "../../../shared/lab/program-references.ts";
+import { mayHavePrograms, missingProgramMessage } from "../../../shared/lab/program-references.ts";
 import type { Catalogue } from "../../../shared/lab-editor/model.ts";
 import { outlinePlan } from "../../../shared/lab-editor/outline-plan.ts";
+import { starterFor } from "../../../shared/lab-editor/program-template.ts";
 import { asMap, asText } from "../../../shared/lab-editor/raw-data.ts";
 import { attachFiles } from "../../../shared/program/attached-files.ts";
 import { initialSpeed } from "../../maths/speed-scale.ts";
@@ -142,7 +143,8 @@ export class EditorController {
 	/** Resolves a conflict by loading the files. Undo brings the edited text back. */
 	loadTheirs(): void {
 		const current = this.store.get().conflict?.current;
-		this.#programs.loadTheirs();
+		const [chosenText] = this.#programs.loadTheirs();
+		if (chosenText !== undefined) this.store.get().code?.choose(chosenText);
 		if (current != null) {
 			this.#adopt(current);
 			this.editing.document.load(current.text);
@@ -151,16 +153,28 @@ export class EditorController {
 		this.#checks.request(undefined);
 	}
 
-	/** Shows the workbench with the lab's programs. */
+	/** Shows the workbench with the lab's programs. A program that the lab needs and lacks begins as the starter code. */
 	async openProgram(): Promise<void> {
-		await this.#inTurn(() => this.#check());
+		await this.#inTurn(async () => {
+			await this.#check();
+			// Files that only another value of a parameter would select are no errors.
+			const needed = this.#programs.missing.filter((path) => this.editing.state.problems.some(({ message }) => message === missingProgramMessage(path)));
+			if (needed.length === 0) return;
+			for (const path of needed) this.#programs.edit(path, starterFor(path));
+			this.#updateDraft();
+			await this.#check();
+		});
 		if (this.store.get().code !== null || this.#programs.sources.size === 0) return;
 		const host = {
 			title: this.#title,
 			change: (path: string, text: string): void => {
 				if (this.#programs.edit(path, text)) this.#updateDraft();
 			},
-			save: (): Promise<void> => this.save({ isQuiet: true }),
+			save: async (): Promise<string | null> => {
+				const saveCount = this.#saveCount;
+				await this.save({ isQuiet: true });
+				return saveCount === this.#saveCount ? labels.onlyInDraft : null;
+			},
 			editElsewhere: (path: string): Promise<string> => this.#locateProgram(path),
 		};
 		this.store.set({ code: new LabCodeSource(host, { text: this.editing.state.text, files: this.#programs.sources }) });
@@ -222,9 +236,12 @@ export class EditorController {
 	}
 
 	#publishPrograms(): void {
-		const { sources: files, conflicts } = this.#programs;
+		const { sources: files, conflicts, missing } = this.#programs;
 		const { changedPrograms, code } = this.store.get();
-		this.store.set({ hasPrograms: files.size > 0, changedPrograms: conflicts.join() === changedPrograms.join() ? changedPrograms : conflicts });
+		this.store.set({
+			hasPrograms: files.size + missing.length > 0,
+			changedPrograms: conflicts.join() === changedPrograms.join() ? changedPrograms : conflicts,
+		});
 		if (files.size > 0) code?.publish({ text: this.editing.state.text, files });
 	}
 

@@ -11,8 +11,8 @@ export interface LabCode {
 }
 
 export interface LabCodeHost extends Required<Pick<CodeSource, "title" | "change" | "editElsewhere">> {
-	/** Saves the lab with its programs. Never rejects. */
-	save(): Promise<void>;
+	/** Saves the lab with its programs. Never rejects. @returns why they were not saved, or null */
+	save(): Promise<string | null>;
 }
 
 const isSame = (a: SourceFiles, b: SourceFiles): boolean => a.size === b.size && [...a].every(([path, text]) => b.get(path) === text);
@@ -50,6 +50,11 @@ export class LabCodeSource implements CodeSource {
 		this.store.set({ files: isSame(files, previous) ? previous : files, ...(isOtherLab && { labText: attachFiles(text, files) }) });
 	}
 
+	/** The user has chosen this text over the edits, so the workbench need not ask again. */
+	choose(chosenText: string): void {
+		this.store.set({ chosenText });
+	}
+
 	/** @param write resolves to the reason of its failure, or null */
 	showSaving(write: Promise<string | null>): void {
 		this.#lastWrite = write;
@@ -63,9 +68,12 @@ export class LabCodeSource implements CodeSource {
 		this.#host.change(path, text);
 	}
 
-	save(files: SourceFiles): Promise<void> {
+	async save(files: SourceFiles): Promise<void> {
 		for (const [path, text] of files) this.change(path, text);
-		return this.#host.save();
+		const saveError = await this.#host.save();
+		if (saveError === null) return;
+		this.#lastWrite = null;
+		this.store.set({ saveState: "failed", saveError });
 	}
 
 	editElsewhere(path: string): Promise<string> {

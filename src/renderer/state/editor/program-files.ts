@@ -15,6 +15,7 @@ export class ProgramFiles {
 	#used: readonly string[];
 	/** The files of a template or a session, which need no draft until they are changed. */
 	#original: ReadonlyMap<string, ProgramFile>;
+	#missing: readonly string[] = [];
 	#offersStarter = false;
 
 	/** @param isRestored the files come from a draft */
@@ -36,6 +37,11 @@ export class ProgramFiles {
 	/** The current text of the files that the lab uses; each program's entry comes before its imports. */
 	get sources(): SourceFiles {
 		return new Map(this.#used.filter((path) => this.#textOf(path) !== undefined).map((path) => [path, this.#textOf(path) as string]));
+	}
+
+	/** The programs that the lab names and that have no file. */
+	get missing(): readonly string[] {
+		return this.#missing;
 	}
 
 	/** Every file, for a lab in a new folder. */
@@ -66,6 +72,7 @@ export class ProgramFiles {
 	/** @returns true if the starter file was added, which outdates the check */
 	applyCheck({ used, missing, saved }: NonNullable<CheckedPrograms> = { used: [], missing: [], saved: [] }): boolean {
 		this.#used = used;
+		this.#missing = missing;
 		this.#onDisk = byPath(saved);
 		for (const { path, text } of this.unsaved) {
 			const isUnusedStarter = this.#offersStarter && path === starterPath && text === starterSource && !used.includes(path);
@@ -96,8 +103,11 @@ export class ProgramFiles {
 		for (const path of this.conflicts) this.#edits.set(path, { ...(this.#edits.get(path) as ProgramFile), version: this.#onDisk.get(path)?.version ?? null });
 	}
 
-	loadTheirs(): void {
-		for (const path of this.conflicts) this.#edits.delete(path);
+	/** @returns the texts that replace the edits */
+	loadTheirs(): readonly string[] {
+		const { conflicts } = this;
+		for (const path of conflicts) this.#edits.delete(path);
+		return conflicts.map((path) => this.#textOf(path) ?? "");
 	}
 
 	#textOf(path: string): string | undefined {
