@@ -32,7 +32,7 @@ export function lazySucrase({ root, target, external }: Pick<BundleOptions, "roo
 				input: { sucrase: resolve(root, loaderPath) },
 				external,
 				onLicenses: (source) => this.emitFile({ type: "asset", fileName: licenseListName("sucrase"), source }),
-				output: { format: "cjs", codeSplitting: false, entryFileNames: bundleName },
+				output: { format: "cjs", codeSplitting: false, entryFileNames: bundleName, minify: true },
 			});
 			for (const { fileName, code } of chunks) this.emitFile({ type: "asset", fileName, source: code });
 		},

@@ -7,7 +7,7 @@ export const starterPath = "program.js";
 export const starterSource = `// Each node runs this function when it starts, and again after a restart.
 // This example finds out which of the other nodes are alive. Replace it with your own protocol.
 
-/** @param {import("quorate").Node} node */
+/** @param {import('quorate').Node} node */
 export default function (node) {
   const alive = new Set();
 
@@ -38,7 +38,7 @@ export function starterFor(path: string): string {
 
 export const judgeSource = `// A judge is a client that decides whether a run passes.
 
-/** @param {import("quorate").Node} node */
+/** @param {import('quorate').Node} node */
 export default async function (node) {
   const { servers } = node.config;
   // All faults have ended by then.

@@ -6,7 +6,6 @@ import type { Entry } from "./shape.ts";
 import type { LabTopic } from "./topics.ts";
 import type { VariantValues } from "./variant-values.ts";
 
-export type { LabSearch };
 export type ParameterDescription = ParameterFile;
 
 export interface LabDescription {
