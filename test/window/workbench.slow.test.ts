@@ -1,8 +1,9 @@
 /** The workbench's controller, connected to a real lab service. */
-import { readdirSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import type { RunHost } from "../../src/renderer/state/run-host.ts";
 import { WorkbenchController } from "../../src/renderer/state/workbench/workbench-controller.ts";
+import { unattendedEventsMax } from "../../src/renderer/state/workbench/workbench-run.ts";
 import { searchSpecDefault } from "../../src/shared/batch/search-spec.ts";
 import { greetingLab, greetingPrograms } from "../support/greeting-lab.ts";
 import { startRequest, type TestLab, testLab } from "../support/lab-window.ts";
@@ -113,6 +114,18 @@ test("a command repeats the run with that fault at the displayed time, and Explo
 	expect((await workbench.copyRun())?.run).toBe(copy?.run);
 	expect((await client.call("runs.setup", { run: copy?.run ?? "" })).story).toEqual(second.faults);
 	workbench.source.lifetime.abort();
+});
+
+test("a long run pauses instead of filling the disk", async () => {
+	const { source, workbench } = await open(once);
+	const longLab = readFileSync(new URL("../../resources/labs/front-door/lab.yaml", import.meta.url), "utf8").replace("duration: 20s", "duration: 1d");
+	source.store.set({ labText: longLab });
+	const isPausedAtLimit = (): boolean => {
+		const run = workbench.runs.state.run?.controller.state.run;
+		return run?.mode === "paused" && run.events > unattendedEventsMax;
+	};
+	await expect.poll(isPausedAtLimit).toBe(true);
+	source.lifetime.abort();
 });
 
 test("a test says when another batch is running, and can be cancelled", async () => {

@@ -89,6 +89,14 @@ test("a version that the user chose replaces edits without a question", () => {
 	expect([document.text, files.state.conflicts.size]).toEqual(["earlier", 0]);
 });
 
+test("the user is not asked again about a conflict that the source has resolved", () => {
+	const { source, files, document } = open();
+	Object.assign(source, { resolvesConflicts: true });
+	document.type("mine");
+	source.write("a.js", "other");
+	expect([document.text, files.state.conflicts.size]).toEqual(["other", 0]);
+});
+
 test("files appear and disappear with the source's", () => {
 	const { source, files } = open();
 	source.store.set({ files: new Map([["b.js", "new"]]) });

@@ -120,7 +120,8 @@ export class CodeFiles {
 			file.passedTexts = file.passedTexts.slice(passedIndex + 1);
 			return false;
 		}
-		if (!isSame && !isChosen && (!file.document.matches(file.savedText) || this.state.conflicts.has(path))) {
+		const hasEdits = !file.document.matches(file.savedText) || this.state.conflicts.has(path);
+		if (hasEdits && !isSame && !isChosen && this.#source.resolvesConflicts !== true) {
 			this.#setConflict(path, text);
 			return false;
 		}

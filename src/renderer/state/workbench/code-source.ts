@@ -13,8 +13,8 @@ export interface CodeState {
 	readonly files: SourceFiles;
 	/** A text that the user has chosen in this window, such as an earlier version. A file that changes to it is loaded without asking. */
 	readonly chosenText?: string;
-	/** `saved`: everything passed to `change` and `save` survives a crash. */
-	readonly saveState: "saved" | "saving" | "failed";
+	/** `saved`: everything passed to `change` and `save` survives a crash. `draft`: it does, but is not yet in the files. */
+	readonly saveState: "saved" | "draft" | "saving" | "failed";
 	/** Why `saveState` is `failed`; otherwise empty. */
 	readonly saveError: string;
 }
@@ -47,6 +47,8 @@ export interface CodeSource {
 	readonly starter?: SourceFiles;
 	/** The longest file that can be stored. The editor refuses an edit that exceeds it. */
 	readonly fileCharsMax?: number;
+	/** The source asks the user about conflicts itself, so the workbench loads every change of `files`. */
+	readonly resolvesConflicts?: boolean;
 
 	/** Called after every edit, with the file's whole text. The source must keep it, and may delay the write briefly. */
 	change(path: string, text: string): void;

@@ -42,7 +42,7 @@ export interface RunOutcome {
 }
 
 const crashesReadMax = 200;
-/** A program that floods the network would otherwise fill the disk. The run is paused once, and the user can continue it. */
+/** A long or busy lab would otherwise fill the disk. The run is paused once, and the user can continue it. */
 export const unattendedEventsMax = 200_000;
 
 function firstViolation(checks: readonly CheckResultView[], endUs: number): RunOutcome["violation"] {
