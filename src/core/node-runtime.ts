@@ -13,6 +13,7 @@
 import { assert } from "../shared/errors.ts";
 import type { RecordBuffer } from "../shared/event-record.ts";
 import type { ProgramPlan } from "../shared/plan.ts";
+import { programMessageName } from "../shared/program/message.ts";
 import { usMax } from "../shared/units.ts";
 import { DeliveryQueue } from "./delivery-queue.ts";
 import type { BootInput, Delivery, NodeControl, NodeFailure, NodeInspection, WindowResult } from "./executor.ts";
@@ -324,7 +325,8 @@ export class NodeRuntime {
 			return;
 		}
 		const handler = this.#handlers[delivery.name];
-		if (handler === undefined) recorder.logLine("warn", `no service here handles ${message.name}`);
+		if (handler === undefined)
+			recorder.logLine("warn", `no service here handles ${message.name === programMessageName ? "messages from programs" : message.name}`);
 		else tasks.start(handler(message as Message as Message<never>));
 	}
 

@@ -2,12 +2,14 @@
  * Formats notable events (faults, repairs and program logs) as lines for live display. Buffers up to `linesMax` between two calls of
  * `take` and counts the rest. Runs on the cluster thread.
  */
+
 import type { EventObserver } from "../../core/log-sink.ts";
 import { type DecodedEvent, decodeRecord, readUs, recordAtWord } from "../../shared/event-record.ts";
 import { type EventKind, eventKinds, eventSchema } from "../../shared/event-schema.ts";
 import type { Plan } from "../../shared/plan.ts";
 import { eventText } from "../../shared/projection/event-text.ts";
 import { decodeOrNull } from "../../shared/projection/preview.ts";
+import { isMissingProgramValue } from "../../shared/projection/program-nodes.ts";
 import type { EventLine } from "./cluster-protocol.ts";
 
 const linesMax = 200;
@@ -69,7 +71,7 @@ export class EventLines implements EventObserver {
 		const event = decodeRecord(words, start);
 		if (typeof event === "string") return;
 		const tone = classifyTone(event);
-		if (tone === undefined) return;
+		if (tone === undefined || isMissingProgramValue(event, this.#plan)) return;
 		if (this.#lines.length >= linesMax) this.#omitted++;
 		else this.#lines.push({ index, atUs: event.atUs, tone, text: eventText(event, this.#plan) });
 	}
