@@ -140,7 +140,8 @@ export class GuestCall implements InstanceHost {
 	}
 
 	#emit(value: number): void {
-		const text = this.#readString(value);
+		// Converting an object would run guest code below the host's frames, which the stack limit does not count.
+		const text = this.#tag(value) === tags.object ? "[object]" : this.#readString(value);
 		this.#outputBytes += text.length;
 		if (this.#outputBytes > sandboxLimits.outputBytes || this.#output.length >= sandboxLimits.outputCount) throw new Stopped("output");
 		this.#output.push(text);
@@ -209,7 +210,9 @@ export class GuestCall implements InstanceHost {
 		counters.stackLimit.value = counters.stackPointer.value - reserveStackBytes;
 		this.#heapBytes += reserveBytes;
 		try {
-			return JSON.parse(this.#readString(this.#call(this.#guest.describe, createError()))) as readonly string[];
+			const texts: unknown = JSON.parse(this.#readString(this.#call(this.#guest.describe, createError())));
+			// The guest can define `toJSON` for all arrays.
+			return Array.isArray(texts) && texts.every((text) => typeof text === "string") ? texts : [];
 		} catch (error) {
 			if (error instanceof Stopped || error instanceof GuestThrew || error instanceof SyntaxError || isTrap(error)) return [];
 			throw error;

@@ -43,6 +43,7 @@ describe("a call", () => {
 		["a rejection that nobody awaits", "(async () => { await 0;\nnull.x; })();", /^TypeError/, "p.js:3"],
 		["a syntax error", "\nlet let;", /^SyntaxError/, "p.js:3"],
 		["a throw in a microtask", "queueMicrotask(() => { throw 3; });", /^3$/, ""],
+		["a throw after tampering with JSON", "Array.prototype.toJSON = () => null; throw 3;", /cannot be shown/, ""],
 		["a throw of a value that cannot be shown", "throw { toString() { for (;;); } };", /cannot be shown/, ""],
 	])("reports %s", (_, body, message, place) => {
 		expect(callOnce(body).stop).toEqual({ reason: "exception", message: expect.stringMatching(message), stack: expect.stringContaining(place) });
@@ -51,6 +52,10 @@ describe("a call", () => {
 	test("does not report a rejection that is handled later in the call", () => {
 		const body = `const rejected = Promise.reject(1); Promise.resolve().then(() => rejected.catch(() => emit("caught")));`;
 		expect(callOnce(body)).toEqual({ output: ["caught"], stop: null });
+	});
+
+	test("runs no guest code while it reads an output", () => {
+		expect(callOnce("const value = { toString: () => emit(value) }; emit(value);")).toEqual({ output: ["[object]"], stop: null });
 	});
 
 	test("sees no host, clock or time zone", () => {
