@@ -58,7 +58,7 @@ test("installed from the tarball, the package runs, saves, verifies, exports, ru
 	expect(quorate(folder, "export", "monday.quorate", "--format", "html")).toMatch(/^<!DOCTYPE html>/);
 	const programs = "node_modules/quorate/resources/programs";
 	expect(paths).toEqual(expect.arrayContaining(["resources/programs/quorate.d.ts", "resources/programs/examples/broadcast.py"]));
-	expect(quorate(folder, "run", `${programs}/examples/tickets`, "--executor", "threads")).toContain("PASS");
+	expect(quorate(folder, "run", `${programs}/examples/tickets`, "--executor", "threads")).toContain("all 1 passed");
 	const server = await serveAsUser(folder, "npx", ["--no", "quorate", "serve", "--no-open", "--library", "library"]);
 	expect((await fetch(server.address, { redirect: "manual" })).status).toBeLessThan(400);
 	await server.stop();

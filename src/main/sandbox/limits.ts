@@ -6,13 +6,10 @@ export const sandboxLimits = {
 	callFuel: 20_000_000,
 	/** For parsing and running the scripts. */
 	loadFuel: 100_000_000,
-	/** Work is a token bucket of fuel, which simulation time refills. It ends programs that are busy forever in many small calls. */
-	workFuel: 100_000_000,
-	workFuelPerUs: 30,
-	/** What the kernel's part of a call, an output text and an output byte add to the work. */
-	workPerCall: 2_000,
-	workPerOutput: 1_000,
-	workPerOutputByte: 8,
+	/** All calls together: about one processor's worth of simulation time. The surcharges stand for the kernel's part of the work. */
+	work: { reserveFuel: 100_000_000, fuelPerUs: 100, fuelPerCall: 5_000, fuelPerOutput: 2_000, fuelPerOutputByte: 16 },
+	/** The fuel that calls use beyond `fromFuel`. */
+	longCalls: { fromFuel: 5_000_000, reserveFuel: 50_000_000, fuelPerUs: 1 },
 	heapBytes: 16 * 1_048_576,
 	/** Shared equally by a lab's sandboxes. */
 	labHeapBytes: 1_024 * 1_048_576,

@@ -98,12 +98,17 @@ describe("a limit", () => {
 		expect(callOnce("new ArrayBuffer(8e6);", { sandboxCount: 256 }).stop?.message).toContain("more than 4 MiB");
 	});
 
-	test("on work stops calls that never let time pass, and no others", () => {
-		const body = "state = new Uint8Array(4e6); for (let i = 0; i < 40; i++) state.fill(i);";
-		const reasons = (sandbox: OpenSandbox): unknown[] => Array.from({ length: 12 }, () => sandbox.call("").stop?.reason);
+	test.each([
+		["calls that let no time pass", 4, 0, "work"],
+		["calls that use nearly all their fuel", 19, 1_000_000, "work"],
+		["nothing, if the same calls leave pauses", 4, 100_000, undefined],
+	])("on work stops %s", (_, millions, pauseUs, reason) => {
 		let nowUs = 0;
-		expect(reasons(open(body)).at(-1)).toBe("work");
-		expect(new Set(reasons(open(body, { nowUs: () => (nowUs += 1_000_000) })))).toEqual(new Set([undefined]));
+		// Filling 16 bytes costs one unit of fuel.
+		const body = `if (state.length === 0) state = new Uint8Array(160_000); for (let i = 0; i < ${millions * 100}; i++) state.fill(i);`;
+		const sandbox = open(body, { nowUs: () => nowUs });
+		for (let count = 0; count < 30; count++, nowUs += pauseUs) sandbox.call("");
+		expect(sandbox.call("").stop?.reason).toBe(reason);
 	});
 });
 

@@ -12,6 +12,7 @@ import { sandboxLimits } from "./limits.ts";
 import { compileQuickJs, QuickJsInstance, type QuickJsModule, type Snapshot } from "./quickjs-instance.ts";
 import { addresses } from "./quickjs-layout.ts";
 import { limitMessage } from "./stop-messages.ts";
+import { WorkBudget } from "./work-budget.ts";
 
 const imagesMax = 8;
 /** An instance with a larger heap is not pooled, because its pages would stay resident. */
@@ -74,8 +75,7 @@ class QuickJsSandbox implements OpenSandbox {
 	/** The sandbox's memory is in an instance, or saved. */
 	#state: QuickJsInstance | Snapshot;
 	#stop: SandboxStop | null;
-	#workLeft: number = sandboxLimits.workFuel;
-	#refilledAtUs: number;
+	readonly #budget: WorkBudget;
 
 	constructor(pool: InstancePool, { guest, snapshot, stop }: Image, { sandboxCount, nowUs }: SandboxOptions) {
 		this.#pool = pool;
@@ -84,15 +84,15 @@ class QuickJsSandbox implements OpenSandbox {
 		this.#stop = stop;
 		this.#heapBytes = Math.min(sandboxLimits.heapBytes, Math.floor(sandboxLimits.labHeapBytes / sandboxCount));
 		this.#nowUs = nowUs;
-		this.#refilledAtUs = nowUs();
+		this.#budget = new WorkBudget(nowUs());
 	}
 
 	call(input: string): SandboxResult {
 		if (this.#stop !== null) return { output: [], stop: this.#stop };
-		const { output, stop, fuel, outputBytes } = new GuestCall(this.#instance(), this.#guest, this.#heapBytes).run(input);
-		const { workPerCall, workPerOutput, workPerOutputByte } = sandboxLimits;
-		this.#stop = stop ?? this.#charge(fuel + workPerCall + output.length * workPerOutput + outputBytes * workPerOutputByte);
-		return { output, stop: this.#stop };
+		const result = new GuestCall(this.#instance(), this.#guest, this.#heapBytes).run(input);
+		const isWithinBudget = this.#budget.charge(result, this.#nowUs());
+		this.#stop = result.stop ?? (isWithinBudget ? null : { reason: "work", message: limitMessage("work", this.#heapBytes), stack: "" });
+		return { output: result.output, stop: this.#stop };
 	}
 
 	peek(input: string): SandboxResult {
@@ -113,13 +113,6 @@ class QuickJsSandbox implements OpenSandbox {
 			this.#state = this.#state.blank;
 		}
 		this.#stop ??= { reason: "exception", message: "The sandbox is closed", stack: "" };
-	}
-
-	#charge(work: number): SandboxStop | null {
-		const nowUs = this.#nowUs();
-		this.#workLeft = Math.min(sandboxLimits.workFuel, this.#workLeft + (nowUs - this.#refilledAtUs) * sandboxLimits.workFuelPerUs) - work;
-		this.#refilledAtUs = nowUs;
-		return this.#workLeft >= 0 ? null : { reason: "work", message: limitMessage("work", this.#heapBytes), stack: "" };
 	}
 
 	#instance(): QuickJsInstance {

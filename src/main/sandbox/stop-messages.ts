@@ -9,7 +9,7 @@ export function limitMessage(reason: Exclude<SandboxStop["reason"], "exception">
 		case "fuel":
 			return `The program ran ${sandboxLimits.callFuel / 1_000_000} million instructions without waiting. Look for an endless loop.`;
 		case "work":
-			return "The program is busy all the time. Look for timers or messages that repeat without a pause.";
+			return "The program is busy all the time. Look for long loops, and for timers or messages that repeat without a pause.";
 		case "memory":
 			return `The program needs more than ${Math.floor(heapBytes / mebibyte)} MiB of memory. Look for a list or text that keeps growing.`;
 		case "stack":
