@@ -9,6 +9,12 @@ const bundleName = "sucrase.cjs";
 const placeholder = "__SUCRASE_BUNDLE__";
 const replacementId = "\0quorate:load-sucrase";
 
+/**
+ * Sucrase has output templates for Flow and React Hot Loader, which Quorate never enables. They are only strings, but an audit of the
+ * bundles cannot tell them from a real `eval` or an unbundled package.
+ */
+const dropUnusedTemplates = (code: string): string => code.replace("= eval(code)", "= undefined").replace('require("flow-enums-runtime")', "undefined");
+
 function replaceLoader(code: string): Omit<Plugin, "name"> {
 	return {
 		enforce: "pre",
@@ -34,7 +40,7 @@ export function lazySucrase({ root, target, external }: Pick<BundleOptions, "roo
 				onLicenses: (source) => this.emitFile({ type: "asset", fileName: licenseListName("sucrase"), source }),
 				output: { format: "cjs", codeSplitting: false, entryFileNames: bundleName, minify: true },
 			});
-			for (const { fileName, code } of chunks) this.emitFile({ type: "asset", fileName, source: code });
+			for (const { fileName, code } of chunks) this.emitFile({ type: "asset", fileName, source: dropUnusedTemplates(code) });
 		},
 		renderChunk: (code, { fileName }) =>
 			code.includes(placeholder) ? code.replace(placeholder, `./${posix.relative(posix.dirname(fileName), bundleName)}`) : null,
@@ -45,6 +51,7 @@ export function lazySucrase({ root, target, external }: Pick<BundleOptions, "roo
 export function pageSucrase(): Plugin {
 	return {
 		name: "quorate:page-sucrase",
+		transform: { filter: { id: /sucrase.*RootTransformer\.js$/ }, handler: dropUnusedTemplates },
 		...replaceLoader(`
 			import { transform } from "sucrase/dist/esm/index.js";
 			import { parse } from "sucrase/dist/esm/parser/index.js";
