@@ -15,6 +15,7 @@ import { formatFactorMilli } from "../quantities.ts";
 import { formatCount, formatDurationText } from "../units.ts";
 import { decodeOrNull, oneLine, preview } from "./preview.ts";
 import { eventName, isProgramSend, programMessageIndex, readMessageFields } from "./program-messages.ts";
+import { isMissingProgramValue } from "./program-nodes.ts";
 
 /** Maximum number of partition groups, and of nodes per group, in one text. */
 const partitionItemsMax = 64;
@@ -62,6 +63,10 @@ class EventFieldTexts {
 
 	vertex(field: string): string {
 		return planIndexOf(this.#plan).vertexNames[this.number(field)] ?? `vertex ${this.number(field)}`;
+	}
+
+	get isMissingProgramValue(): boolean {
+		return isMissingProgramValue(this.#event, this.#plan);
 	}
 
 	get origin(): string {
@@ -238,7 +243,10 @@ const formatters: { readonly [kind in EventKind]: (fields: EventFieldTexts) => s
 		`${fields.self} wrote to drive ${fields.number("drive")} (${fields.text("operation")} #${fields.number("diskSequence")}): ${fields.body()}`,
 	diskSynced: (fields) => `drive ${fields.number("drive")} of ${fields.self} synced up to #${fields.number("diskSequence")}`,
 	diskRead: (fields) => `${fields.self} read ${fields.line()} from drive ${fields.number("drive")}, ${formatCount(fields.number("bytes"), "byte")}`,
-	diskFailed: (fields) => `error on drive ${fields.number("drive")} of ${fields.self}: ${fields.text("reason")}, ${fields.line()}`,
+	diskFailed: (fields) =>
+		fields.isMissingProgramValue
+			? `${fields.self} read ${fields.line()} from drive ${fields.number("drive")}: no value`
+			: `error on drive ${fields.number("drive")} of ${fields.self}: ${fields.text("reason")}, ${fields.line()}`,
 	spanStarted: (fields) => `${fields.self} started ${fields.name} #${fields.number("spanSequence")}`,
 	spanFinished: (fields) =>
 		`${fields.self} finished ${fields.name} #${fields.number("spanSequence")}: ${fields.text("status")} after ${fields.since("startedUs")}, ${fields.body()}`,

@@ -1,6 +1,9 @@
 /** Finds the nodes that run users' programs. Pure. */
+
+import type { DecodedEvent } from "../event-record.ts";
 import type { NodePlan, Plan } from "../plan.ts";
 import { type ProgramConfig, programService } from "../program/program.ts";
+import { programMessageIndex } from "./program-messages.ts";
 
 /** The stand-in for a program that runs as a real process. */
 const processService = "process";
@@ -10,7 +13,13 @@ export const runsProcess = ({ services }: NodePlan): boolean => services.some(({
 const runsProgram = ({ services }: NodePlan): boolean =>
 	services.some(({ service, config }) => service === programService && (config as Partial<ProgramConfig> | null)?.isJudge !== true);
 
+/** Reading a key that has no value is routine for a program, although the drive logs it as a failure. */
+export function isMissingProgramValue({ kind, node, fields }: DecodedEvent, { nodes }: Pick<Plan, "nodes">): boolean {
+	return kind === "diskFailed" && fields.reason === "notFound" && nodes[node]?.services.some(({ service }) => service === programService) === true;
+}
+
 /** Ascending. Excludes judges, which belong to the lab. */
-export function programNodesOf({ nodes }: Pick<Plan, "nodes">): readonly number[] {
-	return nodes.flatMap((node, index) => (runsProgram(node) || runsProcess(node) ? [index] : []));
+export function programNodesOf(plan: Pick<Plan, "nodes" | "names">): readonly number[] {
+	if (programMessageIndex(plan) < 0) return [];
+	return plan.nodes.flatMap((node, index) => (runsProgram(node) || runsProcess(node) ? [index] : []));
 }

@@ -2,6 +2,7 @@
  * Folds the event log into the state that views draw; live, replayed and imported runs all use `apply`. Reads records in place, and
  * its memory depends on the plan, not on the length of the run. Independent of kernel and views. Pure.
  */
+
 import { linkProperties } from "../command.ts";
 import { decodeRecord, offsetOf, readUs, recordAtWord, recordKindWord, recordNodeWord } from "../event-record.ts";
 import { directions, dropReasons, type EventKind, eventSchema, logLevels } from "../event-schema.ts";
@@ -11,6 +12,7 @@ import { planIndexOf } from "../plan-index.ts";
 import { usPerSecond } from "../units.ts";
 import { eventText } from "./event-text.ts";
 import { decodeOrNull, oneLine } from "./preview.ts";
+import { isMissingProgramValue } from "./program-nodes.ts";
 import { type FaultView, type LinkView, linkStatuses, type MessageCounts, type NodeView, nodeStatuses, type ProjectionSnapshot } from "./snapshot.ts";
 import { TumblingSeconds } from "./tumbling.ts";
 
@@ -380,7 +382,7 @@ export class Projection {
 
 	#recordError(words: Int32Array, start: number, node: number, atUs: number): void {
 		const event = decodeRecord(words, start);
-		if (typeof event === "string" || node < 0 || node >= this.#errors.length) return;
+		if (typeof event === "string" || node < 0 || node >= this.#errors.length || isMissingProgramValue(event, this.#plan)) return;
 		const body = decodeOrNull(event.body);
 		const detail = typeof body === "string" ? body : "";
 		const reason = event.fields.reason === undefined ? "" : String(event.fields.reason);
