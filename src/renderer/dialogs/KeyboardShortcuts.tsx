@@ -16,7 +16,7 @@ interface ShortcutGroup {
 	readonly rows: readonly ShortcutRow[];
 }
 
-/** Merges actions with the same `line`, such as the views on keys 1 to 7, into one row. */
+/** Merges actions with the same `line`, such as the views on keys 1 to 8, into one row. */
 function buildRows(entries: readonly Omit<WindowActionEntry, "id">[]): readonly ShortcutRow[] {
 	const rowsByLabel = new Map<string, ShortcutRow>();
 	for (const { text, line, keys = [] } of entries) {

@@ -28,6 +28,6 @@ test("any field name and a state that is not an object are shown", () => {
 });
 
 test("a caption reduces lists and objects to their sizes", () => {
-	expect(stateCaption('{"role":"leader","seen":[1,2,3],"votes":{"a":1}}')).toBe("role leader · seen [3] · votes {1}");
+	expect(stateCaption('{"role":"leader","seen":[1,2,3],"votes":{"a":1}}')).toBe("role leader · 3 seen · 1 votes");
 	expect(stateCaption(null)).toBe("");
 });

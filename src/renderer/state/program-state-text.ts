@@ -32,14 +32,12 @@ export function fieldTexts(json: string | null): readonly FieldText[] {
 	return Object.entries(parseFields(json)).map(([name, value]) => ({ name: nameText(name), text: valueText(value) }));
 }
 
-/** A state in a few characters per field, for the topology: lists and objects are reduced to their sizes. */
+/** A state in a few characters per field, for the topology: lists and objects are counted, as in `3 votes`. */
 export function stateCaption(json: string | null): string {
-	const brief = (value: PlainValue): string => {
-		if (Array.isArray(value)) return `[${value.length}]`;
-		return hasFields(value) ? `{${Object.keys(value).length}}` : oneLine(String(value), 24);
-	};
+	const brief = (name: string, value: PlainValue): string =>
+		typeof value === "object" && value !== null ? `${Object.keys(value).length} ${name}` : `${name} ${oneLine(String(value), 24)}`;
 	const fields = Object.entries(parseFields(json)).slice(0, 4);
-	return fields.map(([name, value]) => `${oneLine(name, 24)} ${brief(value)}`.trim()).join(" · ");
+	return fields.map(([name, value]) => brief(oneLine(name, 24), value).trim()).join(" · ");
 }
 
 /** The items of `list` that `other` lacks, counting repetitions. */
@@ -53,7 +51,7 @@ function subtract(list: readonly PlainValue[], other: readonly PlainValue[]): re
 	});
 }
 
-const shortListCharsMax = 24;
+const shortListCharsMax = 10;
 
 function compareValue(name: string, { before, after }: { readonly before: PlainValue; readonly after: PlainValue }, depth: number): readonly FieldChange[] {
 	const [beforeJson, afterJson] = [JSON.stringify(before), JSON.stringify(after)];

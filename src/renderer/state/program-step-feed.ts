@@ -11,6 +11,7 @@ import { isPlaying, type RunState, type Selection, shownUs } from "./run-state.t
 import { Store } from "./store.ts";
 
 const playingIntervalMs = statusIntervalMs * 3;
+const staleAfterMs = 400;
 const retryMs = 400;
 const attemptsMax = 8;
 /** A live run advances by at most this many events in search of the next step. */
@@ -33,6 +34,8 @@ export interface ProgramStepState {
 	readonly node: number | null;
 	/** The reply is for an earlier position. */
 	readonly isLoading: boolean;
+	/** It has been so for a noticeable time, so views must not present it as current. */
+	readonly isStale: boolean;
 	/** Why the last request failed; empty if it did not. */
 	readonly failure: string;
 }
@@ -44,7 +47,7 @@ interface StepQuery {
 }
 
 export class ProgramStepFeed {
-	readonly store = new Store<ProgramStepState>({ reply: null, node: null, isLoading: false, failure: "" });
+	readonly store = new Store<ProgramStepState>({ reply: null, node: null, isLoading: false, isStale: false, failure: "" });
 	readonly #run: SteppedRun;
 	readonly #requests = new LatestRequest<StepQuery>({
 		run: (query, signal) => this.#fetch(query, signal),
@@ -54,6 +57,7 @@ export class ProgramStepFeed {
 	/** Identifies the latest query and the length of the log at that time. */
 	#latestKey = "";
 	#failureCount = 0;
+	#staleTimer: ReturnType<typeof setTimeout> | undefined;
 	#watcherCount = 0;
 	#unsubscribe = (): void => {};
 	/** Moves run in order, so that no key press is lost. */
@@ -75,6 +79,7 @@ export class ProgramStepFeed {
 			this.#unsubscribe();
 			this.#requests.abort();
 			this.#latestKey = "";
+			this.#clearStaleTimer();
 		};
 	}
 
@@ -120,9 +125,25 @@ export class ProgramStepFeed {
 			await client.call("runs.stepEvent", { run });
 			const { step, next } = await client.call("log.step", query);
 			const found = query.index === null ? (step ?? next) : next;
-			if (found !== null) return { index: found.index, atUs: found.atUs };
+			if (found === null) continue;
+			await this.#whenReached(found.atUs);
+			return { index: found.index, atUs: found.atUs };
 		}
 		return null;
+	}
+
+	/** A seek cannot pass the time of the run's last status, which can arrive after the log has the step. */
+	#whenReached(atUs: number): Promise<void> {
+		const { store } = this.#run;
+		return new Promise((resolve) => {
+			const check = (): void => {
+				if (store.get().run.virtualUs < atUs && this.#run.canAdvance) return;
+				unsubscribe();
+				resolve();
+			};
+			const unsubscribe = store.subscribe(check);
+			check();
+		});
 	}
 
 	#refresh(): void {
@@ -133,16 +154,23 @@ export class ProgramStepFeed {
 		if (key === this.#latestKey) return;
 		[this.#latest, this.#latestKey, this.#failureCount] = [query, key, 0];
 		this.store.set({ isLoading: true });
+		this.#staleTimer ??= setTimeout(() => this.store.set({ isStale: true }), staleAfterMs);
 		// A replay towards a position that the user has left is wasted. During play, each reply is worth showing.
 		if (!isPlaying(state)) this.#requests.abort();
 		this.#requests.request(query);
+	}
+
+	#clearStaleTimer(): void {
+		clearTimeout(this.#staleTimer);
+		this.#staleTimer = undefined;
 	}
 
 	async #fetch(query: StepQuery, signal: AbortSignal): Promise<void> {
 		try {
 			const reply = await this.#run.client.call("log.step", { run: this.#run.store.get().run.run, ...query }, { signal });
 			this.#failureCount = 0;
-			this.store.set({ reply, isLoading: query !== this.#latest, failure: "" });
+			this.#clearStaleTimer();
+			this.store.set({ reply, isLoading: query !== this.#latest, isStale: false, failure: "" });
 		} catch (error) {
 			if (signal.aborted) return;
 			// The call fails while a new run or branch is not in its file yet.

@@ -12,6 +12,7 @@ export const programStepStrings = {
 		allNodes: "All nodes",
 		position: (position: number, count: number) => `Step ${number(position)} of ${number(count)}`,
 		loading: "Loading…",
+		repeating: "Repeating the run to find the states…",
 		beforeFirst: "No step yet. Select Next step.",
 		notSaved: "This session was saved without its messages, so it has no steps.",
 		noPrograms: "This lab runs no program of yours, so it has no steps.",

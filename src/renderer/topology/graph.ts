@@ -2,11 +2,13 @@
  * The invisible Cytoscape graph under the topology's canvases. It provides panning, zooming, dragging and pointer events for the
  * shared layout, which it recomputes for each size of the stage. Depends on the plan, not on the run's state.
  */
+
 import type { Core, ElementDefinition, NodeSingular, StylesheetJson } from "cytoscape";
 import { type Box, centreOf } from "../../shared/drawing/boxes.ts";
 import type { Point } from "../../shared/drawing/message-path.ts";
 import { fromSavedPositions, layOutTopology, type TopologyLayout, toSavedPosition, toUnit } from "../../shared/drawing/topology/topology-layout.ts";
 import type { Plan } from "../../shared/plan.ts";
+import { programNodesOf } from "../../shared/projection/program-nodes.ts";
 import { createCytoscape } from "../drawing/cytoscape.ts";
 import { textScale } from "../state/text-size.ts";
 import { fittedViewport, type SavedView, type Viewport } from "./view-cache.ts";
@@ -129,7 +131,9 @@ export class TopologyGraph {
 		// The smallest style is already at the limit of legibility.
 		const scale = Math.max(1, textScale());
 		const size = { width: this.#stage.width / scale, height: this.#stage.height / scale };
-		return layOutTopology({ plan, size, expanded: this.#expanded, hasLoad: true }).withPinned(fromSavedPositions(this.#positions));
+		return layOutTopology({ plan, size, expanded: this.#expanded, hasLoad: true, programNodes: programNodesOf(plan) }).withPinned(
+			fromSavedPositions(this.#positions),
+		);
 	}
 
 	#show({ zoomRatio, centre }: Viewport): void {

@@ -99,7 +99,7 @@ export class Scene implements Drawing {
 	repaintUrgency(): "now" | "soon" | false {
 		if (this.#graph.version !== this.#paintedVersion) return "now";
 		const { shown, selection, picked, causality, nodeRoles } = this.#run.state;
-		const inputs = [shown, selection, picked, causality, nodeRoles, this.#run.programSteps.store.get().reply, readPalette()];
+		const inputs = [shown, selection, picked, causality, nodeRoles, this.#run.programSteps.store.get(), readPalette()];
 		if (!this.#isRepaintDue && !isShallowEqual(inputs, this.#staticInputs)) this.#isRepaintDue = appearanceKey(this.#describe()) !== this.#staticKey;
 		this.#staticInputs = inputs;
 		return this.#isRepaintDue ? "soon" : false;
@@ -120,11 +120,17 @@ export class Scene implements Drawing {
 		const { shown, selection, picked, causality, detail, nodeRoles } = this.#run.state;
 		if (shown === null) return null;
 		const scene = describeScene({ plan: this.#run.plan, view: shown.view, nodeRoles, skewsUs: shown.clocks.map(({ skewUs }) => skewUs) });
-		const captions = new Map(this.#run.programSteps.store.get().reply?.states.map(({ node, state }) => [node, stateCaption(state)]));
+		const { reply, isStale } = this.#run.programSteps.store.get();
+		const captions = new Map(isStale ? [] : reply?.states.map(({ node, state }) => [node, stateCaption(state)]));
+		// Stepping always selects an event, and a second ring would cover the states. The links still show the whole cone.
+		const nodeCone = (node: number): Emphasis => {
+			const side = causality?.rings.ofNode(node);
+			return this.#run.programNodes.length > 0 && (side === "both" || node === detail?.event.node) ? {} : coneEmphasis(side);
+		};
 		const nodes = scene.nodes.map((look, node) => ({
 			...look,
 			programState: captions.get(node),
-			...coneEmphasis(causality?.rings.ofNode(node)),
+			...nodeCone(node),
 			isSelected: (selection?.kind === "node" && selection.node === node) || (causality !== null && detail?.event.node === node),
 			isMarked: picked.has(node),
 		}));

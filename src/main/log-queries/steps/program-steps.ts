@@ -17,7 +17,7 @@ import { countUpTo, type LogPoint, StepIndex, type StepSpan } from "./step-index
 export type StepRequest = Omit<CallRequest<"log.step">, "run">;
 
 export interface ProgramStepsOptions {
-	/** States are recorded for this many steps before a requested one, so that stepping back rarely needs another replay. */
+	/** States are recorded for this many steps before a requested one, so that stepping back rarely needs another replay. A step takes five times as long with inspection. */
 	readonly lookBackSteps?: number;
 	readonly historyCharsMax?: number;
 }
@@ -39,7 +39,7 @@ export class ProgramSteps {
 	#idleReplay: StateReplay | null = null;
 	#isClosed = false;
 
-	constructor(plan: Plan, registry: ServiceRegistry, { lookBackSteps = 3_000, historyCharsMax = historyCharsMaxDefault }: ProgramStepsOptions = {}) {
+	constructor(plan: Plan, registry: ServiceRegistry, { lookBackSteps = 500, historyCharsMax = historyCharsMaxDefault }: ProgramStepsOptions = {}) {
 		this.#plan = plan;
 		this.#registry = registry;
 		this.#options = { lookBackSteps, historyCharsMax };

@@ -12,15 +12,15 @@ import "./program.css";
 const labels = strings.programSteps;
 
 export function ProgramStates(): ReactElement {
-	const { reply, failure } = useProgramSteps();
+	const { reply, isStale, failure } = useProgramSteps();
 	const states = reply?.states ?? [];
 	const showsNothing = states.some(({ state }) => state !== null) && states.every(({ state }) => state === null || state === "{}");
-	const problem = reply?.stateProblem == null ? failure : labels.stateProblems[reply.stateProblem];
+	const problem = failure || (isStale ? labels.repeating : reply?.stateProblem == null ? "" : labels.stateProblems[reply.stateProblem]);
 	const notice = problem || (reply === null ? labels.loading : showsNothing ? labels.noState : states.length === 0 ? labels.notStarted : "");
 	return (
 		<Scroll label={labels.states} className="scroll program-states">
 			{notice !== "" && <p className="soft step-notice">{notice}</p>}
-			{failure === "" && (
+			{problem === "" && (
 				<table>
 					<tbody>
 						{states.map(({ node, state }) => (

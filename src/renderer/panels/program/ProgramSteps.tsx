@@ -22,7 +22,7 @@ export interface ProgramStepsProps {
 
 export function ProgramSteps({ onOpenSource }: ProgramStepsProps): ReactElement {
 	const run = useRun();
-	const { reply, node, isLoading, failure } = useProgramSteps();
+	const { reply, node, isLoading, isStale, failure } = useProgramSteps();
 	const hasNoMessages = useRunState((state) => state.run.detail === "summary");
 	const sectionRef = useRef<HTMLElement>(null);
 	const onKeyDown = (event: KeyboardEvent): void => {
@@ -37,12 +37,12 @@ export function ProgramSteps({ onOpenSource }: ProgramStepsProps): ReactElement 
 	const keepFocus = (target: EventTarget): void => {
 		if (target instanceof Element && target.closest(".step-link") !== null) sectionRef.current?.querySelector<HTMLElement>(".step-body")?.focus();
 	};
-	const notice = hasNoMessages ? labels.notSaved : failure !== "" ? failure : reply === null ? labels.loading : labels.beforeFirst;
+	const notice = hasNoMessages ? labels.notSaved : failure !== "" ? failure : isStale ? labels.repeating : reply === null ? labels.loading : labels.beforeFirst;
 	return (
 		<section ref={sectionRef} className="program-steps" aria-label={labels.label} onKeyDown={onKeyDown} onClick={({ target }) => keepFocus(target)}>
-			<StepBar reply={reply} node={node} isLoading={isLoading} />
+			<StepBar reply={isStale ? null : reply} node={node} isBusy={isStale && isLoading} />
 			<Scroll label={labels.current} className="scroll step-body">
-				{reply?.step == null || hasNoMessages || failure !== "" ? (
+				{reply?.step == null || hasNoMessages || isStale || failure !== "" ? (
 					<p className="soft step-notice">{notice}</p>
 				) : (
 					<>
@@ -65,7 +65,7 @@ export function ProgramSteps({ onOpenSource }: ProgramStepsProps): ReactElement 
 	);
 }
 
-function StepBar({ reply, node, isLoading }: { readonly reply: StepReply | null; readonly node: number | null; readonly isLoading: boolean }): ReactElement {
+function StepBar({ reply, node, isBusy }: { readonly reply: StepReply | null; readonly node: number | null; readonly isBusy: boolean }): ReactElement {
 	const { plan, programNodes, programSteps } = useRun();
 	const isLive = useRunState((state) => canAdvance(state.run));
 	const step = reply?.step ?? null;
@@ -81,7 +81,7 @@ function StepBar({ reply, node, isLoading }: { readonly reply: StepReply | null;
 				)}
 				{reply !== null && step !== null && <span className="soft number">{labels.position(reply.position, reply.count)}</span>}
 			</p>
-			<LoaderCircle className={isLoading ? "turning step-busy is-busy" : "step-busy"} aria-hidden="true" />
+			{isBusy && <LoaderCircle className="turning step-busy" aria-hidden="true" />}
 			<select
 				className="select"
 				aria-label={labels.nodeChoice}

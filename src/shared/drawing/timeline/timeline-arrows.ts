@@ -1,5 +1,5 @@
 /** Draws the timeline's messages as arrows styled by outcome, and indirect links through hidden lanes. Pure. */
-import { messageLabel } from "../../projection/program-messages.ts";
+import { messageLabel, programMessageIndex } from "../../projection/program-messages.ts";
 import { doubleLineOffsetPx } from "../duplicate-icon.ts";
 import { isCopy } from "../flights.ts";
 import { arrowheadStroke, crossStrokes, type ShapeStyle, type Stroke, type Surface, textWithBackground } from "../surface.ts";
@@ -145,7 +145,7 @@ function namePositionRatio({ fromY, toY }: ArrowEnds, laneHeightPx: number): num
 /** Labels arrows with their message names, skipping labels that would overlap. */
 function drawNames(surface: Surface, { plan, palette, widthPx, lanes: { laneHeightPx } }: TimelineScene, drawings: readonly ArrowDrawing[]): void {
 	// There is no room for names between narrow lanes.
-	if (laneHeightPx < 2 * nameHeightPx) return;
+	if (laneHeightPx < (programMessageIndex(plan) < 0 ? 2 : 1.5) * nameHeightPx) return;
 	const placedLabels: { readonly x: number; readonly y: number; readonly halfWidth: number }[] = [];
 	for (const { arrow, ends } of drawings) {
 		const ratio = namePositionRatio(ends, laneHeightPx);
@@ -153,7 +153,9 @@ function drawNames(surface: Surface, { plan, palette, widthPx, lanes: { laneHeig
 		const style = { x, y: y + 3, sizePx: 11, weight: 550, anchor: "middle" as const, fill: palette.soft };
 		const text = messageLabel(arrow, plan) ?? "";
 		const halfWidth = surface.widthOf(text, style) / 2 + 4;
-		if (Math.abs(ends.toX - ends.fromX) < namedArrowWidthPxMin || x - halfWidth < nameColumnPx || x + halfWidth > widthPx) continue;
+		// Students need the types of their own messages, even on steep arrows.
+		const isTooSteep = arrow.type === undefined && Math.abs(ends.toX - ends.fromX) < namedArrowWidthPxMin;
+		if (isTooSteep || x - halfWidth < nameColumnPx || x + halfWidth > widthPx) continue;
 		if (placedLabels.some((other) => Math.abs(other.x - x) < other.halfWidth + halfWidth && Math.abs(other.y - y) < nameHeightPx)) continue;
 		placedLabels.push({ x, y, halfWidth });
 		textWithBackground(surface, text, style, palette.surface, 0.88);

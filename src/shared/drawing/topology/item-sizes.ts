@@ -50,6 +50,7 @@ export const displayName = (name: string): string => (name.length <= nameLengthM
 export const loadWidthEm = 6.8;
 /** Room for a status such as "suspected", in multiples of `notePx`. */
 const noteWidthEmMin = 5.4;
+const programStateWidthEm = 11;
 
 export interface ItemSize {
 	readonly body: Size;
@@ -64,6 +65,8 @@ export interface SizeContext {
 	readonly style: TopologyStyle;
 	/** Room for the line under each name, in multiples of `notePx`. */
 	readonly noteWidthEm: number;
+	/** Nodes that show the state of a program on that line. */
+	readonly programNodes?: readonly number[] | undefined;
 	readonly canvas: Size;
 }
 
@@ -110,7 +113,8 @@ export function itemSize(item: Item, context: SizeContext): ItemSize {
 	const name = displayName(item.name);
 	switch (item.kind) {
 		case "node": {
-			const noteWidth = notePx(style) * Math.max(noteWidthEm, style.fontPx >= 15 ? loadWidthEm : noteWidthEmMin);
+			const stateWidthEm = style.fontPx >= 14 && context.programNodes?.includes(item.vertices[0]) ? programStateWidthEm : 0;
+			const noteWidth = notePx(style) * Math.max(noteWidthEm, stateWidthEm, style.fontPx >= 15 ? loadWidthEm : noteWidthEmMin);
 			const label = { width: Math.max(estimateWidth(name, style.fontPx), noteWidth), height: lineHeight(style) * 2 };
 			return { body: square(symbolExtent(item.role, style.radius)), label };
 		}

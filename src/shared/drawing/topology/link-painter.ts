@@ -12,6 +12,7 @@ import { isBlocked, type LinkLook, type TopologyScene } from "./topology-scene.t
 const dashes: { readonly [state in LinkState]: readonly number[] } = { up: [], changed: [12, 4, 3, 4], oneWay: [9, 6], clogged: [2, 5], cut: [9, 6] };
 /** From this many edges on, they are drawn thinner. */
 const thinEdgesMin = 24;
+const backgroundOpacity = 0.22;
 const healthy: LinkLook = { state: "up", isForwardCut: false, text: "" };
 
 /** An edge, or the last piece of a link to a member of an expanded group. */
@@ -128,7 +129,8 @@ function paintLine({ surface, palette, layout }: Painter, { points, look, isBund
 	if (cone !== undefined && cone !== "future") surface.lines(strokes, { stroke: palette.past, widthPx: 5, dash: [3, cone === "past" ? 5 : 9] });
 	const isThin = layout.edges.length >= thinEdgesMin;
 	const widthPx = isBundle ? 4.5 : isThin ? 1.2 : Math.min(2.5, 1.2 + layout.style.radius * 0.04);
-	if (state === "up") surface.lines(strokes, { stroke: palette.faint, strokeOpacity: isDimmed ? dimOpacity : isThin ? 0.7 : 1, widthPx });
+	const upOpacity = look.isBackground ? backgroundOpacity : isDimmed ? dimOpacity : isThin ? 0.7 : 1;
+	if (state === "up") surface.lines(strokes, { stroke: palette.faint, strokeOpacity: upOpacity, widthPx });
 	else surface.lines(strokes, { stroke: palette[linkTones[state]], strokeOpacity: isDimmed ? dimOpacity : 1, widthPx: widthPx + 1, dash: dashes[state] });
 }
 

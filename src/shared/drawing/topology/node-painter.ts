@@ -99,10 +99,12 @@ export class Line {
 	}
 }
 
-/** From the longest: all fields, fewer fields, then only the last word of the first, which is its value. */
+/** From the longest: all fields, fewer fields, then the beginning of the first. */
 function abbreviations(programState: string): readonly string[] {
 	const fields = programState.split(" · ");
-	return [...fields.map((_, omitted) => fields.slice(0, fields.length - omitted).join(" · ")), fields[0]?.split(" ").at(-1) ?? ""];
+	const first = [...(fields[0] ?? "")];
+	const beginnings = [12, 9, 7, 5].map((length) => `${first.slice(0, length).join("")}…`);
+	return [...fields.map((_, omitted) => fields.slice(0, fields.length - omitted).join(" · ")), ...beginnings];
 }
 
 /** @returns whether the label shows the queue */

@@ -19,6 +19,8 @@ export interface LayoutRequest extends ModelOptions {
 	readonly pinned?: ReadonlyMap<number, Point>;
 	/** Room for the line under each name, in multiples of its font size. */
 	readonly noteWidthEm?: number;
+	/** These nodes get more room on that line, for the state of their programs. */
+	readonly programNodes?: readonly number[];
 	/** Reserves room for load bars on the line of the names, where possible. */
 	readonly hasLoad?: boolean;
 	readonly radiusMax?: number;
@@ -88,7 +90,7 @@ export function layOutTopology(request: LayoutRequest): TopologyLayout {
 	const canvas = { width: Math.max(40, size.width - marginPx * 2), height: Math.max(40, size.height - marginPx * 2) };
 	const pins = model.items.flatMap(({ vertices }) => pinned.get(vertices[0]) ?? []);
 	const fixed = pins.length === model.items.length ? pins.map((pin) => shift(toCanvas(pin, size), -marginPx)) : undefined;
-	const arrangement = arrange(model, { plan, canvas, noteWidthEm, hasLoad, radiusMax, fixed });
+	const arrangement = arrange(model, { plan, canvas, noteWidthEm, programNodes: request.programNodes, hasLoad, radiusMax, fixed });
 	const layout = describe(arrangement);
 	return fixed === undefined ? layout.withPinned(pinned) : layout;
 }

@@ -1,7 +1,9 @@
 /** What a topology shows at one time: the state of each node and link, independent of the layout. Plain data. Pure. */
+
 import type { Plan } from "../../plan.ts";
 import type { ConeSide } from "../../projection/causal-cone.ts";
 import type { NodeRoles } from "../../projection/node-roles.ts";
+import { programNodesOf } from "../../projection/program-nodes.ts";
 import type { ProjectionSnapshot } from "../../projection/snapshot.ts";
 import { drawingLabels } from "../labels.ts";
 import { estimateQueueLength, type LinkState, linkStateOf, type NodeState, nodeStateOf, shapeForRole, type Tone } from "../node-state.ts";
@@ -39,6 +41,8 @@ export interface LinkLook extends Emphasis {
 	/** From end a to end b. */
 	readonly isForwardCut: boolean;
 	readonly text: string;
+	/** Drawn faintly while it is up. */
+	readonly isBackground?: boolean;
 }
 
 export interface TopologyScene {
@@ -61,6 +65,7 @@ const shownSkewUsMin = 500;
 const shownLoadRatioMin = 0.02;
 /** With more faulty links, only their marks are drawn. */
 const namedFaultsMax = 3;
+const denseLinksMin = 24;
 
 export function skewText(skewUs: number): string {
 	return Math.abs(skewUs) < shownSkewUsMin ? "" : `${skewUs > 0 ? "+" : "−"}${shortDuration(Math.abs(skewUs))}`;
@@ -86,10 +91,14 @@ export function describeScene({ plan, view, nodeRoles, skewsUs }: SceneSource): 
 	});
 	const texts = linkTexts(plan, view.links);
 	const namesFaults = view.links.filter((link) => isBlocked(linkStateOf(link))).length <= namedFaultsMax;
+	// In a dense lab, the links between programs matter more than those to clients and stores.
+	const programNodes = new Set(plan.links.length >= denseLinksMin ? programNodesOf(plan) : []);
+	const isBackground = ({ a, b }: Plan["links"][number]): boolean => programNodes.size > 1 && !(programNodes.has(a) && programNodes.has(b));
 	const links = view.links.map((linkView, link): LinkLook => {
 		const state = linkStateOf(linkView);
 		const text = isBlocked(state) ? (namesFaults ? drawingLabels.linkStates[state] : "") : (texts[link] ?? "");
-		return { state, isForwardCut: linkView.forward === "cut", text };
+		const look = { state, isForwardCut: linkView.forward === "cut", text };
+		return state === "up" && isBackground(plan.links[link] as Plan["links"][number]) ? { ...look, text: "", isBackground: true } : look;
 	});
 	return { nodes, links, partition: view.partition };
 }
