@@ -19,8 +19,8 @@ const guide = readFileSync(join(rootDirectory, "docs/user-guide.md"), "utf8");
 /** Maps a key in the shortcut list to its spelling in the guide. Standard navigation keys need no entry in the guide. */
 const guideSpellings: { readonly [shown: string]: readonly string[] } = {
 	"⇧F10": ["Shift F10"],
-	// The guide writes "1 to 7".
-	...Object.fromEntries(["2", "3", "4", "5", "6"].map((key) => [key, []])),
+	// The guide writes "1 to 8".
+	...Object.fromEntries(["2", "3", "4", "5", "6", "7"].map((key) => [key, []])),
 	"−": ["-"],
 	"↑": [],
 	"↓": [],

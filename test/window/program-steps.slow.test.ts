@@ -1,0 +1,83 @@
+/** Steps through sandboxed programs with a run controller and a real lab service: live, on a branch, and in an opened session. */
+import { afterAll, beforeAll, expect, test, vi } from "vitest";
+import { RunController } from "../../src/renderer/state/run-controller.ts";
+import type { RunHost } from "../../src/renderer/state/run-host.ts";
+import { shownUs } from "../../src/renderer/state/run-state.ts";
+import type { StepReply } from "../../src/shared/contract/step-views.ts";
+import { nextPush, startRequest, testLab } from "../support/lab-window.ts";
+import { type RunView, runToEnd } from "../support/run-to-end.ts";
+import { writeSteppedLab } from "../support/stepped-lab.ts";
+
+const lab = testLab();
+const client = lab.connectClient();
+const failures: unknown[] = [];
+const closers: (() => void)[] = [];
+beforeAll(() => {
+	vi.stubGlobal("cancelAnimationFrame", () => {});
+	writeSteppedLab(lab.folder);
+});
+afterAll(async () => {
+	for (const close of closers) close();
+	await lab.close();
+	expect(failures).toEqual([]);
+});
+
+async function show(view: RunView): Promise<RunController> {
+	const host = { client, notify: () => {}, fail: (error: unknown) => failures.push(error) } as unknown as RunHost;
+	const run = await RunController.open(host, view);
+	client.on("status", (status) => status.run.run === run.id && run.onStatus(status));
+	client.on("run", (push) => push.run.run === run.id && run.onRun(push.run));
+	closers.push(run.programSteps.watch(), () => run.close());
+	return run;
+}
+
+async function settled({ programSteps }: RunController): Promise<StepReply> {
+	await programSteps.whenIdle();
+	const { reply, failure } = programSteps.store.get();
+	expect(failure).toBe("");
+	return reply as StepReply;
+}
+
+const seenBy = ({ states }: StepReply): unknown[] => states.map(({ state }) => (state === null ? null : JSON.parse(state).seen));
+
+test("Next step advances a paused live run, and no quick press is lost", async () => {
+	const { run: view } = await client.call("runs.start", startRequest("sharing", { startPaused: true }));
+	const run = await show(view);
+	const { position } = await settled(run);
+	// Three starts, three reads of the disk, the timer of n1 and the two deliveries.
+	await Promise.all(Array.from({ length: 9 - position }, () => run.programSteps.move("next")));
+	const reply = await settled(run);
+	expect(reply).toMatchObject({ position: 9, step: { node: 2, cause: { type: "share", body: expect.stringContaining('"value":1') }, lines: ["got 1"] } });
+	expect(seenBy(reply)).toEqual([[1], [1], [1]]);
+	expect([shownUs(run.state), run.state.selection]).toEqual([110_100, { kind: "event", index: reply.step?.index }]);
+	await run.programSteps.move("previous");
+	expect(seenBy(await settled(run))).toEqual([[1], [1], []]);
+	expect((await client.call("log.view", { run: run.id, atUs: 110_100 })).view.nodes.map(({ lastError }) => lastError)).toEqual(["", "", ""]);
+});
+
+test("steps follow a seek in a finished run, in its opened session and on a branch", async () => {
+	const ended = await runToEnd(client, "sharing");
+	const { run: opened } = await client.call("runs.open", { session: ended.session, branch: 0, salvage: false });
+	for (const view of [ended, opened]) {
+		const run = await show(view);
+		run.programSteps.showNode(2);
+		run.seek(390_000);
+		const reply = await settled(run);
+		expect(seenBy(reply)).toEqual([[1, 2, 3], [1, 2, 3], null]);
+		expect(reply.step).toMatchObject({ before: '{"seen":[1,2]}', lines: ["got 3"] });
+		expect(reply.step?.error).toMatch(/^share\.js:6: Error: three is too many\nwhile handling share from n1/);
+	}
+
+	const branchEnded = nextPush(client, "run", ({ run }) => run.branch === 1 && run.mode === "ended");
+	const fork = { atUs: 150_000, commands: ["crash n2"], untilUs: null, separate: false, speed: "max", startPaused: false } as const;
+	await client.call("runs.fork", { run: ended.run, ...fork, commands: [...fork.commands] });
+	const branch = await show((await branchEnded).run);
+	branch.programSteps.showNode(0);
+	branch.seek(205_000);
+	const reply = await settled(branch);
+	expect(seenBy(reply)).toEqual([[1, 2], null, [1]]);
+	expect(reply.step?.sent).toMatchObject([
+		{ to: 1, fate: "lost", reason: "nodeDown" },
+		{ to: 2, fate: "delivered" },
+	]);
+});
