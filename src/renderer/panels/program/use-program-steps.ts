@@ -1,3 +1,4 @@
+/** Connects a component to the program steps of the run in `RunContext`. */
 import { useEffect } from "react";
 import { useRun } from "../../parts/context.ts";
 import type { ProgramStepState } from "../../state/program-step-feed.ts";
