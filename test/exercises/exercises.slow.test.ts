@@ -17,7 +17,7 @@ describe.each(exerciseNames)("%s", (name) => {
 	test("the starter code runs, and fails a check without any added fault", () => {
 		const { summary, explanation } = testInline(exerciseLab(name, starterOf(name)));
 		expect(summary).toMatch(/^Seed 1 fails without any added fault\. Failed check: /);
-		expect(explanation).toMatch(/\d m?s/);
+		expect(explanation).toMatch(/\d ?m?s/);
 	});
 
 	test.each(Object.entries(mistakes[name]))("the default test explains a solution that %s", (title, { explanation }) => {

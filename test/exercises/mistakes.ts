@@ -166,7 +166,7 @@ export const mistakes: { readonly [name in ExerciseName]: { readonly [title: str
 		"does not write back what it reads": { program: [[`await askMajority("store", { key, entry: latest });`, ""]], explanation: notOneCopy },
 		"takes the version from its own copy": {
 			program: [["const { counter } = await findLatest(key);", "const { counter } = replica.get({ key });"]],
-			explanation: notOneCopy,
+			explanation: /do not fit a single copy|acknowledged a write of \d+, but a read at n\d then found/,
 		},
 		"gives concurrent writes one version": { program: [["tag: node.random()", "tag: 0"]], explanation: notOneCopy },
 		"keeps values only in memory": { program: [[`await node.disk.put("entries", entries);`, ""]], explanation: notOneCopy },

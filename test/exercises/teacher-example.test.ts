@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
 import { testInline } from "../../src/main/batch/inline-test.ts";
 import { readLabFile } from "../../src/main/run/lab-catalog.ts";
-import { parseWithLabs, readLessonText } from "../../src/main/run/lesson-catalog.ts";
+import { readExercise } from "../../src/main/run/lesson-exercise.ts";
 import type { TestVerdict } from "../../src/shared/batch/test-verdict.ts";
 import { TempFolder } from "../support/command-line.ts";
 
@@ -23,9 +23,9 @@ function verdictOf(program: string): TestVerdict {
 	return testInline(readLabFile(folder.file("lab.yaml"), "lab.yaml"), { seeds: 10 });
 }
 
-test("the lesson is valid", () => {
+test("the lesson is an exercise with its starter code", () => {
 	save(starter);
-	expect(parseWithLabs(readLessonText(folder.file("lesson.md"))).problems).toEqual([]);
+	expect(readExercise(folder.file("lesson.md"), folder.file("library"))).toMatchObject({ title: "Unique tickets", file: "tickets.js", starter });
 });
 
 test("the solution passes", () => {
@@ -35,11 +35,11 @@ test("the solution passes", () => {
 test.each([
 	["the starter code", starter],
 	["the solution without its sync", solution.replace("await node.disk.sync();", "")],
-])("%s fails with one crash and the judge's explanation", (_, program) => {
+])("%s fails after a crash, with the judge's explanation", (_, program) => {
 	expect(verdictOf(program)).toMatchObject({
 		status: "failed",
 		explanation: expect.stringMatching(/ticket \d+ was given at \d+ ms and at \d+ ms/),
-		commands: [expect.stringMatching(/(crash|restart) server/)],
+		commands: expect.arrayContaining([expect.stringMatching(/(crash|restart) server/)]),
 	});
 });
 

@@ -17,7 +17,7 @@ const key = "probe";
 
 const settings = [
 	nodesSetting,
-	{ key: "from", label: "First probe", help: "A time at which the first node is down.", type: { kind: "duration", from: "0us" }, default: "4s" },
+	{ key: "from", label: "First probe", help: "A time at which the first node is down.", type: { kind: "duration", from: "0us" }, default: "4s", isBasic: true },
 	{ key: "period", label: "Probe every", help: "The time until the next node is down instead.", type: { kind: "duration", from: "1s" }, default: "3s" },
 ] as const satisfies readonly Setting[];
 
