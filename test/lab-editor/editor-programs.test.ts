@@ -1,6 +1,7 @@
 /** The lab editor's programs against a real lab service: saving, drafts, other editors, sessions and the command line. */
 import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { unzipSync } from "fflate";
 import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
 import { newLabCommand } from "../../src/main/cli/lab-command.ts";
 import type { Terminal } from "../../src/main/cli/terminal.ts";
@@ -145,6 +146,13 @@ test.skipIf(process.platform === "win32")("a save does not follow a link out of 
 	const files = [{ path: "lib/a.js", text: "", version: null }];
 	await expect(host.client.call("editor.save", { document: { ...document, files }, newName: null })).rejects.toThrow("a link leaves the lab's folder");
 	expect(existsSync(join(lab.folder, "outside", "a.js"))).toBe(false);
+});
+
+test("a lab with programs is exported as an archive of its folder", async () => {
+	const { editor } = await open(createLab("exported"));
+	const archive = unzipSync(readFileSync(lab.service.files.get((await editor.export()) as string).path));
+	expect(Object.keys(archive)).toEqual(["lab.yaml", "program.js", "judge.js"].map((name) => `your-own-program/${name}`));
+	expect(Buffer.from(archive["your-own-program/program.js"] ?? []).toString()).toBe(starterSource);
 });
 
 test("an uploaded lab file says where its programs belong", async () => {
