@@ -11,7 +11,7 @@ import { QuorateError } from "../../shared/errors.ts";
 import { programBlocksOf } from "../../shared/lesson/exercise.ts";
 import { type CodeToTest, testOverrides } from "../assignment/program-tests.ts";
 import { hashJson } from "../batch/identity.ts";
-import { saveFailure } from "../batch/search-session.ts";
+import { failureOverrides, saveFailure } from "../batch/search-session.ts";
 import { labOverridesOf, prepareSearch } from "../batch/search-setup.ts";
 import { compile } from "../run/lab-catalog.ts";
 import { labWithCode } from "../run/lesson-exercise.ts";
@@ -90,5 +90,9 @@ export async function saveFailingRun(
 	const overrides = testOverrides(toTest);
 	const { description } = compile(lab, registry, labOverridesOf(testSpec({}, overrides)));
 	const setup = prepareSearch(lab, testSpec(description.search, overrides));
-	await saveFailure(setup, { ...failure, check: "", isAddedInvariant: false }, { path, replaces: false });
+	const run = { ...failure, check: "", isAddedInvariant: false };
+	// A mark does not name the failed check, so the run gets every invariant that the test watched.
+	const invariants = setup.checks.flatMap(({ id, isAdded }) => (isAdded ? [id] : []));
+	const { plan } = compile(lab, registry, { ...failureOverrides(setup.spec, run), invariants });
+	await saveFailure(setup, run, { path, replaces: false }, plan);
 }

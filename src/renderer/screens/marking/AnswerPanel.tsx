@@ -46,7 +46,10 @@ export function AnswerPanel({ marking, state }: AnswerPanelProps): ReactElement 
 	const hasFailingRun = mark?.test?.failure != null;
 	const openFailingRun = async (): Promise<void> => {
 		const session = attempt && mark && (await app.attempt(marking.importFailingRun(attempt, mark)));
-		if (session !== undefined) await app.openSession(session, 0);
+		if (session === undefined) return;
+		await app.openSession(session, 0);
+		app.state.current?.setSide("checks");
+		await app.state.current?.toEnd();
 	};
 	const openRun = async (): Promise<void> => {
 		const run = attempt && (await app.attempt(marking.importRun(attempt, mark)));
