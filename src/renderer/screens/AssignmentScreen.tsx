@@ -141,7 +141,10 @@ function HandInPreview({ assignment, work, content }: AssignmentWorkProps & { re
 						)}
 						{form === "code" && answer !== "" && (
 							<dd>
-								<CodeText code={answer} />
+								<details>
+									<summary>{labels.program(answer.trimEnd().split("\n").length)}</summary>
+									<CodeText code={answer} />
+								</details>
 							</dd>
 						)}
 					</div>

@@ -38,6 +38,7 @@ export const assignmentStrings = {
 		counts: (answers: number, all: number) => `${answers} of ${formatCount(all, "answer")}`,
 		correctName: "Correct the name…",
 		none: "No answer yet",
+		program: (lines: number) => `Your program, ${formatCount(lines, "line")}`,
 		handIn: "Save the file to hand in…",
 		handInHint: "The file also has your predictions, commands and notes. Send it to your teacher, or put it on a USB stick.",
 		creatingFile: "The file is being made…",

@@ -36,7 +36,7 @@ export const lessonStrings = {
 			select: "Select it on the drawing",
 			act: "Do the task first",
 			passTest: "Pass the test first",
-			writeProgram: "Write the program first",
+			writeProgram: "Write code first",
 		},
 		stepLabel: "Step",
 		text: "Text of the step",

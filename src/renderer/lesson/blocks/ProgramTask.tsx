@@ -18,12 +18,6 @@ export function ProgramTask({ block, progress: { status }, index }: BlockProps<"
 	return (
 		<>
 			<LessonText text={block.text} blockIndex={index} />
-			{block.hints.map((hint, position) => (
-				<details key={hint} className="lesson-fold">
-					<summary>{labels.hint(position + 1)}</summary>
-					<LessonText text={hint} blockIndex={index} />
-				</details>
-			))}
 			{status === "done" && isAssigned && !isSaveFailed && <p className="soft">{labels.marked}</p>}
 			{status === "done" && !isAssigned && (
 				<div className="goal is-done">
@@ -34,6 +28,12 @@ export function ProgramTask({ block, progress: { status }, index }: BlockProps<"
 					</div>
 				</div>
 			)}
+			{block.hints.map((hint, position) => (
+				<details key={hint} className="lesson-fold">
+					<summary>{labels.hint(position + 1)}</summary>
+					<LessonText text={hint} blockIndex={index} />
+				</details>
+			))}
 			<EarlierVersions source={source} />
 		</>
 	);
