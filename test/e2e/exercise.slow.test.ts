@@ -1,0 +1,91 @@
+/** The broadcast exercise as an assignment, in the window: from the teacher's key to the student's mark. */
+import { expect, test } from "vitest";
+import { setUpWindow } from "./window-fixture.ts";
+import { WorkbenchDriver } from "./workbench-driver.ts";
+
+const fixture = setUpWindow();
+
+const broadcastWith = (forward: string): string => `export default function (node) {
+  const seen = new Set();
+  async function forward(peer, message) {
+    ${forward}
+  }
+  node.on("broadcast", ({ message }) => {
+    seen.add(message);
+    for (const peer of node.peers) forward(peer, message);
+    return {};
+  });
+  node.on("share", ({ message }) => void seen.add(message));
+  node.on("read", () => ({ messages: [...seen] }));
+}`;
+const withoutRetries = broadcastWith('node.send(peer, "share", { message });');
+const withRetries = broadcastWith('while (!(await node.call(peer, "share", { message }, "1s")).ok);');
+
+test("a student sees a broadcast without retries fail under a partition, fixes it, hands it in, and the teacher has it marked", async () => {
+	const { driver, lab } = fixture;
+	const { page } = driver;
+	const workbench = new WorkbenchDriver(page);
+	const leave = (): Promise<void> => page.locator(".home").click();
+	const openExercise = (): Promise<void> => driver.button(/^Broadcast across partitions/).click();
+	const saveHandIn = (): Promise<string> => lab.saveFile(() => driver.button(/Save the file to hand in/).click());
+	await page.getByRole("navigation", { name: "Exercises" }).getByText("Broadcast across partitions").waitFor();
+
+	// The teacher assigns the exercise.
+	await driver.button(/For teachers/).click();
+	await driver.button("Make an assignment").click();
+	await page.getByLabel("Title").fill("Week 5");
+	await page.getByRole("dialog").getByLabel("Broadcast across partitions").check();
+	await page.getByLabel("Different runs").fill("1");
+	await driver.button("Make the assignment").click();
+	const assignmentPath = await lab.saveFile(() => driver.button("Save the assignment…").click());
+	const keyPath = await lab.saveFile(() => driver.button("Save the key…").click());
+	await page.keyboard.press("Escape");
+	await leave();
+
+	// The student's first program loses a message.
+	await lab.chooseFile(assignmentPath, () => driver.button(/Open a file/).click());
+	await page.getByLabel("Your name").fill("Ada Lovelace");
+	await driver.button("Begin").click();
+	await page.getByText("This is still the starter code.").waitFor();
+	await openExercise();
+	await workbench.setCode(withoutRetries);
+	const failure = await workbench.test();
+	expect(failure).toMatch(/Seed \d+ fails with 1 fault/);
+	expect(failure).toContain("every node has every acknowledged message");
+	expect(failure).toMatch(/At .* a partition separates/);
+	await leave();
+	await page.getByText("This program does not pass the test.").waitFor();
+	const firstHandIn = await saveHandIn();
+
+	// The code survives a reload, and passes with retries.
+	await lab.reload();
+	await openExercise();
+	expect(await workbench.code()).toBe(withoutRetries);
+	await workbench.setCode(withRetries);
+	expect(await workbench.test()).toContain("Passed 200 seeds");
+	expect(await driver.axe()).toEqual([]);
+	await leave();
+	await page.locator(".hand-in-answers", { hasText: "node.call" }).waitFor();
+	expect(await page.locator(".hand-in-answers .tone-bad").count()).toBe(0);
+	const secondHandIn = await saveHandIn();
+	await leave();
+
+	// The teacher sees why the first hand-in fails, and that the second gets its points.
+	await driver.button(/For teachers/).click();
+	await driver.button("Mark hand-ins").click();
+	await page.getByLabel("Open the key…").last().setInputFiles(keyPath);
+	await page.getByLabel("Open files…").last().setInputFiles([firstHandIn, secondHandIn]);
+	await page.locator(".marking-table").waitFor({ timeout: 90_000 });
+	await page.locator(".marking-test").getByText("Passed 200 seeds").waitFor();
+	expect(await page.locator(".marking-sum").innerText()).toContain("2");
+	expect(await page.locator(".marking-words .code-text").textContent()).toBe(withRetries);
+	await page.locator(".marking-actions select").selectOption({ index: 1 });
+	await page
+		.locator(".marking-test")
+		.getByText(/^Seed \d{7,} fails/)
+		.waitFor();
+	expect(await page.locator(".marking-test .code-text").innerText()).toMatch(/partition|isolate/);
+	await driver.button("Open the failing run").click();
+	await page.locator(".lab-head").getByText("Broadcast across partitions").waitFor();
+	await page.locator(".side").getByText("failed").first().waitFor();
+}, 240_000);
