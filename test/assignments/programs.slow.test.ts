@@ -130,7 +130,7 @@ test("marking tests each distinct program once with the key's seeds, and gives t
 	for (const part of ["&lt;script&gt;", `Seed ${markOf("Forgetful")?.test?.failure?.seed}`, "crash server", "got 1 after"]) expect(page).toContain(part);
 
 	await saveFailingRun(folder.file("failing.quorate"), key, { result: results.get("Forgetful"), question: "rising/counter" });
-	expect((await quorate("info", "failing.quorate")).out).toMatch(/FAIL/i);
+	expect((await quorate("info", "failing.quorate")).out).toContain("got 1 after");
 }, 120_000);
 
 test("a program whose test exceeds a limit of this computer waits for the teacher, and is not given 0 points", async () => {
