@@ -12,7 +12,7 @@ const texts = [
 	...["r1", "r999", "j1", "j999", "u1", "u999", "o1", "o999", "a".repeat(16), "a".repeat(24), "victim", "nobody", "ping", "no-such-lab"],
 	...["crash server-1", "crash web-*", "2s resume client", "cut a b", "node=server-1 kind=message", "text~/(((/", "../../etc/passwd", "con", "", "\0"],
 	...["image/png", "light", "server-1", "3", "250ms", "\u202e", "x".repeat(3_000)],
-	...["0".repeat(64), "victim.0123456789ab"],
+	...["0".repeat(64), "victim.0123456789ab", "lock.js"],
 ];
 const numbers = [0, 1, 2, 7, 100, 1_000, 60_000, 1_000_000, 4_095, -1, -1_000_000, 0.01, 0.5, 1e9, Number.MAX_SAFE_INTEGER];
 
