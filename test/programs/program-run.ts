@@ -24,7 +24,7 @@ export interface ProgramRunOptions {
 }
 
 /** Every link has a latency of 10 ms. */
-export function programLab({ files, count = 1, node = {}, config = {}, story = [], duration = "3s" }: ProgramRunOptions): string {
+function programLab({ files, count = 1, node = {}, config = {}, story = [], duration = "3s" }: ProgramRunOptions): string {
 	const services = [{ service: `./${Object.keys(files)[0]}`, config }];
 	const servers = Array.from({ length: count }, (_, index) => ({ name: `n${index + 1}`, services, ...node }));
 	const nodes = [...servers, ...("client.js" in files ? [{ name: "c1", services: [{ service: "./client.js", judge: true }] }] : [])];
