@@ -16,6 +16,7 @@ import type { ExecutorName, RunOutcome, RunTask } from "../simulation/cluster-pr
 import { type CrashContext, printRunError } from "./crash-report.ts";
 import { printError } from "./errors.ts";
 import { type ExitCode, exitCodeOf, exitCodeOfChecks, exitCodes } from "./exit-codes.ts";
+import { printableJson } from "./format.ts";
 import { Interrupts } from "./interrupts.ts";
 import { type LibraryFlag, libraryOf } from "./library-flag.ts";
 import { LiveView } from "./live-view.ts";
@@ -67,7 +68,7 @@ export async function runCommand(lab: string | undefined, flags: RunFlags, termi
 		const outcome = await run.outcome;
 		view.end();
 		const finalIdentity = { ...identity, executor: run.executor.name };
-		if (flags.json === true) terminal.line(JSON.stringify(reportObject(finalIdentity, outcome)));
+		if (flags.json === true) terminal.line(printableJson(reportObject(finalIdentity, outcome)));
 		else for (const line of reportLines(terminal, finalIdentity, outcome)) terminal.line(line);
 		return exitCodeFor(outcome, interrupts.count > 0, terminal);
 	} catch (error) {

@@ -2,7 +2,7 @@
 import { faultKindInfo, faultKindWords } from "../../shared/batch/fault-kinds.ts";
 import type { SearchFailure, SearchResult, SearchTried } from "../../shared/batch/search-spec.ts";
 import { formatTime } from "../../shared/projection/event-text.ts";
-import { formatCount, pluralise, printable } from "./format.ts";
+import { formatCount, pluralise, printable, printableJson } from "./format.ts";
 
 /** Also the `--json` output. Its fields are documented: add, but never change or remove. */
 export interface SearchReport extends SearchResult {
@@ -70,7 +70,7 @@ export function searchTitle({ seeds, kinds, nodes }: Pick<SearchResult, "kinds" 
 
 /** Kinds have the names that `--faults` accepts. */
 export function searchReportJson({ kinds, tried, failure, ...report }: SearchReport): string {
-	return JSON.stringify({
+	return printableJson({
 		...report,
 		failure: failure && { ...failure, outsideModel: failure.outsideModel.map((kind) => faultKindInfo[kind].word) },
 		kinds: kinds.map((kind) => faultKindInfo[kind].word),
