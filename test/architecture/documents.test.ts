@@ -48,7 +48,7 @@ test("docs/command-line.md has every command, every exit code, and only options 
 	const codes = [...page.matchAll(/^\| (\d+) \|/gm)].map(([, code]) => Number(code));
 	expect(codes).toEqual(Object.values(exitCodes).sort((a, b) => a - b));
 	const options = new Set([...page.matchAll(/--[a-z]+/g)].map(([option]) => option));
-	expect([...options].filter((option) => option !== "--help" && !program.includes(`"${option}`))).toEqual([]);
+	expect([...options].filter((option) => option !== "--help" && !new RegExp(`"(-\\w, )?${option}`).test(program))).toEqual([]);
 });
 
 test("docs/write-a-service.md quotes the example files verbatim", () => {

@@ -1,5 +1,6 @@
 /** `quorate test` and `quorate exercise`, with programs in the sandbox. The rules of the workloads are tested in src/os/maelstrom. */
 import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import type { TestReport } from "../../src/main/cli/test-report.ts";
 import { type CliResult, parseLastJson, quorate, type RunJson, TempFolder } from "../support/command-line.ts";
@@ -101,6 +102,13 @@ describe("exercises", () => {
 		expect(again.out).not.toContain("wrote");
 		expect(readFileSync(folder.file("work/broadcast.js"), "utf8")).toBe("// mine");
 		expect(solved).toMatchObject({ code: 0, status: "passed", seedsTried: 2 });
+	});
+
+	test("a search takes its defaults from the lab, and an option replaces one", async () => {
+		const lab = join(import.meta.dirname, "../../resources/lessons/exercise-at-most-once");
+		const { out } = await cli("search", lab, "--faults", "cut", "--threads", "1");
+		const seeds = /^ +seeds: (\d+)/m.exec(readFileSync(join(lab, "lab.yaml"), "utf8"))![1];
+		expect(out).toContain(`Searching ${seeds} seeds. Faults: cut.`);
 	});
 
 	test("an option of the workloads is refused", async () => {

@@ -34,7 +34,7 @@ export interface ServerProgram {
 	readonly files: SourceFiles;
 }
 
-export const serviceNames = ["lin-kv", "seq-kv", "lww-kv", "lin-tso"] as const;
+const serviceNames = ["lin-kv", "seq-kv", "lww-kv", "lin-tso"] as const;
 
 /** Stands for Maelstrom's latency of zero. With less, a program that retries without a pause would take millions of steps per second. */
 const loopbackUs = 100;
