@@ -13,7 +13,7 @@ export const errorHooks = { onException: (_error: unknown): boolean => false, on
 export const currentStack = (): string => new Error("stack").stack ?? "";
 
 /** A stack frame for the start of a function, from QuickJS's own properties. */
-export function frameOf(callback: Callback): string {
+function frameOf(callback: Callback): string {
 	const { fileName, lineNumber } = callback as { readonly fileName?: string; readonly lineNumber?: number };
 	return `    at (${fileName}:${lineNumber})`;
 }
