@@ -87,7 +87,7 @@ test("typed code survives in the draft, and a save keeps the file's encoding and
 	first.code.change("program.js", "// a\n// b\n");
 	expect(first.code.store.get()).toMatchObject({ labText, saveState: "saving" });
 	await first.editor.close();
-	expect(first.code.store.get().saveState).toBe("saved");
+	expect(first.code.store.get().saveState).toBe("draft");
 
 	const { editor, code } = await open(null, first.editor.store.get().draft);
 	expect(textOf(code)).toBe("// a\n// b\n");

@@ -6,7 +6,7 @@ import { palettes } from "../../shared/drawing/palette.ts";
 import { nodeSymbolUrl } from "../../shared/drawing/topology/node-symbol.ts";
 import type { PartKind } from "../../shared/lab-editor/model.ts";
 import { paletteParts, paletteServices } from "../../shared/lab-editor/palette.ts";
-import { programService } from "../../shared/program/program.ts";
+import { isOfferedService } from "../../shared/program/program.ts";
 import { useActiveTheme } from "../drawing/use-theme.ts";
 import { strings } from "../strings.ts";
 import { useEditing } from "./context.ts";
@@ -80,7 +80,7 @@ function ServiceMenu(): ReactElement {
 				<Menu.Content className="menu editor-service-menu" side="right" align="end">
 					{editing.catalogue
 						.map(({ name }) => name)
-						.filter((name) => name !== programService)
+						.filter(isOfferedService)
 						.toSorted()
 						.map((name) => (
 							<Menu.Item key={name} className="menu-item" onSelect={() => editing.addService(name)}>

@@ -8,7 +8,7 @@ import { commandUsage } from "../command-grammar.ts";
 import { dropReasons, eventKinds } from "../event-schema.ts";
 import type { Path } from "../lab/problems.ts";
 import type { Setting } from "../lab/settings.ts";
-import { programService } from "../program/program.ts";
+import { isOfferedService } from "../program/program.ts";
 import { isGroupName } from "./lab-graph.ts";
 import type { Catalogue, CompletionOption, EntryKind, FieldType, Outline } from "./model.ts";
 import { outlinePlan } from "./outline-plan.ts";
@@ -92,7 +92,7 @@ function ownOptions(outline: Outline, path: Path, typed: string, catalogue: Cata
 		case "expression":
 			return toOptions(nextCheckWords(outline, typed, catalogue));
 		case "service":
-			return catalogue.filter(({ name }) => name !== programService).map(({ name, summary }) => option(name, summary));
+			return catalogue.filter(({ name }) => isOfferedService(name)).map(({ name, summary }) => option(name, summary));
 		case "between":
 			return toOptions([...patterns, ...outline.vertices.map(({ name }) => name), ...regions]);
 		case "nodes":

@@ -6,7 +6,7 @@ import type { PlainValue } from "../codec.ts";
 import { findIgnoringCase, suggestionHint } from "../nearest.ts";
 import type { NodePlan, ServicePlan } from "../plan.ts";
 import { globMatches } from "../plan-index.ts";
-import { type ProgramConfig, programService } from "../program/program.ts";
+import { isOfferedService, type ProgramConfig, programService } from "../program/program.ts";
 import { normaliseDashes } from "../typed-text.ts";
 import { formatDurationUs, tryParseDurationUs } from "../units.ts";
 import { type LabContext, SettingError, SettingErrors } from "./lab-context.ts";
@@ -150,7 +150,10 @@ export class ServiceBinder {
 			const bound = this.#toServicePlan({ value: declared, path }, config);
 			if (bound === undefined) continue;
 			if (services.some((other) => other.service === bound.service))
-				this.#source.report([...path, "service"], bound.service === programService ? "a node can run only one program" : `the node has the service ${service} twice`);
+				this.#source.report(
+					[...path, "service"],
+					bound.service === programService ? "a node can run only one program" : `the node has the service ${service} twice`,
+				);
 			services.push(bound);
 			this.#instances.push({ node: plan.name, plan: bound, namePath: [...path, "service"], layers });
 		}
@@ -186,7 +189,7 @@ export class ServiceBinder {
 		const { service: name, config } = instance.plan;
 		const service = this.#services.get(name);
 		if (service === undefined) {
-			this.#source.report(instance.namePath, `unknown service: "${name}"${suggestionHint(name, [...this.#services.keys()].filter((known) => known !== programService))}`);
+			this.#source.report(instance.namePath, `unknown service: "${name}"${suggestionHint(name, [...this.#services.keys()].filter(isOfferedService))}`);
 			return;
 		}
 		try {

@@ -21,6 +21,9 @@ export interface Program {
 /** The built-in service that runs every program. */
 export const programService = "program";
 
+/** False for the services that Quorate itself puts into a plan: that of programs, and the playback of real processes. */
+export const isOfferedService = (name: string): boolean => name !== programService && name !== "process";
+
 /** The config of `programService` on one node. */
 export interface ProgramConfig {
 	/** The `entry` of one of the plan's programs. */

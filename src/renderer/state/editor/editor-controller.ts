@@ -143,8 +143,7 @@ export class EditorController {
 	/** Resolves a conflict by loading the files. Undo brings the edited text back. */
 	loadTheirs(): void {
 		const current = this.store.get().conflict?.current;
-		const [chosenText] = this.#programs.loadTheirs();
-		if (chosenText !== undefined) this.store.get().code?.choose(chosenText);
+		this.#programs.loadTheirs();
 		if (current != null) {
 			this.#adopt(current);
 			this.editing.document.load(current.text);
@@ -178,6 +177,7 @@ export class EditorController {
 			editElsewhere: (path: string): Promise<string> => this.#locateProgram(path),
 		};
 		this.store.set({ code: new LabCodeSource(host, { text: this.editing.state.text, files: this.#programs.sources }) });
+		this.store.get().code?.showSaving(this.#drafts.whenStored(), this.store.get().hasUnsavedChanges);
 	}
 
 	/** Unsaved changes stay in the draft. */
@@ -232,7 +232,7 @@ export class EditorController {
 		this.store.set({ hasUnsavedChanges });
 		this.#drafts.keep(hasUnsavedChanges ? { title: this.#title, document: this.#current } : null);
 		this.#publishPrograms();
-		this.store.get().code?.showSaving(this.#drafts.whenStored());
+		this.store.get().code?.showSaving(this.#drafts.whenStored(), hasUnsavedChanges);
 	}
 
 	#publishPrograms(): void {

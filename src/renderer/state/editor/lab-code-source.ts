@@ -22,6 +22,7 @@ export class LabCodeSource implements CodeSource {
 	readonly title: string;
 	readonly setup = { variant: null, parameters: {}, story: [], seed: null };
 	readonly fileCharsMax = programLimits.chars;
+	readonly resolvesConflicts = true;
 	readonly #closer = new AbortController();
 	readonly #host: LabCodeHost;
 	#text: string;
@@ -50,17 +51,13 @@ export class LabCodeSource implements CodeSource {
 		this.store.set({ files: isSame(files, previous) ? previous : files, ...(isOtherLab && { labText: attachFiles(text, files) }) });
 	}
 
-	/** The user has chosen this text over the edits, so the workbench need not ask again. */
-	choose(chosenText: string): void {
-		this.store.set({ chosenText });
-	}
-
 	/** @param write resolves to the reason of its failure, or null */
-	showSaving(write: Promise<string | null>): void {
+	showSaving(write: Promise<string | null>, hasUnsavedChanges: boolean): void {
 		this.#lastWrite = write;
 		this.store.set({ saveState: "saving", saveError: "" });
+		const storedState = hasUnsavedChanges ? "draft" : "saved";
 		void write.then((failure) => {
-			if (write === this.#lastWrite) this.store.set({ saveState: failure === null ? "saved" : "failed", saveError: failure ?? "" });
+			if (write === this.#lastWrite) this.store.set({ saveState: failure === null ? storedState : "failed", saveError: failure ?? "" });
 		});
 	}
 

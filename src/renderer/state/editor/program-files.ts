@@ -103,11 +103,8 @@ export class ProgramFiles {
 		for (const path of this.conflicts) this.#edits.set(path, { ...(this.#edits.get(path) as ProgramFile), version: this.#onDisk.get(path)?.version ?? null });
 	}
 
-	/** @returns the texts that replace the edits */
-	loadTheirs(): readonly string[] {
-		const { conflicts } = this;
-		for (const path of conflicts) this.#edits.delete(path);
-		return conflicts.map((path) => this.#textOf(path) ?? "");
+	loadTheirs(): void {
+		for (const path of this.conflicts) this.#edits.delete(path);
 	}
 
 	#textOf(path: string): string | undefined {
