@@ -146,7 +146,9 @@ describe("exports", () => {
 	test("OTLP links each reply to its request", async () => {
 		const text = await withSession(location.path, (session) => exportText(session, "otlp"));
 		type Span = { name: string; spanId: string; links?: { spanId: string }[] };
-		const spans = (JSON.parse(text) as { resourceSpans: { scopeSpans: { spans: Span[] }[] }[] }).resourceSpans.flatMap(({ scopeSpans }) => scopeSpans.flatMap((scope) => scope.spans));
+		const spans = (JSON.parse(text) as { resourceSpans: { scopeSpans: { spans: Span[] }[] }[] }).resourceSpans.flatMap(({ scopeSpans }) =>
+			scopeSpans.flatMap((scope) => scope.spans),
+		);
 		const named = (type: string): Span[] => spans.filter(({ name }) => name === `message ${type}`);
 		expect(named("add")).toHaveLength(9);
 		expect(named("add_ok").map(({ links }) => links?.[0]?.spanId)).toEqual(named("add").map(({ spanId }) => spanId));

@@ -10,10 +10,11 @@
  * OpenTelemetry Protocol File Exporter, "JSON lines file"; opentelemetry-collector-contrib, pkg/stanza/fileconsumer:
  * DefaultMaxLogSize
  */
-import { readCallIds } from "../../shared/projection/program-messages.ts";
+
 import { decode } from "../../shared/codec.ts";
 import type { ExportMetadata } from "../../shared/export-metadata.ts";
 import { NameResolver } from "../../shared/projection/named-fields.ts";
+import { readCallIds } from "../../shared/projection/program-messages.ts";
 import { InFlightMessages, type MessageEnd, type SentMessage } from "./in-flight-messages.ts";
 import { buildMetadata } from "./metadata.ts";
 import { type ExportFilter, type ExportSource, filteredEvents, type IndexedEvent } from "./source.ts";
