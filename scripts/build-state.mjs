@@ -25,6 +25,7 @@ export const extraInputs = [
 	"electron.vite.config.ts",
 	"package.json",
 	"package-lock.json",
+	"resources/programs/quorate.d.ts",
 	"scripts/build.mjs",
 	"scripts/node-program.ts",
 	"scripts/bundle.ts",

@@ -18,7 +18,7 @@ function findViolations(files: Readonly<Record<string, string>>): string[] {
 
 describe("the project's import graph", () => {
 	const tree = readTree(rootDirectory, ["src", "test", "scripts"], [".ts", ".tsx", ".mjs"]);
-	const assets = new Set(readTree(rootDirectory, ["src", "docs"], [".css", ".svg", ".md", ".cjs"]).keys());
+	const assets = new Set(readTree(rootDirectory, ["src", "docs", "resources/programs"], [".css", ".svg", ".md", ".cjs", ".d.ts"]).keys());
 	const graph = buildImportGraph(tree, assets);
 
 	test("obeys every import rule", () => {

@@ -48,7 +48,16 @@ const rendererLevels = [
 ];
 
 /** Packages that do pure computation: no clock, no I/O, no runtime code generation. */
-const purePackages = ["mdast-util-directive", "mdast-util-from-markdown", "micromark-extension-directive", "msgpackr", "@noble/hashes", "sucrase", "yaml", "zod"];
+const purePackages = [
+	"mdast-util-directive",
+	"mdast-util-from-markdown",
+	"micromark-extension-directive",
+	"msgpackr",
+	"@noble/hashes",
+	"sucrase",
+	"yaml",
+	"zod",
+];
 
 /** The first matching layer applies. `*` matches one folder name. */
 const layers: readonly Layer[] = [
@@ -91,7 +100,7 @@ const layers: readonly Layer[] = [
 	{ name: "src/preload", mayImport: ["src/shared"], reason: "it exposes the transport and nothing else", forbidsNodeBuiltins: true, packages: ["electron"] },
 	{
 		name: "src/renderer",
-		mayImport: ["src/shared", "src/os/*/fact-names.ts", "src/os/standing.ts", "docs/glossary.md"],
+		mayImport: ["src/shared", "src/os/*/fact-names.ts", "src/os/standing.ts", "docs/glossary.md", "resources/programs/quorate.d.ts"],
 		reason: "the UI is derived from the event log and must not depend on the kernel or the host",
 		forbidsNodeBuiltins: true,
 		levels: rendererLevels,
