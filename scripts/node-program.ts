@@ -21,7 +21,8 @@ export interface NodeProgramOptions {
 }
 
 const runtimeModules = /[\\/](src[\\/](core|shared|main)|node_modules)[\\/]/;
-const sandboxModules = /[\\/]src[\\/]main[\\/](sandbox[\\/]|threads[\\/]nodes[\\/]sandbox-part)/;
+/** Only labs with programs need these. */
+const programModules = /[\\/](src[\\/]main[\\/]sandbox[\\/]|sandbox-part\.ts|src[\\/]shared[\\/]program[\\/](?!program\.ts))/;
 
 interface ServiceModule {
 	/** File name of the part, without extension. */
@@ -81,7 +82,7 @@ export function nodeProgram({ root, target, external, folder }: NodeProgramOptio
 					chunkFileNames: "shared-[name]-[hash].cjs",
 					minifyInternalExports: false,
 					// Keep the runtime in one part, so that its internal calls are direct.
-					codeSplitting: { groups: [{ name: "core", test: (id) => runtimeModules.test(id) && !sandboxModules.test(id) }] },
+					codeSplitting: { groups: [{ name: "core", test: (id) => runtimeModules.test(id) && !programModules.test(id) }] },
 					// Strip only whitespace and comments; size matters because every thread gets a copy of the source.
 					minify: { mangle: false, compress: false, codegen: { removeWhitespace: true } },
 				},

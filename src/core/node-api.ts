@@ -18,7 +18,7 @@ import type { LocalUs } from "../shared/units.ts";
 import type { Sandbox, SandboxScript } from "./sandbox/sandbox-api.ts";
 
 export type { PlainValue } from "../shared/codec.ts";
-export type { Sandbox, SandboxResult, SandboxScript, SandboxStop } from "./sandbox/sandbox-api.ts";
+export type { Sandbox, SandboxScript, SandboxStop } from "./sandbox/sandbox-api.ts";
 
 /** An opaque value that a task yields in order to suspend. Only the context's methods create one. */
 export interface Wait {
