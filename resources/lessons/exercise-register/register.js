@@ -12,5 +12,5 @@ export default async function (node) {
     return { value: values.get(key) ?? null };
   });
 
-  node.show(() => Object.fromEntries(values));
+  node.show(() => ({ values: Object.fromEntries(values) }));
 }

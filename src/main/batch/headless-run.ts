@@ -48,7 +48,7 @@ function runOn(executor: Executor, { plan, seed, observers, limits, drive }: Hea
 }
 
 /** Runs to `plan.untilUs` on the calling thread, where nothing stops a service with `needsOwnThread` that hangs. */
-export const runInline = (run: HeadlessRun): RunEnd => runOn(new InlineExecutor(registry), run);
+const runInline = (run: HeadlessRun): RunEnd => runOn(new InlineExecutor(registry), run);
 
 /** Runs to `plan.untilUs`. Labs whose programs may hang or exhaust memory get a thread for each node, so that only that node stops. */
 export async function runHeadless(run: HeadlessRun): Promise<RunEnd> {
