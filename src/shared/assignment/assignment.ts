@@ -15,7 +15,7 @@ export const assignmentLimits = { parts: 20, cases: 50, seeds: 1_000, fileBytes:
  * Version 2 adds optional fields to lessons: `turnUs`, `recap` and `labs`. Version 3 adds `program` blocks, program files in `labs`,
  * and the key's `firstTestSeed`.
  */
-export const assignmentVersion = 3;
+const assignmentVersion = 3;
 
 /** The lowest version that can hold these lessons, so that earlier releases can open assignments without programs. */
 export const requiredVersion = (lessons: readonly Lesson[]): 2 | 3 => (lessons.some(usesPrograms) ? 3 : 2);

@@ -50,7 +50,7 @@ export const learnerView = z.strictObject({
 export type LearnerView = Infer<typeof learnerView>;
 
 /** Identifies one lesson log. `work` is null for practice, outside any assignment. */
-export const logKey = z.strictObject({ learner: learnerId, work: hexId.nullable(), lesson: lessonKey });
+const logKey = z.strictObject({ learner: learnerId, work: hexId.nullable(), lesson: lessonKey });
 export type LogKey = Infer<typeof logKey>;
 
 const unreadableFile = z.strictObject({ file: text(1_024), problem: text(4_096) });
