@@ -43,7 +43,7 @@ test("without a lesson's name, the command line exports all lessons into one fil
 test("the window shows a lesson's teacher page, prints it without controls, and saves the questions", async () => {
 	const { page } = fixture.driver;
 	await page.getByRole("button", { name: "For teachers" }).click();
-	await page.getByRole("button", { name: "Split-brain" }).click();
+	await page.getByRole("button", { name: /Split-brain$/ }).click();
 	await page.getByText("The usual wrong idea").waitFor();
 	expect(await countSheets(page, "A4")).toBe(1);
 	await page.emulateMedia({ media: "print" });
