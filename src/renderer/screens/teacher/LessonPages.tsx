@@ -18,6 +18,9 @@ interface Preview {
 	readonly exported: { readonly ticket: string; readonly page: string } | null;
 }
 
+/** The list is longer than the window, and the page stands beside its first entries. */
+const scrollIntoView = (element: HTMLElement | null): void => void element?.scrollIntoView({ block: "nearest" });
+
 export function LessonPages(): ReactElement {
 	const app = useApp();
 	const lessons = lessonPath(useStore(app.store, (state) => state.lessons));
@@ -54,7 +57,7 @@ export function LessonPages(): ReactElement {
 			{preview === null ? (
 				<p className="teacher-hint">{labels.select}</p>
 			) : (
-				<section className="teacher-sheet" aria-label={labels.page(preview.lesson.title)}>
+				<section key={preview.lesson.id} ref={scrollIntoView} className="teacher-sheet" aria-label={labels.page(preview.lesson.title)}>
 					{preview.exported === null ? (
 						<p className="teacher-hint" role="status">
 							<LoaderCircle className="turning" aria-hidden="true" /> {labels.preparing}
