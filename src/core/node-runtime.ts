@@ -28,6 +28,7 @@ import { PendingCalls } from "./node/pending-calls.ts";
 import { ReceivedMessage } from "./node/received-message.ts";
 import { noTrace, type TraceContext } from "./node/trace.ts";
 import type { Handled, Inspection, Message, Service, ServiceSource } from "./node-api.ts";
+import { SandboxFailure } from "./sandbox/sandbox-engine.ts";
 
 export interface NodeRuntimeOptions {
 	readonly plan: ProgramPlan;
@@ -260,6 +261,7 @@ export class NodeRuntime {
 			tasks.drain();
 			for (const gate of this.#gates) gate.sync();
 		} catch (error) {
+			if (error instanceof SandboxFailure) throw error;
 			if (error instanceof RequestedCrash) {
 				this.#fail({ reason: "exception", atUs: nowUs, step, detail: error.message.slice(0, crashTextLengthMax) });
 				return;

@@ -11,7 +11,7 @@ import type { LocalUs } from "../../shared/units.ts";
 import type { Delivery } from "../executor.ts";
 import type { Alarm, Call, CallOptions, Drive, Handled, Message, NodeContext, PeerInfo, Random, Signal, Span, Task, Timer } from "../node-api.ts";
 import type { Sandbox, SandboxScript } from "../sandbox/sandbox-api.ts";
-import { sandboxEngine } from "../sandbox/sandbox-engine.ts";
+import { openSandbox } from "../sandbox/sandbox-engine.ts";
 import { CallbackTarget, eventRanks } from "./local-events.ts";
 import type { Machine } from "./machine.ts";
 import { OneShotSignal } from "./one-shot-signal.ts";
@@ -177,7 +177,7 @@ export class ProgramContext implements NodeContext {
 	openSandbox(scripts: readonly SandboxScript[]): Sandbox {
 		const machine = this.#machine;
 		const sandboxCount = Math.max(1, this.nodes.filter(({ program }) => program !== undefined).length);
-		const sandbox = sandboxEngine().open(scripts, { sandboxCount, nowUs: () => machine.nowUs() });
+		const sandbox = openSandbox(scripts, { sandboxCount, nowUs: () => machine.nowUs() });
 		machine.sandboxes.push(sandbox);
 		return sandbox;
 	}

@@ -2,7 +2,7 @@
  * The host's side of the sandbox. `core` cannot load WebAssembly, so each thread's entry point installs an engine (src/main/sandbox).
  * An engine caches compiled code and memory for all kernels of its thread, and has no other state.
  */
-import { assert } from "../../shared/errors.ts";
+import { assert, QuorateError } from "../../shared/errors.ts";
 import type { Sandbox, SandboxScript } from "./sandbox-api.ts";
 
 export interface OpenSandbox extends Sandbox {
@@ -33,4 +33,29 @@ export function sandboxEngine(): SandboxEngine {
 	assert(createEngine !== null, "this thread's entry point installs a sandbox engine");
 	engine ??= createEngine();
 	return engine;
+}
+
+/** This computer cannot run a sandbox. It ends the run, because a crash of the node would blame the program and change the digest. */
+export class SandboxFailure extends QuorateError {
+	constructor(cause: unknown) {
+		super("too-busy", `This computer cannot run the sandbox for programs (${cause instanceof Error ? cause.message : String(cause)})`, {
+			advice: "Close other programs, use fewer threads, or remove the limit on virtual memory (ulimit -v).",
+			cause,
+		});
+	}
+}
+
+/** An engine reports all that a program can cause as a stop, so whatever it throws is the host's failure. */
+function onHost<Result>(action: () => Result): Result {
+	try {
+		return action();
+	} catch (error) {
+		throw new SandboxFailure(error);
+	}
+}
+
+/** @throws SandboxFailure, also from the sandbox's methods */
+export function openSandbox(scripts: readonly SandboxScript[], options: SandboxOptions): OpenSandbox {
+	const sandbox = onHost(() => sandboxEngine().open(scripts, options));
+	return { call: (input) => onHost(() => sandbox.call(input)), peek: (input) => onHost(() => sandbox.peek(input)), close: () => sandbox.close() };
 }
