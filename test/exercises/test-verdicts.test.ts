@@ -1,5 +1,6 @@
 /** A test gives the same verdict on a pool and inline, and passes only a program that finished and satisfied every check. */
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { sandboxEngine } from "../../src/core/sandbox/sandbox-engine.ts";
 import { batchTasks } from "../../src/main/batch/batch-tasks.ts";
 import { testInline } from "../../src/main/batch/inline-test.ts";
 import { findFailure, type SearchOptions } from "../../src/main/batch/search.ts";
@@ -59,6 +60,26 @@ test("a program's error is reported with its line, instead of the checks that fa
 	);
 	expect(verdict).toMatchObject({ status: "failed", summary: "Seed 1 fails without any added fault: the program has an error." });
 	expect(verdict.explanation).toMatch(/broadcast\.js:3: ReferenceError.*while handling broadcast/s);
+});
+
+test.each([
+	["it reads like a failed disk", "n1: the drive has failed, sorry", []],
+	["the lab selects other checks", "late", ["nothing-lost"]],
+])("a program's error fails a test even if %s", async (_, message, checks) => {
+	const lab = exerciseLab("broadcast", `${solutionOf("broadcast")}\nsetTimeout(() => { throw new Error("${message}"); }, 7900);`);
+	expect(await verdictOf(lab, { seeds: 1, checks })).toMatchObject({ status: "failed", summary: expect.stringMatching(/has an error/) });
+});
+
+test("a computer without memory for a sandbox gives no verdict", async () => {
+	const fail = (): never => {
+		throw new RangeError("could not allocate memory");
+	};
+	const open = vi.spyOn(sandboxEngine(), "open").mockReturnValue({ call: fail, peek: fail, close() {} });
+	onTestFinished(() => open.mockRestore());
+	// Marking leaves a program to the teacher after this code.
+	expect(() => testInline(correct)).toThrow(expect.objectContaining({ code: "too-busy", message: expect.stringContaining("could not allocate memory") }));
+	const spec = testSpec({ seeds: 2 });
+	expect(testVerdict(await findFailure(prepareSearch(correct, spec), { pool }), spec).status).toBe("incomplete");
 });
 
 test("the first run over the event limit ends the test", async () => {

@@ -6,7 +6,6 @@ import { faultsExcludedFor } from "../../os/fault-models.ts";
 import { registry } from "../../os/registry.ts";
 import type { FaultKind } from "../../shared/batch/fault-kinds.ts";
 import { isTest, type SearchSpec } from "../../shared/batch/search-spec.ts";
-import { programErrorsCheck } from "../../shared/check/check.ts";
 import { parseCheck } from "../../shared/check/check-grammar.ts";
 import { takeTargets, verticesOf } from "../../shared/command-targets.ts";
 import { QuorateError } from "../../shared/errors.ts";
@@ -69,9 +68,11 @@ function selectChecks(plan: Plan, names: readonly string[]): readonly WatchedChe
 	return names.length === 0 ? all : all.filter((check) => selected.includes(check));
 }
 
-/** The first failed check is reported, and a program's error explains the failures that follow from it. */
-const withProgramErrorsFirst = (checks: readonly WatchedCheck[]): readonly WatchedCheck[] =>
-	checks.toSorted((a, b) => Number(b.id === programErrorsCheck.id) - Number(a.id === programErrorsCheck.id));
+/** A test always watches for program errors. They come first, because the first failed check is reported, and they explain later failures. */
+function selectTestChecks(plan: Plan, names: readonly string[]): readonly WatchedCheck[] {
+	const isAboutErrors = ({ expression }: WatchedCheck): boolean => parseCheck(expression, plan).subject.kind === "programErrors";
+	return [...searchableChecks(plan).filter(isAboutErrors), ...selectChecks(plan, names).filter((check) => !isAboutErrors(check))];
+}
 
 function selectKinds(checks: readonly WatchedCheck[]): readonly FaultKind[] {
 	const excluded = checks.flatMap(({ invariant }) => (invariant === null ? [] : faultsExcludedFor(invariant)));
@@ -103,7 +104,7 @@ export function prepareSearch(lab: LabText, spec: SearchSpec, limits: RunLimits 
 	if (spec.firstSeed > Number.MAX_SAFE_INTEGER - (spec.seeds - 1)) throw new QuorateError("usage", `The last seed is above ${Number.MAX_SAFE_INTEGER}`);
 	const overrides = labOverridesOf(spec);
 	const { plan, warnings } = compile(lab, registry, overrides);
-	const checks = isTest(spec) ? withProgramErrorsFirst(selectChecks(plan, spec.checks)) : selectChecks(plan, spec.checks);
+	const checks = isTest(spec) ? selectTestChecks(plan, spec.checks) : selectChecks(plan, spec.checks);
 	const nodes = selectNodes(plan, spec.nodes);
 	const spared = new Set(spec.spared?.flatMap((text) => parseNodes(text, plan)));
 	const space: SearchSetup["space"] = {
