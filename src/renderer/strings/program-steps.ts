@@ -46,6 +46,7 @@ export const programStepStrings = {
 		noState: "No state. Use node.show() to show one.",
 		stateProblems: {
 			process: "No state: the programs ran as real processes.",
+			mayHang: "No state: a service of this lab can hang, so the run is not repeated.",
 			notRepeatable: "No state: this version of Quorate cannot repeat the run exactly. Start a new run to see states.",
 		},
 		error: "Program error",

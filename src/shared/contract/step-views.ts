@@ -64,8 +64,11 @@ export const stepReply = z.strictObject({
 	next: eventPlace.nullable(),
 	/** Every program node; empty if states are unavailable. */
 	states: list(z.strictObject({ node: nodeIndex, state: json.nullable() }), nodesMax),
-	/** Why states are unavailable. `process`: the programs ran as real processes. `notRepeatable`: repeating the run gave other events. */
-	stateProblem: z.enum(["process", "notRepeatable"]).nullable(),
+	/**
+	 * Why states are unavailable. `process`: the programs ran as real processes. `mayHang`: a service of the lab needs a thread of its
+	 * own. `notRepeatable`: repeating the run gave other events.
+	 */
+	stateProblem: z.enum(["process", "mayHang", "notRepeatable"]).nullable(),
 });
 
 export type EventPlace = Infer<typeof eventPlace>;

@@ -152,6 +152,13 @@ test("a run that cannot be repeated has its steps, and states only until it dive
 	expect((await new Stepper(location, {}, withoutService).at({ atUs: 140_000 })).stateProblem).toBe("notRepeatable");
 });
 
+test("a lab with a service that may hang is never repeated", async () => {
+	const registry = new Map([...programRegistry()].map(([name, service]) => [name, { ...service, needsOwnThread: name === "client" }]));
+	const stepper = new Stepper(record(), {}, registry);
+	expect(await stepper.at({ atUs: 140_000, node: 0 })).toMatchObject({ stateProblem: "mayHang", step: { cause: { type: "add" } } });
+	expect(stepper.replayCount).toBe(0);
+});
+
 test("a session of real processes has steps without states, and is never repeated", async () => {
 	const stepper = new Stepper(record(programPlan({}, "process")));
 	expect(await stepper.at({ atUs: 140_000, node: 0 })).toMatchObject({ stateProblem: "process", count: 10, step: { cause: { type: "add" }, after: null } });

@@ -77,6 +77,9 @@ export class ProgramSteps {
 
 	async #readStates(context: ScanContext, step: StepSpan | undefined, point: LogPoint): Promise<States> {
 		if (this.#plan.nodes.some(runsProcess)) return withoutStates("process");
+		// No watchdog guards a replay on this thread.
+		const mayHang = this.#plan.nodes.some(({ services }) => services.some(({ service }) => this.#registry.get(service)?.needsOwnThread === true));
+		if (mayHang) return withoutStates("mayHang");
 		if (step === undefined && this.#index.stepsOf(null).length === 0) return withoutStates(null);
 		let replay: StateReplay | undefined;
 		try {
