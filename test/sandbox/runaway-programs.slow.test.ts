@@ -50,6 +50,12 @@ test("programs that loop, allocate, recurse, flood or ask for the host stop alik
 	expect((await quorate(["replay", folder.file("runaways.quorate"), "--node", "loop"])).out).toContain("last words");
 });
 
+test("timers that large messages have set do not fill the heap of a node thread", async () => {
+	const hoarder = `const text = "€".repeat(1e5); node.on("big", () => void node.after("1h", () => {})); node.every(50, () => node.send(node.id, "big", { text }));`;
+	const { nodes } = await run(writeLab("hoard", { healthy, hoarder }), "--until", "6s", "--executor", "threads", "--heap-mb", "16");
+	expect(nodes.map(({ lastError }) => lastError)).toEqual(["", ""]);
+});
+
 test("a session verifies, replays and branches after its program files are deleted", async () => {
 	const lab = writeLab("deleted", { healthy, sender: `node.every(100, () => node.send("healthy", "hello", { word: "quince" }));` });
 	const session = folder.file("deleted.quorate");

@@ -22,6 +22,14 @@ const messageLengthMax = 1_000;
 const bodyLengthMax = 200;
 const callersMax = 5;
 
+/**
+ * Copies only the start of the body, which is all that an error quotes. Timers retain their cause outside the sandbox's limit, so whole
+ * bodies, which a slice would retain too, could fill the heap of a node thread.
+ */
+export function messageCause(from: string, type: string, json: string): Cause {
+	return { message: { from, type, json: json.length <= bodyLengthMax ? json : [...json.slice(0, bodyLengthMax + 1)].join("") }, isTimer: false };
+}
+
 function describeCause({ message, isTimer }: Cause): string {
 	const prefix = isTimer ? "in a timer set " : "";
 	if (message === null) return `${prefix}while starting`;

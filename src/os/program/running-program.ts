@@ -7,7 +7,7 @@ import type { Program, ProgramConfig } from "../../shared/program/program.ts";
 import { ApiMessages } from "./api-messages.ts";
 import { isJsonObject, parseEffect, tryParseJson } from "./effects.ts";
 import { judgeFailedFact, judgePassedFact } from "./fact-names.ts";
-import { type Cause, describeFailure, type Failure, startCause } from "./failure.ts";
+import { type Cause, describeFailure, type Failure, messageCause, startCause } from "./failure.ts";
 import { type GuestPort, type Incoming, timeoutName } from "./guest-port.ts";
 import { type ForwardedMessage, Outbox } from "./outbox.ts";
 import { runDiskOperation } from "./program-disk.ts";
@@ -79,7 +79,7 @@ export class RunningProgram implements GuestPort {
 	receive({ from, body: [type, json, src] }: Message<ForwardedMessage>): void {
 		const body = tryParseJson(json);
 		if (!isJsonObject(body)) return;
-		const message: Incoming = { from, src, body, cause: { message: { from, type, json }, isTimer: false } };
+		const message: Incoming = { from, src, body, cause: messageCause(from, type, json) };
 		// A Maelstrom program may call a service before it answers `init`.
 		if (this.#held === null || (this.#isInitSent && body.in_reply_to !== undefined)) this.#deliver(message);
 		else this.#held.push(message);
