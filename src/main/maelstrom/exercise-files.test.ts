@@ -31,7 +31,7 @@ function prepare(source: string) {
 }
 
 test("the starter files include the starter's imports, but not the judge", () => {
-	expect([...starterFiles(exercise).keys()]).toEqual(["lock.js", "queue.js", "README.md", "quorate.d.ts", "tsconfig.json"]);
+	expect([...starterFiles(exercise).keys()]).toEqual(["lock.js", "queue.js", "README.md", "quorate.d.ts", "jsconfig.json"]);
 });
 
 test("the user's file replaces the starter, and the lab's search section defines the test", () => {

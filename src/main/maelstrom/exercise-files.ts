@@ -1,5 +1,5 @@
 /** Moves code between an exercise and the user's folder: the starter files out, and the user's program in. */
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { registry } from "../../os/registry.ts";
 import type { SearchSpec } from "../../shared/batch/search-spec.ts";
@@ -10,7 +10,8 @@ import { attachFiles, detachFiles, type SourceFiles } from "../../shared/program
 import type { Program } from "../../shared/program/program.ts";
 import { folderOf } from "../../shared/program/source-path.ts";
 import { prepareSearch, type SearchSetup } from "../batch/search-setup.ts";
-import { compile, labsFolder } from "../run/lab-catalog.ts";
+import { editorSupportFiles } from "../run/editor-support.ts";
+import { compile } from "../run/lab-catalog.ts";
 import type { Exercise } from "../run/lesson-exercise.ts";
 import { readProgram } from "../run/program-files.ts";
 
@@ -34,23 +35,12 @@ export function prepareExerciseTest(exercise: Exercise, path: string, overrides:
 	return prepareSearch({ ...lab, text: attachFiles(lab.text, files) }, testSpec(search, { variant: variant ?? "", settings, ...overrides }));
 }
 
-const typesFile = "quorate.d.ts";
-/** Makes editors find the type definitions, for JavaScript and TypeScript, and hides the browser's globals. */
-const editorSettings = {
-	compilerOptions: { allowJs: true, allowImportingTsExtensions: true, lib: ["es2023"], module: "preserve", noEmit: true, target: "es2023", types: [] },
-};
-
 /** The starter code with its imports, the task, and what an editor needs for completion. The judge's files are left out. */
 export function starterFiles(exercise: Exercise): SourceFiles {
 	const { lab, file, title, description } = exercise;
 	const { files } = detachFiles(lab.text);
 	const paths = pathsOf((compileStarter(exercise).plan.programs ?? []).filter(({ entry }) => entry === file));
-	return new Map([
-		...paths.map((path) => [path, files.get(path) ?? ""] as const),
-		["README.md", `# ${title}\n\n${description}\n`],
-		[typesFile, readFileSync(join(dirname(labsFolder()), "programs", typesFile), "utf8")],
-		["tsconfig.json", `${JSON.stringify(editorSettings, null, "\t")}\n`],
-	]);
+	return new Map([...paths.map((path) => [path, files.get(path) ?? ""] as const), ["README.md", `# ${title}\n\n${description}\n`], ...editorSupportFiles()]);
 }
 
 /** @returns the paths of the files that existed, and were kept @throws QuorateError `usage` */
