@@ -13,9 +13,9 @@
 
 import { dirname, resolve } from "node:path";
 import { QuorateError } from "../../shared/errors.ts";
-import { normaliseCode } from "../../shared/lesson/exercise.ts";
 import { lessonLimits } from "../../shared/lesson/lesson.ts";
 import { suggestionHint } from "../../shared/nearest.ts";
+import { normaliseSource } from "../../shared/program/source-path.ts";
 import { mayBeFile } from "../run/catalog-folders.ts";
 import { readTextFile } from "../run/text-file.ts";
 import { parseAnswerSheet, type SheetAnswer, type SheetAnswers } from "./answer-sheet-syntax.ts";
@@ -56,7 +56,7 @@ export class AnswerSheet {
 		if (name === undefined) return undefined;
 		const path = resolve(dirname(this.#fileName), name);
 		if (!mayBeFile(path)) throw new QuorateError("usage", `${lesson}/${question}: expected the file with your program; there is no file ${path}`);
-		const code = normaliseCode(readTextFile(path, { fileName: name, bytesMax: 4 * lessonLimits.codeChars }));
+		const code = normaliseSource(readTextFile(path, { fileName: name, bytesMax: 4 * lessonLimits.codeChars }));
 		if (code.length > lessonLimits.codeChars)
 			throw new QuorateError("usage", `${name}: expected at most ${lessonLimits.codeChars} characters; found ${code.length}`);
 		return code;

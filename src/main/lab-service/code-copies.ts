@@ -10,9 +10,10 @@ import { hexId, type LogKey, progressCalls } from "../../shared/contract/progres
 import { type Infer, z } from "../../shared/contract/schema.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import type { ActionLog } from "../../shared/lesson/action-log.ts";
-import { codeDigest, normaliseCode } from "../../shared/lesson/exercise.ts";
+import { codeDigest } from "../../shared/lesson/exercise.ts";
 import { lessonLimits } from "../../shared/lesson/lesson.ts";
 import { foldLog } from "../../shared/lesson/lesson-work.ts";
+import { normaliseSource } from "../../shared/program/source-path.ts";
 import { decodeText } from "../../shared/text-decoding.ts";
 import { writeEditorSupport } from "../run/editor-support.ts";
 import { makeFolder, nullIfMissing, readBytes, replaceFile, WriteLock } from "./durable-files.ts";
@@ -58,7 +59,7 @@ async function readState(path: string): Promise<SyncState | null> {
 async function readCode(path: string): Promise<string | null> {
 	const bytes = await readBytes(path, { fileName: path, bytesMax: 4 * lessonLimits.codeChars });
 	if (bytes === null || bytes.length === 0) return null;
-	const code = normaliseCode(decodeText(bytes, path));
+	const code = normaliseSource(decodeText(bytes, path));
 	if (code.length > lessonLimits.codeChars)
 		throw new QuorateError("lab-invalid", `${path} is longer than ${lessonLimits.codeChars.toLocaleString("en")} characters`);
 	return code;

@@ -2,6 +2,7 @@
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";
 import { attachFiles, detachFiles } from "../program/attached-files.ts";
+import { normaliseSource } from "../program/source-path.ts";
 import type { BlockOf, Lesson, LessonStep } from "./lesson.ts";
 import type { BlockWork } from "./lesson-work.ts";
 
@@ -13,15 +14,12 @@ export type CodeStatus = "unchanged" | "untested" | "failing" | "passing";
 export const programBlocksOf = (steps: readonly Pick<LessonStep, "blocks">[]): readonly ProgramBlock[] =>
 	steps.flatMap(({ blocks }) => blocks.filter((block) => block.kind === "program"));
 
-/** Editors differ in the line ends that they write, which is no change of the code. */
-export const normaliseCode = (code: string): string => code.replace(/^\ufeff/, "").replace(/\r\n?/g, "\n");
-
 export const codeDigest = (code: string): string => bytesToHex(sha256(utf8ToBytes(code))).slice(0, 32);
 
 const labTextOf = ({ labs = {} }: Pick<Lesson, "labs">, { lab }: ProgramBlock): string => (Object.hasOwn(labs, lab) ? (labs[lab] as string) : "");
 
 export function starterCode(lesson: Pick<Lesson, "labs">, block: ProgramBlock): string {
-	return normaliseCode(detachFiles(labTextOf(lesson, block)).files.get(block.file) ?? "");
+	return normaliseSource(detachFiles(labTextOf(lesson, block)).files.get(block.file) ?? "");
 }
 
 /** The text of the exercise's lab, with `code` in place of the starter code. */

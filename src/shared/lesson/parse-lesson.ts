@@ -5,9 +5,10 @@
  */
 import { readShape } from "../lab/shape.ts";
 import { suggestionHint } from "../nearest.ts";
+import { normaliseSource } from "../program/source-path.ts";
 import { BlockReader } from "./block-reader.ts";
 import { containerNames, headSchema, type LessonHead, leafNames } from "./directives.ts";
-import { normaliseCode, programBlocksOf } from "./exercise.ts";
+import { programBlocksOf } from "./exercise.ts";
 import { conflictsWithProgram } from "./exercise-validation.ts";
 import { type LabFiles, LabValidator, type PlanCompiler } from "./lab-validator.ts";
 import { type Lesson, type LessonBlock, type LessonStep, lessonLimits, lesson as lessonShape } from "./lesson.ts";
@@ -89,7 +90,7 @@ export function parseLesson({ text: rawText, fileName, id, language, labFiles, c
 		...(validator.labs.size > 0 && { labs: Object.fromEntries(validator.labs) }),
 	};
 	checkLimits(source, lesson, lines);
-	const solutions = new Map([...solutionFiles].map(([block, name]) => [block, { fileName: name, code: normaliseCode(labFiles?.[name] ?? "") }]));
+	const solutions = new Map([...solutionFiles].map(([block, name]) => [block, { fileName: name, code: normaliseSource(labFiles?.[name] ?? "") }]));
 	const teacher = head?.teacher ?? null;
 	return { lesson, lab: validator.labId(lab), claims: reader.claims, lines, requiredWords: countRequiredWords(lesson), teacher, solutions };
 }
