@@ -50,6 +50,8 @@ const pausedSleepMs = 250;
 /** Polling interval while a commit is pending. */
 const commitPollMs = 5;
 const paceSampleMs = 1_000;
+/** With more messages in flight, a status is expensive to send and draw and no single message can be followed, so the rate is halved. */
+const crowdedFlightCount = 200;
 
 export class RunDriver {
 	readonly #dependencies: RunDriverDependencies;
@@ -352,7 +354,7 @@ export class RunDriver {
 		const { statusEveryMs } = this.#task;
 		this.#reportLines();
 		if (statusEveryMs === 0 || (nowMs < this.#statusDueMs && !this.#hasFileCaughtUp())) return;
-		this.#statusDueMs = nowMs + statusEveryMs;
+		this.#statusDueMs = nowMs + statusEveryMs * (this.#kernel.inFlightCount > crowdedFlightCount ? 2 : 1);
 		this.#measurePace(nowMs);
 		this.#reportStatus(nowMs);
 	}
