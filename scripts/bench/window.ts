@@ -23,6 +23,9 @@ interface FrameStats {
 	readonly p50Ms: number;
 	readonly p95Ms: number;
 	readonly frames: number;
+}
+
+interface TaskStats {
 	/** Main-thread tasks that used over 50 ms of CPU time. */
 	readonly longTasks: number;
 	readonly longestMs: number;
@@ -58,7 +61,7 @@ function pageTasks(trace: Buffer): readonly TraceEvent[] {
 	return traceEvents.filter(({ name, pid, tid }) => name.endsWith("RunTask") && mainThreads.has(`${pid} ${tid}`));
 }
 
-/** Records frame times and long tasks during `action`. */
+/** Records frame times during `action`. */
 export async function measureFrames(page: Page, action: () => Promise<void>): Promise<FrameStats> {
 	await page.evaluate(() => {
 		const global = globalThis as unknown as PageGlobal;
@@ -72,10 +75,7 @@ export async function measureFrames(page: Page, action: () => Promise<void>): Pr
 		};
 		global.requestAnimationFrame(step);
 	});
-	const browser = page.context().browser();
-	await browser?.startTracing(page, { categories: ["toplevel", "devtools.timeline"] });
 	await action();
-	const tasks = pageTasks((await browser?.stopTracing()) ?? Buffer.from('{"traceEvents":[]}'));
 	const times = await page.evaluate(() => {
 		const global = globalThis as unknown as PageGlobal;
 		global.isWatching = false;
@@ -83,11 +83,18 @@ export async function measureFrames(page: Page, action: () => Promise<void>): Pr
 	});
 	const sorted = times.sort((a, b) => a - b);
 	const percentile = (fraction: number): number => rounded(sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * fraction))] ?? 0);
+	return { p50Ms: percentile(0.5), p95Ms: percentile(0.95), frames: sorted.length };
+}
+
+/** Also records long tasks. Tracing needs processor time, which a live run on two cores would lack. */
+async function traceFrames(page: Page, action: () => Promise<void>): Promise<FrameStats & TaskStats> {
+	const browser = page.context().browser();
+	await browser?.startTracing(page, { categories: ["toplevel", "devtools.timeline"] });
+	const frames = await measureFrames(page, action);
+	const tasks = pageTasks((await browser?.stopTracing()) ?? Buffer.from('{"traceEvents":[]}'));
 	const taskCpuUs = tasks.map(({ tdur }) => tdur ?? 0);
 	return {
-		p50Ms: percentile(0.5),
-		p95Ms: percentile(0.95),
-		frames: sorted.length,
+		...frames,
 		longTasks: taskCpuUs.filter((us) => us > longTaskUs).length,
 		longestMs: rounded(taskCpuUs.reduce((max, us) => Math.max(max, us), 0) / 1_000),
 		longTasksWall: tasks.filter(({ dur }) => (dur ?? 0) > longTaskUs).length,
@@ -166,7 +173,7 @@ export async function startLab(page: Page, settings: { readonly [label: string]:
 	await page.locator(".lab").waitFor();
 }
 
-const formatFrameStats = ({ p50Ms, p95Ms, frames, longTasks, longestMs, longTasksWall }: FrameStats): string =>
+const formatFrameStats = ({ p50Ms, p95Ms, frames, longTasks, longestMs, longTasksWall }: FrameStats & TaskStats): string =>
 	`p50 ${p50Ms} ms, p95 ${p95Ms} ms of ${frames} frames, ${longTasks} tasks over 50 ms of CPU time (${longTasksWall} by wall time), the longest ${longestMs} ms`;
 
 export async function benchWindow(): Promise<BenchResult> {
@@ -186,7 +193,7 @@ export async function benchWindow(): Promise<BenchResult> {
 		]);
 		return withWindow(folder, async (page) => {
 			const paintMs = await measureOpenMs(page);
-			const scrubbing = await measureFrames(page, () => scrub(page, scrubMs));
+			const scrubbing = await traceFrames(page, () => scrub(page, scrubMs));
 			return {
 				name: "window",
 				metrics: { firstPaintSeconds: rounded(paintMs / 1_000), scrubbingFrameP95Ms: scrubbing.p95Ms },
