@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { type DriverHarness, hasPaused, referenceDigest, runDriver, script, send } from "../../../test/support/driver-harness.ts";
+import { type DriverHarness, driverPlan, hasPaused, referenceDigest, runDriver, script, send } from "../../../test/support/driver-harness.ts";
 import type { RecordedCommand } from "../../core/kernel.ts";
 import type { ToCluster } from "./cluster-protocol.ts";
 
@@ -43,6 +43,15 @@ describe("RunDriver", () => {
 		expect(statuses.length).toBeLessThan(24);
 		expect(statuses.at(-1)).toMatchObject({ mode: "ended", virtualUs: 2_000_000 });
 		expect(statuses.at(10)?.paceRatio).toBeCloseTo(1, 1);
+	});
+
+	test("reports its status half as often while hundreds of messages are in flight", async () => {
+		// The clogged link holds 100 more requests each second.
+		const plan = { ...driverPlan, untilUs: 5_000_000, story: [{ atUs: 0, line: "clog a b" }] };
+		const { harness } = await runDriver({ task: { plan, untilUs: plan.untilUs, speed: 1, statusEveryMs: 100 } });
+		const timesUs = harness.of("status").map(({ status }) => status.virtualUs);
+		const countIn = (fromUs: number): number => timesUs.filter((atUs) => atUs >= fromUs && atUs < fromUs + 2_000_000).length;
+		expect(countIn(0) / countIn(2_500_000)).toBeCloseTo(2, 0);
 	});
 
 	test("reports in-flight and lost messages only if the task tracks live state", async () => {
