@@ -61,14 +61,13 @@ interface PressOptions {
 	readonly isInWorkbench?: boolean;
 }
 
-function press(
-	key: string,
-	{ selection = null, isCtrl = false, isRunOpen = true, isInWorkbench = false }: PressOptions = {},
-): KeyResult {
+function press(key: string, { selection = null, isCtrl = false, isRunOpen = true, isInWorkbench = false }: PressOptions = {}): KeyResult {
 	const calls: string[] = [];
 	const state = { selection, speed: 1, picked: new Set([0]), shown, cursorUs: null, run: { virtualUs: 5 } };
 	const run = spyOn(calls, { state, plan, commands: spyOn(calls, {}) });
-	const app = spyOn(calls, { state: { current: isRunOpen && !isInWorkbench ? run : null, workbenchRun: isInWorkbench ? run : null, dialog: null, beside: null } });
+	const app = spyOn(calls, {
+		state: { current: isRunOpen && !isInWorkbench ? run : null, workbenchRun: isInWorkbench ? run : null, dialog: null, beside: null },
+	});
 	let isHandled = false;
 	const event = {
 		key,

@@ -84,7 +84,10 @@ test("only the key has the test seeds, neither file has the solution, and an ass
 });
 
 test("quorate lessons reports starter code that passes, and a solution that fails", async () => {
-	expect(await quorate("lessons", "rising/lesson.md")).toMatchObject({ code: 0, out: expect.stringContaining("the starter code does not pass; solution.js passes") });
+	expect(await quorate("lessons", "rising/lesson.md")).toMatchObject({
+		code: 0,
+		out: expect.stringContaining("the starter code does not pass; solution.js passes"),
+	});
 	const path = writeExercise(folder.file("swapped"), { "counter.js": counterCode.solution, "solution.js": counterCode.forgetful });
 	const { code, out } = await quorate("lessons", path);
 	expect([code, ...out.trim().split("\n")]).toEqual([

@@ -37,7 +37,10 @@ export function testCode(toTest: CodeToTest): TestVerdict {
 
 /** One line for a terminal. Programs choose parts of the text, so it has no control characters. */
 export function describeVerdict({ summary, explanation, commands }: TestVerdict): string {
-	return [summary, explanation, commands.length === 0 ? "" : `Faults: ${commands.join("; ")}`].join(" ").replaceAll(/[\s\p{Cc}]+/gu, " ").trim();
+	return [summary, explanation, commands.length === 0 ? "" : `Faults: ${commands.join("; ")}`]
+		.join(" ")
+		.replaceAll(/[\s\p{Cc}]+/gu, " ")
+		.trim();
 }
 
 /** Reports each exercise whose starter code passes, or whose solution does not. */

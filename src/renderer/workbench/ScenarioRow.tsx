@@ -39,7 +39,10 @@ export function ScenarioRow(): ReactElement {
 						{faults.map((line, index) => (
 							// biome-ignore lint/suspicious/noArrayIndexKey: a line can occur twice
 							<Menu.Item key={index} className="menu-item" aria-label={labels.faults.remove(faultText(line, plan))} onSelect={keep(faults.toSpliced(index, 1))}>
-								<X size={16} aria-hidden="true" /> <span><NoWrapUnits text={faultText(line, plan)} /></span>
+								<X size={16} aria-hidden="true" />{" "}
+								<span>
+									<NoWrapUnits text={faultText(line, plan)} />
+								</span>
 							</Menu.Item>
 						))}
 						{faults.length > 0 && <Menu.Separator className="menu-line" />}

@@ -21,7 +21,10 @@ const nodeTarget = z.string({ error: "expected a name, a pattern such as web-*, 
 const checkName = z.string({ error: "expected the id of a check or the name of an invariant" }).max(200);
 
 const listOf = <Item extends z.ZodType>(item: Item, lengthMax: number): z.ZodArray<Item> =>
-	z.array(item, { error: "expected a list" }).min(1, { error: "expected at least one entry" }).max(lengthMax, { error: `expected at most ${lengthMax} entries` });
+	z
+		.array(item, { error: "expected a list" })
+		.min(1, { error: "expected at least one entry" })
+		.max(lengthMax, { error: `expected at most ${lengthMax} entries` });
 
 const listShape = { faults: listOf(faultWord, 100), nodes: listOf(nodeTarget, 1_024), spare: listOf(nodeTarget, 1_024), checks: listOf(checkName, 1_000) };
 const valueShape = {
@@ -46,7 +49,8 @@ const listsOnlySchema = fields({ ...valueShape, ...z.object(listShape).partial()
 
 function withLists(section: unknown): unknown {
 	if (typeof section !== "object" || section === null || Array.isArray(section)) return section;
-	const toList = (key: string, value: unknown): unknown => (key in listShape && typeof value === "string" ? value.split(",").map((item) => item.trim()) : value);
+	const toList = (key: string, value: unknown): unknown =>
+		key in listShape && typeof value === "string" ? value.split(",").map((item) => item.trim()) : value;
 	return Object.fromEntries(Object.entries(section).map(([key, value]) => [key, toList(key, value)]));
 }
 
@@ -54,7 +58,17 @@ function withLists(section: unknown): unknown {
 export function readSearch(source: LabSource, section: unknown): LabSearch | undefined {
 	const file = section === undefined ? undefined : readShape(source, listsOnlySchema, withLists(section), ["search"]);
 	if (file === undefined) return undefined;
-	const { seeds, faults, nodes, spare: spared, checks, faultsMax, faultDuration: faultDurationUsMax, faultsUntil: faultsUntilUs, eventsMax: testEventsMax } = file;
+	const {
+		seeds,
+		faults,
+		nodes,
+		spare: spared,
+		checks,
+		faultsMax,
+		faultDuration: faultDurationUsMax,
+		faultsUntil: faultsUntilUs,
+		eventsMax: testEventsMax,
+	} = file;
 	const search = { seeds, kinds: faults && parseFaultKinds(faults.join()), nodes, spared, checks, faultsMax, faultDurationUsMax, faultsUntilUs, testEventsMax };
 	return Object.fromEntries(Object.entries(search).filter(([, value]) => value !== undefined));
 }
@@ -72,7 +86,11 @@ function findTargetProblem(text: string, plan: Plan): string | undefined {
 }
 
 /** Reports nodes and checks that the lab does not have. @param checkNames its check ids and its services' invariants */
-export function validateSearch(source: LabSource, search: LabSearch, { plan, checkNames }: { readonly plan: Plan; readonly checkNames: readonly string[] }): void {
+export function validateSearch(
+	source: LabSource,
+	search: LabSearch,
+	{ plan, checkNames }: { readonly plan: Plan; readonly checkNames: readonly string[] },
+): void {
 	const report = (key: string, index: number, message: string): void =>
 		source.report(Array.isArray(valueAt(source.data, ["search", key])) ? ["search", key, index] : ["search", key], message);
 	for (const [key, targets = []] of Object.entries({ nodes: search.nodes, spare: search.spared }))

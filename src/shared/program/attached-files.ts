@@ -26,7 +26,8 @@ function parseFiles(json: string): SourceFiles {
 /** @throws QuorateError `lab-invalid` */
 export function detachFiles(text: string): { readonly text: string; readonly files: SourceFiles } {
 	const index = text.lastIndexOf(separator);
-	if (index >= 0 && text.length > attachedLabCharsMax) throw new QuorateError("lab-invalid", `This lab and its programs have more than ${attachedLabCharsMax} characters`);
+	if (index >= 0 && text.length > attachedLabCharsMax)
+		throw new QuorateError("lab-invalid", `This lab and its programs have more than ${attachedLabCharsMax} characters`);
 	return index < 0 ? { text, files: new Map() } : { text: text.slice(0, index), files: parseFiles(text.slice(index + separator.length)) };
 }
 

@@ -1,3 +1,4 @@
+// biome-ignore-all lint/style/noRestrictedGlobals: `require` is the only synchronous way to load a module later
 /**
  * Loads sucrase at its first use, because that takes 20 to 70 ms and most labs have no program. The lab compiler is synchronous, so
  * this takes CommonJS. The build replaces this file (scripts/lazy-sucrase.ts).

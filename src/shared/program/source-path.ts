@@ -33,7 +33,8 @@ export function findPathProblem(path: string): string | undefined {
 	const segments = path.split("/");
 	if (path.length > programLimits.pathChars) return `the path is longer than ${programLimits.pathChars} characters`;
 	if (segments.some((segment) => segment.startsWith("."))) return "a program cannot use hidden files or folders";
-	if (segments.some((segment) => /^$|[\p{Cc}\\:*?"<>|]|[. ]$/u.test(segment) || windowsDevice.test(segment))) return "this file name is not possible on Windows";
+	if (segments.some((segment) => /^$|[\p{Cc}\\:*?"<>|]|[. ]$/u.test(segment) || windowsDevice.test(segment)))
+		return "this file name is not possible on Windows";
 	if (/(^|[/.])key\.json$/i.test(path)) return "a program cannot use a key file";
 	if (!isScriptPath(path) && !isJsonPath(path)) return "a program consists of .js, .mjs, .cjs, .ts, .mts, .cts and .json files";
 	return undefined;

@@ -105,7 +105,11 @@ export class RunSlot {
 	}
 
 	/** Moves a run that has ended to its opening time. @param before the state of the run that it replaced */
-	#open({ controller }: WorkbenchRun, outcome: RunOutcome | null, { opening, before }: { readonly opening: OpeningTime; readonly before: RunState | undefined }): void {
+	#open(
+		{ controller }: WorkbenchRun,
+		outcome: RunOutcome | null,
+		{ opening, before }: { readonly opening: OpeningTime; readonly before: RunState | undefined },
+	): void {
 		const { error, virtualUs } = controller.state.run;
 		const failure = error === null ? strings.workbench.runFailed : errorSentences(error).join(" ");
 		this.store.set({ outcome, runError: outcome === null ? failure : "" });
