@@ -93,7 +93,7 @@ describe("--bin", () => {
 describe("exercises", () => {
 	test("the starter files are written once, and a file of any name is tested in their place", async () => {
 		const [listed, written] = await Promise.all([run("exercise"), run("exercise broadcast work")]);
-		expect(listed.out).toMatch(/^broadcast +\S/m);
+		expect(listed.out).toMatch(/^broadcast +Broadcast across partitions$/m);
 		expect(readFileSync(folder.file("work/quorate.d.ts"), "utf8")).toContain('declare module "quorate"');
 		const command = /To test your program: quorate (.*)/.exec(written.out)![1]!;
 		expect((await run(`${command} --threads 1`)).code).toBe(1);

@@ -3,8 +3,7 @@ import { join } from "node:path";
 import type { Command } from "commander";
 import { joinShellWords } from "../../shared/shell-words.ts";
 import { starterFiles, writeNewFiles } from "../maelstrom/exercise-files.ts";
-import { listLessons } from "../run/lesson-catalog.ts";
-import { exerciseNames, readExercise } from "../run/lesson-exercise.ts";
+import { listExercises, readExercise } from "../run/lesson-exercise.ts";
 import { type ExitCode, exitCodes } from "./exit-codes.ts";
 import { printable } from "./format.ts";
 import { type LibraryFlag, libraryOf, libraryOption } from "./library-flag.ts";
@@ -26,7 +25,7 @@ export function addExerciseCommand(program: Command, terminal: Terminal, finish:
 }
 
 function listLines(library: string): readonly string[] {
-	const exercises = exerciseTitles(library);
+	const exercises = listExercises(library);
 	const width = Math.max(...exercises.map(({ name }) => name.length));
 	return [...exercises.map(({ name, title }) => `${name.padEnd(width)}  ${title}`), "", "To get the starter code: quorate exercise NAME FOLDER"];
 }
@@ -41,9 +40,4 @@ function startExercise({ name, folder }: { readonly name: string; readonly folde
 		...[...files.keys()].map((path) => (kept.includes(path) ? `  kept   ${join(folder, path)} (it already exists)` : `  wrote  ${join(folder, path)}`)),
 		`To test your program: ${joinShellWords([...ownCommand(), "test", join(folder, exercise.file), "--exercise", name, ...library])}`,
 	];
-}
-
-function exerciseTitles(library: string): readonly { readonly name: string; readonly title: string }[] {
-	const titles = listLessons("en", { library }).lessons.filter(({ isExercise }) => isExercise);
-	return exerciseNames(library).map((name, index) => ({ name, title: titles[index]?.title ?? "" }));
 }

@@ -6,7 +6,7 @@ import type { Lesson } from "../../shared/lesson/lesson.ts";
 import { fillPlaceholders } from "../../shared/lesson/lesson-text.ts";
 import { suggestionHint } from "../../shared/nearest.ts";
 import type { LabText } from "./lab-catalog.ts";
-import { allLessonIds, embeddedLab, lessonIds, libraryLessonsFolder, listLessons, parseWithLabs, readNamedLessonText } from "./lesson-catalog.ts";
+import { allLessonIds, embeddedLab, listLessons, parseWithLabs, readNamedLessonText } from "./lesson-catalog.ts";
 
 const shippedPrefix = "exercise-";
 
@@ -23,12 +23,13 @@ export interface Exercise extends Pick<ProgramBlock, "file" | "variant" | "param
 export const labWithCode = (lesson: Pick<Lesson, "labs">, block: ProgramBlock, code: string): LabText =>
 	embeddedLab(block.lab, labTextWithCode(lesson, block, code));
 
-/** The names that `readExercise` accepts, other than paths. */
-export function exerciseNames(library: string): readonly string[] {
-	const shipped = lessonIds().flatMap((id) => (id.startsWith(shippedPrefix) ? [id.slice(shippedPrefix.length)] : []));
-	const own = listLessons("en", { folder: libraryLessonsFolder(library) }).lessons.flatMap(({ id, isExercise }) => (isExercise ? [id] : []));
-	return [...shipped, ...own];
+/** The shipped exercises and those of the library, with the names that `readExercise` accepts. */
+export function listExercises(library: string): readonly { readonly name: string; readonly title: string }[] {
+	const exercises = listLessons("en", { library }).lessons.filter(({ isExercise }) => isExercise);
+	return exercises.map(({ id, title, isOwn }) => ({ name: isOwn === true ? id : id.slice(shippedPrefix.length), title }));
 }
+
+const exerciseNames = (library: string): readonly string[] => listExercises(library).map(({ name }) => name);
 
 function resolveLessonName(name: string, library: string): string {
 	const ids = allLessonIds({ library });
