@@ -45,6 +45,52 @@ function parseWithLimit(source: string, isTypeScript: boolean): ReturnType<Retur
 	}
 }
 
+type ParseError = SyntaxError & { readonly pos: number };
+
+const isParseError = (error: unknown): error is ParseError => error instanceof SyntaxError && "pos" in error;
+
+function findParseError(source: string, isTypeScript: boolean): ParseError | undefined {
+	try {
+		parseWithLimit(source, isTypeScript);
+		return undefined;
+	} catch (error) {
+		if (isParseError(error)) return error;
+		throw error;
+	}
+}
+
+const arrowAttemptsMax = 10;
+
+/**
+ * After an error in the body of `(...) => body`, sucrase backtracks and blames the arrow or the return type. Most of a program is in
+ * such handlers, so this parses the body again without the code before it.
+ */
+function locateInArrowBody(reported: ParseError, source: string, isTypeScript: boolean): ParseError {
+	let [error, rest, searchFrom] = [reported, source, reported.pos];
+	for (let attempt = 0; attempt < arrowAttemptsMax && /^(?:=>|:)/.test(rest.slice(error.pos, error.pos + 2)); attempt++) {
+		const arrow = rest.indexOf("=>", searchFrom);
+		if (arrow < 0) break;
+		const bodyStart = arrow + 2;
+		const head = `${rest.slice(0, bodyStart)} {}`;
+		searchFrom = bodyStart;
+		// With an empty body, a valid head parses up to the end. If not, the arrow is wrong, or is part of the return type.
+		if ((findParseError(head, isTypeScript)?.pos ?? head.length) < head.length) continue;
+		rest = " ".repeat(bodyStart) + rest.slice(bodyStart);
+		const inner = findParseError(rest, isTypeScript);
+		if (inner === undefined) break;
+		[error, searchFrom] = [inner, inner.pos];
+	}
+	return error;
+}
+
+function parseModule(source: string, isTypeScript: boolean): ReturnType<typeof parseWithLimit> {
+	try {
+		return parseWithLimit(source, isTypeScript);
+	} catch (error) {
+		throw isParseError(error) ? locateInArrowBody(error, source, isTypeScript) : error;
+	}
+}
+
 type Tokens = ReturnType<typeof parseWithLimit>["tokens"];
 
 /** The parser takes every character outside ASCII for a letter, even the curly quotation marks of pasted code. */
@@ -90,7 +136,7 @@ function findExportCommas(source: string, tokens: Tokens): readonly StringLitera
 export function scanModule(source: string, isTypeScript: boolean): ModuleScan {
 	const { tokenizer, TokenType } = loadSucrase();
 	const { IdentifierRole, isDeclaration } = tokenizer;
-	const { tokens, scopes } = parseWithLimit(source, isTypeScript);
+	const { tokens, scopes } = parseModule(source, isTypeScript);
 	rejectInvalidNames(source, tokens);
 	const typeAt = (index: number): number | undefined => tokens[index]?.type;
 	const span = (first: number, last = first): Span => ({ from: tokens[first]?.start ?? 0, to: tokens[last]?.end ?? 0 });
