@@ -2,33 +2,23 @@
 import { Download, FilePlus2, LoaderCircle } from "lucide-react";
 import { type ReactElement, useEffect, useRef, useState } from "react";
 import type { CallReply } from "../../shared/contract/calls.ts";
-import type { LabFiles } from "../../shared/lesson/lab-validator.ts";
 import { lessonLimits } from "../../shared/lesson/lesson.ts";
-import { lessonIdFor } from "../../shared/lesson/lesson-id.ts";
 import { useApp } from "../parts/context.ts";
 import { Dialog } from "../parts/Dialog.tsx";
 import { readFileText } from "../state/file-text.ts";
 import { lessonPath } from "../state/lesson-path.ts";
+import { addPickedFiles, noPickedLessons, removePickedLesson } from "../state/picked-lessons.ts";
 import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
 import { type Points, QuestionPoints } from "./QuestionPoints.tsx";
 
 const labels = strings.making;
 
-interface CustomLesson {
-	readonly fileName: string;
-	readonly id: string;
-	readonly text: string;
-}
-
-const parseTitle = (text: string): string | undefined => /^title:(.*)$/m.exec(text)?.[1]?.trim();
-
 export function CreateAssignmentDialog(): ReactElement {
 	const app = useApp();
 	const lessons = lessonPath(useStore(app.store, (state) => state.lessons));
 	const [selectedIds, setSelectedIds] = useState<readonly string[]>([]);
-	const [customLessons, setCustomLessons] = useState<readonly CustomLesson[]>([]);
-	const [labFiles, setLabFiles] = useState<LabFiles>({});
+	const [picked, setPicked] = useState(noPickedLessons);
 	const [title, setTitle] = useState("");
 	const [seeds, setSeeds] = useState(30);
 	/** Points that differ from the default, by `lesson/question`. */
@@ -38,26 +28,21 @@ export function CreateAssignmentDialog(): ReactElement {
 	const fileInputRef = useRef<HTMLInputElement>(null);
 	useEffect(() => app.client.on("making", setProgress), [app]);
 	const assignedLessons = [
-		...customLessons.map(({ id, text }) => ({ lesson: id, text, labFiles, questions: [] })),
+		...picked.lessons.map(({ id, text, labFiles }) => ({ lesson: id, text, labFiles, questions: [] })),
 		...selectedIds.map((lesson) => ({ lesson, text: null, questions: [] })),
 	];
-	const isReady = selectedIds.length + customLessons.length > 0 && title.trim() !== "" && progress === null;
+	const isReady = assignedLessons.length > 0 && title.trim() !== "" && progress === null;
 	const addFiles = async (files: readonly File[]): Promise<void> => {
 		// Read all files first: a lesson is not valid without its lab and program files.
 		const contents = await Promise.all(files.map(async (file) => ({ fileName: file.name, text: await readFileText(file, 4 * lessonLimits.fileChars) })));
-		let updatedLessons = customLessons;
-		for (const { fileName, text } of contents) {
-			if (text.length > lessonLimits.fileChars) app.notify("fault", labels.tooLong(fileName, lessonLimits.fileChars), { isOfDialog: true });
-			else if (/\.(ya?ml|[cm]?[jt]s|json)$/i.test(fileName)) setLabFiles((previous) => ({ ...previous, [fileName]: text }));
-			else {
-				// Many lessons are named lesson.md, so only the title distinguishes a revised file from another lesson.
-				const replaced = updatedLessons.find((other) => other.fileName === fileName && parseTitle(other.text) === parseTitle(text));
-				const id = replaced?.id ?? lessonIdFor(fileName, [...selectedIds, ...updatedLessons.map((other) => other.id)]);
-				updatedLessons = [...updatedLessons.filter((other) => other !== replaced), { id, fileName, text }];
-				setPoints((previous) => Object.fromEntries(Object.entries(previous).filter(([name]) => !name.startsWith(`${id}/`))));
-			}
-		}
-		setCustomLessons(updatedLessons);
+		const tooLong = contents.filter(({ text }) => text.length > lessonLimits.fileChars);
+		for (const { fileName } of tooLong) app.notify("fault", labels.tooLong(fileName, lessonLimits.fileChars), { isOfDialog: true });
+		const accepted = contents.filter((file) => !tooLong.includes(file));
+		const updated = addPickedFiles(picked, accepted, selectedIds);
+		// A revised lesson may have other questions.
+		const revised = updated.lessons.filter(({ id, text }) => !picked.lessons.some((other) => other.id === id && other.text === text));
+		setPoints((previous) => Object.fromEntries(Object.entries(previous).filter(([name]) => !revised.some(({ id }) => name.startsWith(`${id}/`)))));
+		setPicked(updated);
 	};
 	const create = async (): Promise<void> => {
 		if (!isReady) return;
@@ -97,9 +82,10 @@ export function CreateAssignmentDialog(): ReactElement {
 					</label>
 					<fieldset className="making-lessons">
 						<legend>{labels.select}</legend>
-						{customLessons.map(({ id }) => (
+						{picked.lessons.map(({ id, title: name, fileName, labFiles }) => (
 							<label key={id}>
-								<input type="checkbox" checked onChange={() => setCustomLessons(customLessons.filter((other) => other.id !== id))} /> {id}
+								<input type="checkbox" checked onChange={() => setPicked(removePickedLesson(picked, id))} /> {name || id}{" "}
+								<small className="soft">{[fileName, ...Object.keys(labFiles)].join(", ")}</small>
 							</label>
 						))}
 						{lessons.map(({ id, title: name, isOwn }) => (
