@@ -9,6 +9,7 @@ import { useApp } from "../../parts/context.ts";
 import { isFocusLost } from "../../parts/focus.ts";
 import { PlainText } from "../../parts/PlainText.tsx";
 import { Scroll } from "../../parts/Scroll.tsx";
+import { seekFirstViolation } from "../../state/first-violation.ts";
 import type { Marking, MarkingState } from "../../state/marking.ts";
 import { nextUnmarked } from "../../state/marking-order.ts";
 import { strings } from "../../strings.ts";
@@ -48,8 +49,10 @@ export function AnswerPanel({ marking, state }: AnswerPanelProps): ReactElement 
 		const session = attempt && mark && (await app.attempt(marking.importFailingRun(attempt, mark)));
 		if (session === undefined) return;
 		await app.openSession(session, 0);
-		app.state.current?.setSide("checks");
-		await app.state.current?.toEnd();
+		const { current } = app.state;
+		if (current === null) return;
+		current.setSide("checks");
+		await seekFirstViolation(current);
 	};
 	const openRun = async (): Promise<void> => {
 		const run = attempt && (await app.attempt(marking.importRun(attempt, mark)));

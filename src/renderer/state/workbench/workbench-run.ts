@@ -5,6 +5,7 @@ import type { SourceFiles } from "../../../shared/program/attached-files.ts";
 import { type ProgramError, parseProgramError } from "../../../shared/program/program-error.ts";
 import { decodeOrNull } from "../../../shared/projection/preview.ts";
 import type { CheckResultView } from "../contract-types.ts";
+import { firstViolation, type Violation } from "../first-violation.ts";
 import { ignoreRejection } from "../ignore-rejection.ts";
 import { RunController } from "../run-controller.ts";
 import type { RunHost } from "../run-host.ts";
@@ -35,8 +36,8 @@ export interface NodeError extends ProgramError {
 
 export interface RunOutcome {
 	readonly checks: readonly CheckResultView[];
-	/** The earliest violation. A check that fails at the end may have no event. */
-	readonly violation: { readonly atUs: number; readonly eventIndex: number | null } | null;
+	/** The earliest one. */
+	readonly violation: Violation | null;
 	/** The first error at each line. */
 	readonly errors: readonly NodeError[];
 }
@@ -44,13 +45,6 @@ export interface RunOutcome {
 const crashesReadMax = 200;
 /** A long or busy lab would otherwise fill the disk. The run is paused once, and the user can continue it. */
 export const unattendedEventsMax = 200_000;
-
-function firstViolation(checks: readonly CheckResultView[], endUs: number): RunOutcome["violation"] {
-	const violations = checks
-		.filter(({ result }) => result === "failed")
-		.map(({ evidence: [first] }) => ({ atUs: first?.atUs ?? endUs, eventIndex: first?.index ?? null }));
-	return violations.sort((a, b) => a.atUs - b.atUs)[0] ?? null;
-}
 
 export class WorkbenchRun {
 	readonly controller: RunController;
