@@ -2,7 +2,7 @@
 import { afterAll, expect, test } from "vitest";
 import { loadAssignedLessons } from "../../src/main/lab-service/assignments.ts";
 import { exportLessons } from "../../src/main/lesson-export/export-lessons.ts";
-import { listLessons, parseWithLabs, readLessonFile } from "../../src/main/run/lesson-catalog.ts";
+import { listLessons, parseWithLabs, readLessonFile, readNamedLessonText } from "../../src/main/run/lesson-catalog.ts";
 import { readExercise } from "../../src/main/run/lesson-exercise.ts";
 import { programBlocksOf } from "../../src/shared/lesson/exercise.ts";
 import { fillPlaceholders } from "../../src/shared/lesson/lesson-text.ts";
@@ -32,6 +32,18 @@ test("files that are picked in the window give the same lesson as its folder", (
 	expect(picked && parseWithLabs(picked.text)).toEqual(readLessonFile(write()));
 });
 
+test("picked programs that differ only in their folder are refused", () => {
+	const { "lesson.md": text, ...files } = exerciseFiles;
+	const labFiles = { ...files, "judge.js": `import "./util.js";\nimport "./lib/util.js";\n${files["judge.js"]}`, "util.js": "" };
+	expect(() => loadAssignedLessons([{ lesson: "rising", text, labFiles, questions: [] }], library.path)).toThrow(/same name.*lib\/util.js/);
+});
+
+test("the folder of a lesson stands for its file", () => {
+	const path = write();
+	expect(readNamedLessonText(library.file("lessons/rising"), library.path)).toEqual(readNamedLessonText(path, library.path));
+	expect(() => readNamedLessonText(library.file("lessons"), library.path)).toThrow("it is a folder");
+});
+
 test("an exercise that was saved as UTF-16 with CRLF has the same starter code and solution", () => {
 	const resave = (text: string): Uint8Array => Buffer.from(`\ufeff${text.replaceAll("\n", "\r\n")}`, "utf16le");
 	const path = write(Object.fromEntries(Object.entries(exerciseFiles).map(([name, text]) => [name, resave(text)])));
@@ -39,7 +51,7 @@ test("an exercise that was saved as UTF-16 with CRLF has the same starter code a
 });
 
 test.each([
-	[editLesson("file=counter.js", "file=countr.js"), /lesson.md:9:\d+: the lab runs no file countr.js.*counter.js/],
+	[editLesson("file=counter.js", "file=countr.js"), /lesson.md:9:\d+: the lab runs no file countr.js; did you mean counter.js\?$/m],
 	[editLesson("solution.js", "missing.js"), "expected the file missing.js beside the lesson"],
 	[editLesson("solution.js", "Judge.js"), "so students would get it"],
 	[editLesson("solution.js", "../solution.js"), "expected a file beside the lesson"],

@@ -2,7 +2,7 @@
  * Loads shipped and library lessons by id, and others by path. `lesson.md` is English; translations such as `lesson.de.md` are next
  * to it. Reads files and compiles labs, but starts no run.
  */
-import { lstatSync } from "node:fs";
+import { existsSync, lstatSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { LRUCache } from "lru-cache";
 import { registry } from "../../os/registry.ts";
@@ -214,13 +214,14 @@ export function readLessonText(path: string, library?: string): LessonText {
 }
 
 /**
- * Reads the lesson that a command line names: a shipped one, else a file, else one of the library.
+ * Reads the lesson that a command line names: a shipped one, else a file, else one of the library, else a folder with a lesson.
  * @throws QuorateError `lab-not-found`
  */
 export function readNamedLessonText(name: string, library: string): LessonText {
 	if (lessonIds().includes(name)) return readLessonText(join(lessonsFolder(), name, lessonFile));
 	const isOwn = lessonIds(libraryLessonsFolder(library)).includes(name) && lstatSync(name, { throwIfNoEntry: false })?.isFile() !== true;
-	return readLessonText(isOwn ? join(libraryLessonsFolder(library), name, lessonFile) : name, library);
+	const pathInFolder = join(isOwn ? join(libraryLessonsFolder(library), name) : name, lessonFile);
+	return readLessonText(existsSync(pathInFolder) ? pathInFolder : name, library);
 }
 
 /** A warning if the name means a shipped lesson although the library has a lesson of that name. */

@@ -38,9 +38,22 @@ export function readSiblingFiles(lessonPath: string, lessonText: string): LabFil
 	return Object.fromEntries(files);
 }
 
-/** Attaches the programs to the labs among files that were picked in the window. Those have no folders, so a program is found by its name. */
+const nameOf = (path: string): string => path.split("/").at(-1) ?? "";
+
+/**
+ * Attaches the programs to the labs among files that were picked in the window. Those have no folders, so a program is found by its name.
+ * @throws QuorateError `lab-invalid`
+ */
 export function attachPickedPrograms(picked: LabFiles): LabFiles {
 	const texts = new Map(Object.entries(picked));
-	const attach = (labText: string): string => attachFiles(labText, collectProgramFiles(labText, (path) => texts.get(path.split("/").at(-1) ?? "")).files);
+	const attach = (labText: string): string => {
+		const { files } = collectProgramFiles(labText, (path) => texts.get(nameOf(path)));
+		const paths = [...files.keys()];
+		const namesakes = paths.filter((path) => paths.some((other) => other !== path && nameOf(other) === nameOf(path)));
+		if (namesakes.length === 0) return attachFiles(labText, files);
+		throw new QuorateError("lab-invalid", `Files with the same name cannot be told apart here: ${namesakes.join(", ")}`, {
+			advice: "Rename one, or put the lesson's folder into your library.",
+		});
+	};
 	return Object.fromEntries([...texts].map(([name, text]) => [name, isLabName(name) ? checkLabSize(attach(text), name) : text]));
 }

@@ -11,7 +11,9 @@ export function readTextFile(path: string, { fileName, bytesMax }: TextFileOptio
 
 function readBytes(path: string, { fileName, bytesMax }: TextFileOptions): Uint8Array {
 	try {
-		checkFileSize(statSync(path).size, { fileName, bytesMax });
+		const stats = statSync(path);
+		if (stats.isDirectory()) throw new QuorateError("lab-not-found", `${fileName} cannot be read: it is a folder`);
+		checkFileSize(stats.size, { fileName, bytesMax });
 		return readFileSync(path);
 	} catch (error) {
 		if (error instanceof QuorateError) throw error;

@@ -21,8 +21,10 @@ export function findFileProblem({ file }: Pick<ProgramBlock, "file">, { labText,
 	const { files } = detachFiles(labText);
 	const starter = files.get(file);
 	const tooLong = `expected at most ${lessonLimits.codeChars} characters in this file`;
-	if (starter === undefined)
-		return { attribute: "file", message: `the lab runs no file ${file}${suggestionHint(file, [...files.keys()])}; it needs a line such as service: ./${file}` };
+	if (starter === undefined) {
+		const hint = suggestionHint(file, [...files.keys()]) || `; it needs a line such as service: ./${file}`;
+		return { attribute: "file", message: `the lab runs no file ${file}${hint}` };
+	}
 	if (starter.length > lessonLimits.codeChars) return { attribute: "file", message: tooLong };
 	if (solution === undefined) return undefined;
 	// Case-insensitive, like the file systems of Windows and macOS.
