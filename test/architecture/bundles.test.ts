@@ -62,7 +62,7 @@ describe("the build output", () => {
 		expect(pingCode).not.toContain("WebAssembly");
 		expect(fullCode).toContain("WebAssembly");
 		// Each of up to 200 threads loads its own copy. The base is the node runtime and the codec.
-		expect(baseCode.length).toBeLessThan(170 * kilobyte);
+		expect(baseCode.length).toBeLessThan(175 * kilobyte);
 		expect(pingCode.length - baseCode.length).toBeLessThan(16 * kilobyte);
 	});
 

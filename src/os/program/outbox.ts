@@ -32,7 +32,8 @@ export class Outbox {
 		if (json.length > messageCharactersMax) return `a message has more than ${formatThousands(messageCharactersMax)} characters`;
 		if (++this.#messageCount > messagesMax) return `the node sent more than ${formatThousands(messagesMax)} messages. Do nodes answer each other without end?`;
 		if (this.#characterCount > charactersMax) return `the node sent more than ${formatThousands(charactersMax)} characters. Do its messages keep growing?`;
-		const message: ProgramMessage = [typeof body.type === "string" ? shorten(body.type, typeLengthMax) : "", json];
+		const type = typeof body.type === "string" ? shorten(body.type, typeLengthMax) : "";
+		const message: ProgramMessage = [type, json];
 		this.#ctx.send(to, programMessageName, src === this.#ctx.self.name ? message : ([...message, src] satisfies ForwardedMessage));
 		return null;
 	}

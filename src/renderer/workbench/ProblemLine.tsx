@@ -20,7 +20,6 @@ export function ProblemLine(): ReactElement {
 	const line = problem !== undefined && workbench.files.state.texts.has(problem.path) ? problem.line : null;
 	return (
 		<div className="workbench-problem">
-			{/* biome-ignore lint/a11y/noNoninteractiveTabindex: a long message scrolls */}
 			<div role="status" tabIndex={error === "" ? undefined : 0}>
 				{note !== "" && (
 					<p>

@@ -34,7 +34,8 @@ test("every invalid value, unknown node and unknown key is reported with its pat
 });
 
 describe("the registered services", () => {
-	const declarations = [...registry.values()];
+	// Users never write the config of these two: the lab compiler and `quorate test --bin` generate it.
+	const declarations = [...registry.values()].filter(({ name }) => name !== "program" && name !== "process");
 
 	test("declare settings with unique keys, a label, a help sentence, and two to four basic ones", () => {
 		for (const { name, settings = [] } of declarations) {
