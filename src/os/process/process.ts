@@ -6,10 +6,9 @@
  */
 import type { Message, NodeContext, PlainValue, Service, ServiceDefinition } from "../../core/node-api.ts";
 import { isConfigMap } from "../../shared/lab/settings.ts";
+import { playbackStopPattern, playbackStopText } from "../../shared/playback-stop.ts";
 import { programMessageName } from "../../shared/program/message.ts";
 import { applyOutputs, hashInput, outputTimerName, type ProcessBoot, type ProcessConfig, type ProcessMessage, processService } from "./recording.ts";
-
-const stopText = (cause: string): string => `${cause} This node was a real process, and only quorate test --bin starts one.`;
 
 const isList = (value: unknown): value is readonly unknown[] => Array.isArray(value);
 const isText = (value: unknown): boolean => typeof value === "string";
@@ -39,8 +38,8 @@ function playBack(ctx: NodeContext, { batches, endLocalUs }: ProcessBoot): Servi
 	let played = 0;
 	const waitForNext = (): void => alarm.set((batches[played]?.[0] ?? endLocalUs) - ctx.monoUs());
 	const alarm = ctx.alarm(outputTimerName, () => {
-		const [, recordedHash, outputs] = batches[played++] ?? ctx.crash(stopText("The recording ends here."));
-		if (recordedHash !== inputHash) ctx.crash(stopText("The recording does not apply, because the node received other messages."));
+		const [, recordedHash, outputs] = batches[played++] ?? ctx.crash(playbackStopText("The recording ends here."));
+		if (recordedHash !== inputHash) ctx.crash(playbackStopText("The recording does not apply, because the node received other messages."));
 		applyOutputs(ctx, outputs);
 		waitForNext();
 	});
@@ -59,10 +58,10 @@ export const processDefinition: ServiceDefinition = {
 	version: 1,
 	summary: "Plays back the output of a real process that quorate test --bin recorded.",
 	names: [programMessageName, outputTimerName],
-	stopsNode: /^The recording [^\n]* only quorate test --bin starts one\.$/,
+	stopsNode: playbackStopPattern,
 	configure: readConfig,
 	start(ctx, { boots }: ProcessConfig): Service {
 		const boot = boots.find(({ incarnation }) => incarnation === ctx.incarnation);
-		return playBack(ctx, boot ?? ctx.crash(stopText("The recording does not include this start.")));
+		return playBack(ctx, boot ?? ctx.crash(playbackStopText("The recording does not include this start.")));
 	},
 };

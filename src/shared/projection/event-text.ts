@@ -10,6 +10,7 @@ import type { DecodedEvent } from "../event-record.ts";
 import type { DropReason, EventKind } from "../event-schema.ts";
 import type { Plan } from "../plan.ts";
 import { planIndexOf } from "../plan-index.ts";
+import { playbackStopPattern } from "../playback-stop.ts";
 import { powerCutPattern } from "../power-cut.ts";
 import { formatFactorMilli } from "../quantities.ts";
 import { formatCount, formatDurationText } from "../units.ts";
@@ -151,6 +152,7 @@ function crashText(reason: string, errorText: string): string {
 	const controller = reason === "exception" ? powerCutPattern.exec(errorText)?.[1] : undefined;
 	if (controller !== undefined) return `was switched off: power cut by ${controller}`;
 	const detail = textIf(errorText !== "", `: ${errorText}`);
+	if (reason === "exception" && playbackStopPattern.test(errorText)) return `stopped because its output cannot be played back${detail}`;
 	const diskCause = reason === "exception" ? diskStopCause(errorText) : null;
 	if (diskCause !== null) return `${diskCause === "full" ? "stopped because its disk is full" : "stopped because of a disk error"}${detail}`;
 	return `${crashTexts[reason] ?? "crashed"}${detail}`;
