@@ -49,6 +49,11 @@ describe.skipIf(process.platform === "win32")("real processes", () => {
 		expect(await errorOf("flood", { recordingBytes: 1_048_576 })).toMatch(/^the processes wrote more than 1 MiB/);
 	});
 
+	test("output without a newline is not mistaken for a missing flush", async () => {
+		const plan = await recordFake("none", newPidFile(), { command: "sh", args: ["-c", "printf '{}'; sleep 600"], limits: { initMs: 1_000 } });
+		expect(playBack(plan).bodies("nodeCrashed")[0]).toContain("has no newline");
+	});
+
 	test("a command that cannot start is refused with the cause", async () => {
 		const refusal = (command: string): Promise<unknown> => recordFake("none", newPidFile(), { command }).catch((error) => error);
 		writeFileSync(folder.file("plain.py"), "#!/bin/sh\n");
@@ -57,7 +62,8 @@ describe.skipIf(process.platform === "win32")("real processes", () => {
 		expect(await refusal(folder.path)).toMatchObject({ code: "usage", message: expect.stringContaining("is not a file") });
 		expect(await refusal("quorate-no-such-command")).toMatchObject({ code: "usage", message: expect.stringContaining("PATH") });
 		expect(await refusal(folder.file("plain.py"))).toMatchObject({ code: "usage", advice: expect.stringContaining("chmod +x") });
-		expect(await refusal(folder.file("crlf.sh"))).toMatchObject({ code: "usage", advice: expect.stringContaining("Windows line endings") });
+		expect(await refusal(folder.file("crlf.sh"))).toMatchObject({ code: "usage", message: expect.stringContaining("Windows line endings") });
+		expect(await refusal("python3 echo.py")).toMatchObject({ code: "usage", advice: expect.stringContaining("leave out the quotes") });
 	});
 
 	test("a fault that needs control of the clock is refused before anything starts", async () => {
@@ -147,7 +153,7 @@ describe.skipIf(process.platform === "win32")("real processes", () => {
 				/The recording does not apply.*only quorate test --bin starts one/,
 			);
 			expect(await errorOf(...fork, "1300ms", "--until", "2s")).toMatch(/The recording ends here/);
-			expect(await errorOf("--again", session)).toMatch(/The recording does not include this start/);
+			expect((await quorate(["run", "--again", session])).out).toContain("n0 stopped because its output cannot be played back: The recording does not include this start");
 			expect(readPids(pidFile)).toEqual(pids);
 		});
 	});

@@ -1,9 +1,8 @@
 /** One child process with line-based input and output, in a process group of its own so that its descendants can be killed too. */
 import { type ChildProcessWithoutNullStreams, spawn, spawnSync } from "node:child_process";
-import { accessSync, constants, statSync } from "node:fs";
-import { basename, resolve } from "node:path";
 import type { Readable } from "node:stream";
-import { QuorateError } from "../../shared/errors.ts";
+import type { QuorateError } from "../../shared/errors.ts";
+import { startError } from "./command-file.ts";
 
 export interface CommandLine {
 	readonly command: string;
@@ -22,31 +21,8 @@ const isWindows = process.platform === "win32";
 /** How long a descendant that has left the group can keep the pipes open after the process has ended. */
 const drainMs = 500;
 
-/**
- * A file's path is made absolute. Any other bare name is left to the PATH.
- * @throws QuorateError `usage`
- */
-export function resolveCommand(command: string): string {
-	const stats = statSync(command, { throwIfNoEntry: false });
-	if (basename(command) === command && stats?.isFile() !== true) return command;
-	if (stats?.isFile() !== true) throw new QuorateError("usage", stats === undefined ? `${command} does not exist` : `${command} is not a file`);
-	try {
-		accessSync(command, constants.X_OK);
-	} catch {
-		throw new QuorateError("usage", `${command} is not executable`, { advice: `Run chmod +x on it, or name its interpreter: --bin python3 ${command}` });
-	}
-	return resolve(command);
-}
-
-function startError(command: string, { code }: NodeJS.ErrnoException): QuorateError {
-	if (basename(command) === command && code === "ENOENT") return new QuorateError("usage", `${command} is not a file here, nor a command on the PATH`);
-	const advice = isWindows
-		? "Name the interpreter of a script: --bin python program.py"
-		: "Check that its first line (#!) names an installed interpreter, and that the file has no byte order mark and no Windows line endings.";
-	return new QuorateError("usage", `${command} cannot be started (${code})`, { advice });
-}
-
-function readLines(stream: Readable, onLine: (line: string) => void): void {
+/** @returns a function that tells whether a line has begun but not ended */
+function readLines(stream: Readable, onLine: (line: string) => void): () => boolean {
 	let pending = "";
 	let isSkipping = false;
 	stream.setEncoding("utf8");
@@ -62,12 +38,15 @@ function readLines(stream: Readable, onLine: (line: string) => void): void {
 		}
 	});
 	stream.on("end", () => pending !== "" && onLine(pending));
+	return () => pending !== "";
 }
 
 export class Child {
 	/** Resolves when the process has ended, with an error if it could not be started. */
 	readonly ended: Promise<QuorateError | null>;
 	readonly #process: ChildProcessWithoutNullStreams;
+	/** True while stdout has text after its last newline. */
+	readonly hasOpenLine: () => boolean = () => false;
 	#isKilled = false;
 
 	/** @throws QuorateError `usage` */
@@ -88,7 +67,8 @@ export class Child {
 		});
 		// Without file descriptors, there are no streams.
 		if (child.pid === undefined) return;
-		for (const name of ["stdout", "stderr"] as const) readLines(child[name], (line) => listener.onLine(name, line));
+		this.hasOpenLine = readLines(child.stdout, (line) => listener.onLine("stdout", line));
+		readLines(child.stderr, (line) => listener.onLine("stderr", line));
 		// A closed stdin shows as an exit, or as silence.
 		child.stdin.on("error", () => {});
 		child.on("exit", () => {

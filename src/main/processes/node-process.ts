@@ -38,7 +38,6 @@ const stderrLineLengthShown = 300;
 const typeLengthMax = 100;
 /** The times and brackets around an output in the plan. */
 const batchBytes = 32;
-const flushAdvice = "Does it flush stdout after each line?";
 
 /** The body as JSON. Integers beyond 2^53, such as the IDs of Go and Python programs, keep their digits. */
 function bodyText(line: string, body: MaelstromBody): string {
@@ -73,7 +72,7 @@ export class NodeProcess {
 				this.#hasEnded = true;
 			},
 		});
-		this.#initTimer = setTimeout(() => this.fail(`the process did not answer init within ${limits.initMs / 1_000} s. ${flushAdvice}`), limits.initMs);
+		this.#initTimer = setTimeout(() => this.fail(`the process did not answer init within ${limits.initMs / 1_000} s. ${this.#silenceAdvice()}`), limits.initMs);
 		void this.child.ended.then(() => clearTimeout(this.#initTimer));
 		this.child.writeLine(JSON.stringify({ src: initSender, dest: name, body: { type: "init", msg_id: initId, node_id: name, node_ids: servers } }));
 	}
@@ -111,12 +110,16 @@ export class NodeProcess {
 	}
 
 	failAsSilent(): void {
-		this.fail(`the process received requests, but no process has written a message since init_ok. ${flushAdvice}`);
+		this.fail(`the process received requests, but no process has written a message since init_ok. ${this.#silenceAdvice()}`);
 	}
 
 	fail(problem: string): void {
 		this.#problem ??= problem;
 		this.child.kill();
+	}
+
+	#silenceAdvice(): string {
+		return this.child.hasOpenLine() ? "Its last output has no newline: end each message with one." : "Does it flush stdout after each line?";
 	}
 
 	#readMessage(line: string): void {

@@ -13,7 +13,8 @@ import { parseRule } from "../../shared/command-rule.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { kindId, readUs, recordAtWord, recordNodeWord } from "../../shared/event-record.ts";
 import type { Plan } from "../../shared/plan.ts";
-import { type CommandLine, resolveCommand } from "./child.ts";
+import type { CommandLine } from "./child.ts";
+import { resolveCommand } from "./command-file.ts";
 import { LiveNode } from "./live-node.ts";
 import { NodeProcess, type ProcessLimits, processLimits } from "./node-process.ts";
 
