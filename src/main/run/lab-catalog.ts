@@ -6,6 +6,7 @@ import { QuorateError } from "../../shared/errors.ts";
 import { type CompiledLab, compileLab, describeLab, type LabOverrides } from "../../shared/lab/compile.ts";
 import type { LabDescription } from "../../shared/lab/describe.ts";
 import { suggestionHint } from "../../shared/nearest.ts";
+import { isScriptPath } from "../../shared/program/source-path.ts";
 import { guideFile } from "../../shared/session.ts";
 import { normaliseText } from "../../shared/typed-text.ts";
 import { type CatalogFolders, folderNameProblem, foldersWith, type InvalidFile, listEntries, mayBeFile, takenNameProblem } from "./catalog-folders.ts";
@@ -98,6 +99,10 @@ export function readLab(name: string, folder = labsFolder()): LabText {
 		const path = resolve(name);
 		const stat = statSync(path, { throwIfNoEntry: false });
 		if (stat?.isDirectory() && existsSync(join(path, labFile))) return readLabFile(join(path, labFile), join(name, labFile));
+		if (stat?.isFile() && isScriptPath(name))
+			throw new QuorateError("lab-invalid", `${name} is a program, not a lab`, {
+				advice: `Test it with quorate test, or name it in a lab file: service: ./${basename(name)}. See docs/programs.md.`,
+			});
 		if (stat?.isFile()) return readLabFile(path, name);
 		throw new QuorateError("lab-not-found", stat === undefined ? `File not found: ${name}` : `${name} is not a lab file and has no ${labFile}`, {
 			advice: `The labs of Quorate have names without a path: ${ids.join(", ")}.`,
