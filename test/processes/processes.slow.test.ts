@@ -153,7 +153,9 @@ describe.skipIf(process.platform === "win32")("real processes", () => {
 				/The recording does not apply.*only quorate test --bin starts one/,
 			);
 			expect(await errorOf(...fork, "1300ms", "--until", "2s")).toMatch(/The recording ends here/);
-			expect((await quorate(["run", "--again", session])).out).toContain("n0 stopped because its output cannot be played back: The recording does not include this start");
+			expect((await quorate(["run", "--again", session])).out).toContain(
+				"n0 stopped because its output cannot be played back: The recording does not include this start",
+			);
 			expect(readPids(pidFile)).toEqual(pids);
 		});
 	});

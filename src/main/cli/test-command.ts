@@ -5,6 +5,7 @@ import type { SearchResult } from "../../shared/batch/search-spec.ts";
 import { testVerdict } from "../../shared/batch/test-verdict.ts";
 import { programErrorsCheck } from "../../shared/check/check.ts";
 import { QuorateError } from "../../shared/errors.ts";
+import { isScriptPath } from "../../shared/program/source-path.ts";
 import { joinShellWords } from "../../shared/shell-words.ts";
 import { BatchPool } from "../batch/batch-pool.ts";
 import { findFailure } from "../batch/search.ts";
@@ -90,11 +91,12 @@ function workloadTest(args: readonly string[], flags: TestFlags): Test {
 	if (flags.bin !== undefined) return processTest(args, flags.bin, flags);
 	const file = requireOneFile(args);
 	const options = parseWorkloadOptions(flags);
-	const { entry, files } = readProgram(file);
+	const { entry, files } = readProgram(file, { root: flags.root });
+	const root = flags.root === undefined ? [] : ["--root", flags.root];
 	return {
 		setup: prepareWorkloadTest(options, { service: `./${entry}`, files }, parseSpecOverrides(flags)),
 		title: `Testing ${file} with the workload ${options.workload} on ${pluralise(options.nodeCount, "node")}`,
-		repeatArguments: (run) => [file, ...workloadArguments(flags, run)],
+		repeatArguments: (run) => [file, ...root, ...workloadArguments(flags, run)],
 	};
 }
 
@@ -113,6 +115,11 @@ function search(setup: SearchSetup, flags: TestFlags, terminal: Terminal): Promi
 
 async function execute({ setup, record }: Test, flags: TestFlags, terminal: Terminal): Promise<TestOutcome> {
 	if (record !== undefined || (setup.spec.seeds === 1 && setup.space.kinds.length === 0)) return testInTurn(setup, record);
+	if (setup.spec.seeds === 1 && flags.exercise === undefined) {
+		// A search would run the seed without faults, with them, and again for the report. Only a failure needs it, for shrinking.
+		const outcome = await testInTurn(setup);
+		if (outcome.result.failure === null) return outcome;
+	}
 	return observeResult(setup, await search(setup, flags, terminal), flags.save !== undefined);
 }
 
@@ -155,12 +162,17 @@ function exitCodeOfTest({ status, checks }: TestReport, result: SearchResult): E
 	}
 }
 
+/** Maelstrom has only `--bin`, so a pasted command would miss the sandbox. */
+function sandboxHints({ bin }: TestFlags): readonly string[] {
+	return bin !== undefined && isScriptPath(bin) ? [`without --bin, ${bin} runs in the sandbox, which is faster and repeats a failure exactly.`] : [];
+}
+
 async function testCommand(args: readonly string[], flags: TestFlags, terminal: Terminal): Promise<ExitCode> {
 	const { save, force = false, json = false } = flags;
 	const test = flags.exercise === undefined ? workloadTest(args, flags) : exerciseTest(args, flags.exercise, flags);
 	const { setup } = test;
 	if (save !== undefined && !force) requireNewSessionPath(save);
-	for (const warning of setup.warnings) terminal.note(printable(`Note: ${warning}`));
+	for (const warning of [...setup.warnings, ...sandboxHints(flags)]) terminal.note(printable(`Note: ${warning}`));
 	if (!json) terminal.line(printable(`${test.title}, ${pluralise(setup.spec.seeds, "seed")}.`));
 	const { result, run } = await execute(test, flags, terminal);
 	let report = buildReport(test, { result, run }, flags);

@@ -30,6 +30,7 @@ test("options have Maelstrom's defaults and units", () => {
 
 test.each([
 	["-w kafka", /workload kafka is not supported.*echo, unique-ids, broadcast, g-set, g-counter, pn-counter, lin-kv/],
+	["-w txn-rw-register --consistency-models read-uncommitted", /workload txn-rw-register is not supported/],
 	["-w brodcast", /did you mean broadcast/],
 	["--rate 5", /Give --workload NAME or --exercise NAME/],
 	["-w echo --nemesis partition,kill", /"kill" is not supported.*only nemesis is partition/],

@@ -35,6 +35,7 @@ type WorkloadFlags = { readonly [key in keyof typeof labOptions | keyof typeof n
 export interface TestFlags extends WorkloadFlags, LibraryFlag {
 	readonly exercise?: string;
 	readonly bin?: string;
+	readonly root?: string;
 	readonly seeds?: string;
 	readonly testCount?: string;
 	readonly seed?: string;
@@ -70,12 +71,18 @@ export function addTestOptions(command: Command): Command {
 	for (const [flags, help] of [...Object.values(labOptions), ...Object.values(nemesisOptions)]) command.option(flags, help);
 	for (const [name, advice] of Object.entries(refusedOptions)) {
 		command.addOption(new Option(`--${name} [value]`).hideHelp()).on(`option:${name}`, () => {
+			// An unsupported workload is the more useful answer.
+			const { workload } = command.opts<WorkloadFlags>();
+			if (workload !== undefined) parseWorkload(workload);
 			throw new QuorateError("usage", `Maelstrom's option --${name} is not supported`, { advice });
 		});
 	}
 	return command
 		.option("--exercise <name>", "run the test of an exercise instead of a workload: its name, or a lesson file")
 		.option("--bin <command>", "run this program as real processes, in real time and outside the sandbox")
+		.addOption(
+			new Option("--root <folder>", "the folder that the program's imports must stay in (default: that of the program)").conflicts(["bin", "exercise"]),
+		)
 		.option("--seeds <n>", `number of seeds (default: that of the exercise, ${seedsWithNemesis} with --nemesis in the sandbox, otherwise 1)`)
 		.addOption(new Option("--test-count <n>").hideHelp().conflicts("seeds"))
 		.option("--seed <n>", "first seed: a whole number or random (default: 1)")

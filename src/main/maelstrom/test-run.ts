@@ -82,7 +82,7 @@ function seedResultOf(setup: SearchSetup, checked: CheckedRun | null, faults: re
 	return { status: "finished", runs: 1, faults: sumByKind(faults.map(({ kind }) => ({ kind, count: 1 }))), undecidedRuns, undecided, failure: null };
 }
 
-/** Runs each seed exactly once and does not shrink: for real processes, which cannot repeat a run, and for a single run without faults. */
+/** Runs each seed exactly once and does not shrink: for real processes, which cannot repeat a run, and for a single run of a workload. */
 export async function testInTurn(setup: SearchSetup, record?: RecordRun): Promise<TestOutcome> {
 	const { spec, space, checks } = setup;
 	const watched = { checks: checks.map(({ id }) => id), alreadyViolated: [], kinds: [...space.kinds], nodes: [...space.nodes] };

@@ -114,6 +114,27 @@ describe("readProgram", () => {
 		expect(() => readProgram(join(root, "d.js"))).toThrow("File not found");
 	});
 
+	test("an import from a sibling folder needs a root, which the refusal names and imports cannot leave", () => {
+		write({
+			"repo/a/b/main.js": 'import "../../lib";\nawait 1;',
+			"repo/lib/index.js": "",
+			"repo/start.js": "unrelated",
+			"repo/a/far.js": 'require("../../x");',
+			"x.js": "",
+		});
+		const [repo, main] = [join(root, "repo"), join(root, "repo/a/b/main.js")];
+		expect(() => readProgram(main)).toThrow(expect.objectContaining({ advice: expect.stringMatching(/--root \S+repo'?$/) }));
+		expect([...readProgram(main, { root: repo }).files.keys()]).toEqual(["_start.js", "a/b/main.js", "lib/index.js"]);
+		expect(() => readProgram(join(repo, "a/far.js"), { root: repo })).toThrow(`${join(repo, "a")}/far.js:1:9: cannot import`);
+		for (const other of ["repo/lib", "re", "missing"])
+			expect(() => readProgram(main, { root: join(root, other) })).toThrow("--root must be a folder that contains");
+	});
+
+	test("a program that is given as a lab is not parsed as YAML", () => {
+		write({ "a.js": "export default function () {}" });
+		expect(() => readLab(join(root, "a.js"))).toThrow("is a program, not a lab");
+	});
+
 	test("renames a TypeScript entry to the JavaScript file that a lab expects", () => {
 		write({ "mine.ts": 'import { b } from "./b";\nexport default b as number;', "b.ts": "export const b: number = 1;" });
 		const { entry, files } = readProgram(join(root, "mine.ts"), { as: "lock.js" });

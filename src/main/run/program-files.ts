@@ -4,14 +4,15 @@
  */
 import { readdirSync, realpathSync, statSync } from "node:fs";
 import { homedir, tmpdir } from "node:os";
-import { basename, dirname, join, relative, sep } from "node:path";
+import { basename, dirname, join, posix, relative, sep } from "node:path";
 import { QuorateError } from "../../shared/errors.ts";
 import { findProgramEntries, parseProgramReference } from "../../shared/lab/program-references.ts";
 import { attachFiles, type SourceFiles } from "../../shared/program/attached-files.ts";
-import { bundleProgram, findExceededLimit, formatProgramProblem } from "../../shared/program/bundle.ts";
+import { bundleProgram, findExceededLimit, formatProgramProblem, launcherSource, type ProgramProblem, type SourceFile } from "../../shared/program/bundle.ts";
 import { caseRefusal, type FindSource, type Refusal } from "../../shared/program/resolve-import.ts";
 import { findPathProblem, folderOf, isJsonPath, isTypeScriptPath, programLimits } from "../../shared/program/source-path.ts";
 import { stripTypes } from "../../shared/program/transform-module.ts";
+import { joinShellWords } from "../../shared/shell-words.ts";
 import { readTextFile } from "./text-file.ts";
 
 /** UTF-16 takes two bytes for a character. */
@@ -140,22 +141,56 @@ function renameEntry({ entry, files }: ProgramFiles, name: string): ProgramFiles
 	return { entry: name, files: new Map([...others, [name, isTypeScriptPath(entry) && !isTypeScriptPath(name) ? stripTypes(source) : source]]) };
 }
 
-/**
- * Reads a program that the user has named, with the files that it imports.
- * @param options.as the entry's name in the result, for a lab that expects a certain file
- * @throws QuorateError `lab-not-found`, or `lab-invalid` with the file, line and column of each problem
- */
-export function readProgram(path: string, options: { readonly as?: string } = {}): ProgramFiles {
+/** The real folder that imports must stay in, and the program's path from there. */
+function locateProgram(path: string, root: string | undefined): { readonly folder: string; readonly main: string } {
 	const realFile = tryRealPath(path);
 	if (realFile === undefined) throw new QuorateError("lab-not-found", `File not found: ${path}`);
-	const reference = parseProgramReference(basename(realFile));
+	const folder = root === undefined ? dirname(realFile) : tryRealPath(root);
+	if (folder === undefined || !realFile.startsWith(join(folder, sep)))
+		throw new QuorateError("usage", `--root must be a folder that contains ${path}; found ${root}`);
+	const reference = parseProgramReference(relative(folder, realFile));
 	if ("problem" in reference) throw new QuorateError("lab-invalid", `${path}: ${reference.problem}`);
-	const { entry } = reference;
-	const find = findOnDisk(dirname(realFile));
-	const source = find(entry, "");
+	return { folder, main: reference.entry };
+}
+
+/** An entry in the root folder, under a name that no file has. */
+function launcherOf(main: string, find: FindSource): SourceFile {
+	let path = "start.js";
+	while (find(path, "") !== undefined) path = `_${path}`;
+	return { path, source: launcherSource(main) };
+}
+
+/** Names the nearest folder that contains the targets of all imports, or is empty if none leaves the folder. */
+function rootAdvice(shownFolder: string, problems: readonly ProgramProblem[]): string {
+	const targets = problems.flatMap(({ path, outsideImport }) =>
+		outsideImport === undefined ? [] : [posix.join(folderOf(path), outsideImport.replaceAll("\\", "/"))],
+	);
+	const levels = Math.max(0, ...targets.map((target) => target.split("/").filter((segment) => segment === "..").length));
+	if (levels === 0) return "";
+	const root = join(shownFolder, ...Array<string>(levels).fill(".."));
+	return `To allow imports from a folder further up, name it: ${joinShellWords(["--root", root])}`;
+}
+
+interface ReadOptions {
+	/** The entry's name in the result, for a lab that expects a certain file. */
+	readonly as?: string;
+	/** The folder that imports must stay in; by default, that of the program. */
+	readonly root?: string | undefined;
+}
+
+/**
+ * Reads a program that the user has named, with the files that it imports.
+ * @throws QuorateError `lab-not-found`, `usage`, or `lab-invalid` with the file, line and column of each problem
+ */
+export function readProgram(path: string, { as, root }: ReadOptions = {}): ProgramFiles {
+	const { folder, main } = locateProgram(path, root);
+	const find = findOnDisk(folder);
+	const source = find(main, "");
 	if (typeof source !== "string") throw new QuorateError("lab-invalid", `cannot use ${path}: ${source?.refusal ?? "it is not a file"}`);
-	const { files, problems } = bundleProgram({ path: entry, source }, find);
-	const shownFolder = path.slice(0, path.length - basename(path).length);
-	if (problems.length > 0) throw new QuorateError("lab-invalid", problems.map((problem) => shownFolder + formatProgramProblem(problem)).join("\n"));
-	return renameEntry({ entry, files }, options.as ?? entry);
+	const entry = folderOf(main) === "" ? { path: main, source } : launcherOf(main, find);
+	const { files, problems } = bundleProgram(entry, find);
+	if (problems.length === 0) return renameEntry({ entry: entry.path, files }, as ?? entry.path);
+	const shownFolder = root === undefined ? path.slice(0, path.length - basename(path).length) : join(root, sep);
+	const advice = as === undefined ? rootAdvice(shownFolder, problems) : "";
+	throw new QuorateError("lab-invalid", problems.map((problem) => shownFolder + formatProgramProblem(problem)).join("\n"), { advice });
 }

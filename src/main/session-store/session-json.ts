@@ -93,6 +93,7 @@ const node = z.strictObject({
 const path = z.string().max(4_096);
 const program = z.strictObject({
 	entry: path,
+	main: path.optional(),
 	modules: z.array(z.strictObject({ path, code: z.string(), imports: z.record(path, path), isAsync: z.literal(true).optional() })).max(65_536),
 });
 

@@ -71,7 +71,7 @@ describe("compilation", () => {
 		expect(["await 1;", "for await (const x of y) {}", "if (a) { await b; }"].map(isAsync)).toEqual([true, true, true]);
 		const nested = ["async function f() { await 1; }", "async (x) => await x;", "class A { async m() { await 1; } }", "a.await; ({ await: 1 });", "`await`"];
 		expect(nested.filter(isAsync)).toEqual([]);
-		expect(problemsOf({ "a.js": 'import "./b.js";', "b.js": "\nawait 1;" })).toEqual([
+		expect(problemsOf({ "a.js": 'import "./b.js"; start();', "b.js": "\nawait 1;" })).toEqual([
 			"b.js:2:1: await outside a function is only possible in the program's main file, a.js",
 		]);
 	});
@@ -92,6 +92,13 @@ describe("imports", () => {
 			["a.js", { "./b": "b.js" }],
 			["b.js", { "./a.js": "a.js" }],
 		]);
+	});
+
+	test("an entry that consists of one import makes that file the main module", () => {
+		const sources = { "start.js": "import './a/main';\r\n", "a/main.js": 'import "../lib.js";\nawait 1;', "lib.js": "" };
+		expect(bundle(sources).program).toMatchObject({ entry: "start.js", main: "a/main.js" });
+		expect(findProblems({ path: "a/main.js", source: sources["a/main.js"], files: new Map(Object.entries(sources)), entry: "start.js" })).toEqual([]);
+		expect(problemsOf({ ...sources, "start.js": "import './a/main';\nlet x;" })).toEqual([expect.stringContaining("await outside a function")]);
 	});
 
 	test("TypeScript prefers x.ts to a compiled x.js, and JavaScript does not", () => {

@@ -2,7 +2,7 @@
 import type { SourceFiles } from "./attached-files.ts";
 import type { Program, ProgramModule } from "./program.ts";
 import { type FindSource, findIn, isFileSpecifier, resolveImport } from "./resolve-import.ts";
-import { folderOf, normaliseSource, programLimits } from "./source-path.ts";
+import { folderOf, isScriptPath, normaliseSource, programLimits } from "./source-path.ts";
 import { type SourceProblem, transformModule } from "./transform-module.ts";
 
 /** `from` and `to` are offsets into the source with `\n` line ends. Line and column are one-based. */
@@ -12,6 +12,8 @@ export interface ProgramProblem extends SourceProblem {
 	readonly column: number;
 	/** Set if `FindSource` refused an imported file. */
 	readonly isRefusal?: boolean;
+	/** The relative specifier of an import that leaves the program's folder. */
+	readonly outsideImport?: string;
 }
 
 export interface Bundle {
@@ -42,18 +44,33 @@ interface LinkedModule {
 	readonly problems: readonly ProgramProblem[];
 }
 
-function linkModule(file: SourceFile, entry: string, find: FindSource): LinkedModule {
+/** The source of an entry that only starts this file. */
+export const launcherSource = (path: string): string => `import "./${path}";\n`;
+
+const launcherPattern = /^import\s*(["'])(\.[^"\n]*)\1;?$/;
+
+/** The file that runs as the main module: the entry, or the script that it imports if it does nothing else. */
+function findMain(entry: SourceFile, find: FindSource): string {
+	const specifier = launcherPattern.exec(entry.source.trim())?.[2];
+	if (specifier === undefined) return entry.path;
+	const resolution = resolveImport(specifier, { importer: entry.path, programFolder: folderOf(entry.path), find });
+	return "path" in resolution && isScriptPath(resolution.path) ? resolution.path : entry.path;
+}
+
+function linkModule(file: SourceFile, { entry, main }: { readonly entry: string; readonly main: string }, find: FindSource): LinkedModule {
 	const { code, specifiers, topLevelAwait, problems: ownProblems } = transformModule(file.path, file.source);
-	const problems: (SourceProblem & Pick<ProgramProblem, "isRefusal">)[] = [...ownProblems];
-	if (topLevelAwait !== undefined && file.path !== entry)
-		problems.push({ ...topLevelAwait, message: `await outside a function is only possible in the program's main file, ${entry}` });
+	const problems: (SourceProblem & Pick<ProgramProblem, "isRefusal" | "outsideImport">)[] = [...ownProblems];
+	if (topLevelAwait !== undefined && file.path !== main)
+		problems.push({ ...topLevelAwait, message: `await outside a function is only possible in the program's main file, ${main}` });
 	const distinct = [...new Map(specifiers.filter(({ value }) => isFileSpecifier(value)).map((specifier) => [specifier.value, specifier])).values()];
 	const imports: { [specifier: string]: string } = {};
 	const imported: SourceFile[] = [];
 	for (const { value, from, to } of distinct) {
 		const resolution = resolveImport(value, { importer: file.path, programFolder: folderOf(entry), find });
-		if ("problem" in resolution) problems.push({ from, to, message: resolution.problem, ...(resolution.isRefusal && { isRefusal: true }) });
-		else {
+		if ("problem" in resolution) {
+			const { problem, isRefusal, leavesFolder } = resolution;
+			problems.push({ from, to, message: problem, ...(isRefusal && { isRefusal }), ...(leavesFolder && { outsideImport: value }) });
+		} else {
 			imports[value] = resolution.path;
 			imported.push(resolution);
 		}
@@ -76,16 +93,18 @@ export function bundleProgram(entry: SourceFile, find: FindSource): Bundle {
 	const files = new Map([[entry.path, normaliseSource(entry.source)]]);
 	const modules: ProgramModule[] = [];
 	const problems: ProgramProblem[] = [];
+	const main = findMain(entry, find);
 	// The iteration also visits the files that it adds.
 	for (const [path, source] of files) {
 		const exceededLimit = findExceededLimit(files);
 		if (exceededLimit !== undefined) return { program: undefined, problems: [locate(entry, { from: 0, to: 1, message: exceededLimit })], files };
-		const linked = linkModule({ path, source }, entry.path, find);
+		const linked = linkModule({ path, source }, { entry: entry.path, main }, find);
 		modules.push(linked.module);
 		problems.push(...linked.problems);
 		for (const file of linked.imported) if (!files.has(file.path)) files.set(file.path, normaliseSource(file.source));
 	}
-	return { program: problems.length > 0 ? undefined : { entry: entry.path, modules: modules.sort((a, b) => (a.path < b.path ? -1 : 1)) }, problems, files };
+	modules.sort((a, b) => (a.path < b.path ? -1 : 1));
+	return { program: problems.length > 0 ? undefined : { entry: entry.path, ...(main !== entry.path && { main }), modules }, problems, files };
 }
 
 /**
@@ -96,5 +115,7 @@ export function findProblems({ path, source, files, entry }: SourceFile & { read
 	const file = { path, source: normaliseSource(source) };
 	const exceededLimit = findExceededLimit(new Map([...files, [path, file.source]]));
 	if (exceededLimit !== undefined) return [locate(file, { from: 0, to: 1, message: exceededLimit })];
-	return linkModule(file, entry ?? path, findIn(files)).problems;
+	const find = findIn(files);
+	const entryFile = entry === undefined || entry === path ? file : { path: entry, source: files.get(entry) ?? "" };
+	return linkModule(file, { entry: entryFile.path, main: findMain(entryFile, find) }, find).problems;
 }

@@ -35,7 +35,9 @@ function candidatePaths(path: string, { isFolder, isFromTypeScript }: { readonly
 	return isFromTypeScript ? paths.toReversed() : paths;
 }
 
-export type Resolution = { readonly path: string; readonly source: string } | { readonly problem: string; readonly isRefusal: boolean };
+export type Resolution =
+	| { readonly path: string; readonly source: string }
+	| { readonly problem: string; readonly isRefusal: boolean; readonly leavesFolder?: true };
 
 interface ImportContext {
 	readonly importer: string;
@@ -44,9 +46,13 @@ interface ImportContext {
 }
 
 export function resolveImport(specifier: string, { importer, programFolder, find }: ImportContext): Resolution {
-	const reject = (reason: string, isRefusal = false): Resolution => ({ problem: `cannot import "${specifier.slice(0, 200)}": ${reason}`, isRefusal });
+	const reject = (reason: string, isRefusal = false): Extract<Resolution, { problem: string }> => ({
+		problem: `cannot import "${specifier.slice(0, 200)}": ${reason}`,
+		isRefusal,
+	});
 	const path = isAbsolutePath(specifier) ? undefined : joinPath(folderOf(importer), specifier);
-	if (path === undefined || !`${path}/`.startsWith(programFolder)) return reject("a program can import only files inside its own folder");
+	if (path === undefined || !`${path}/`.startsWith(programFolder))
+		return { ...reject("a program can import only files inside its own folder"), ...(!isAbsolutePath(specifier) && { leavesFolder: true }) };
 	const isFolder = /(^|[\\/])\.{0,2}$/.test(specifier) || `${path}/` === programFolder;
 	const candidates = candidatePaths(path, { isFolder, isFromTypeScript: isTypeScriptPath(importer) });
 	let refusal: string | undefined;
