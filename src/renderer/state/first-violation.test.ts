@@ -1,0 +1,16 @@
+import { expect, it } from "vitest";
+import { seekFirstViolation } from "./first-violation.ts";
+import type { RunController } from "./run-controller.ts";
+
+const check = (result: string, ...times: number[]) => ({ result, evidence: times.map((atUs) => ({ atUs, index: 1 })) });
+
+it.each([
+	["its earliest violation", [check("passed", 100), check("failed", 900), check("failed", 400, 600)], 400],
+	["its end if the failed check has no evidence", [check("failed")], 5_000],
+	["its end if no check failed", [check("passed", 100)], 5_000],
+])("a finished run is shown at %s", async (_, checks, expectedUs) => {
+	const times: number[] = [];
+	const controller = { state: { run: { virtualUs: 5_000 } }, queryLog: async () => ({ checks }), seek: (atUs: number) => times.push(atUs) };
+	await seekFirstViolation(controller as unknown as RunController);
+	expect(times).toEqual([expectedUs]);
+});
