@@ -103,6 +103,7 @@ export function CreateAssignmentDialog(): ReactElement {
 					<button type="button" className="button" title={labels.ownFilesHint} onClick={() => fileInputRef.current?.click()}>
 						<FilePlus2 aria-hidden="true" /> {labels.addCustomLesson}
 					</button>
+					{picked.lessons.length > 0 && <small className="soft">{labels.ownFilesHint}</small>}
 					<input
 						ref={fileInputRef}
 						type="file"

@@ -48,7 +48,7 @@ export const assignmentStrings = {
 		select: "Select lessons. Students get them without answers.",
 		addCustomLesson: "Add your own lesson…",
 		tooLong: (file: string, charsMax: number) => `“${file}” is too long: the limit is ${formatCount(charsMax, "character")}.`,
-		ownFilesHint: "Select the lesson together with its lab and program files.",
+		ownFilesHint: "Add the lesson with its lab and program files, also those in subfolders.",
 		practiceOnly: "Its answers are in Quorate: for practice only",
 		name: "Title",
 		seeds: "Different runs",
