@@ -52,6 +52,15 @@ test("a syntax error that only the engine finds has its line", () => {
 	expect(runApi("let twice;\nlet twice;").error).toMatchObject({ line: 3, message: expect.stringMatching(/^SyntaxError/), context: "while starting" });
 });
 
+test.each([
+	["node.peers.forEach((peer) => { await node.sleep(1); });", "marked async?"],
+	["node.peers.map((peer) => await node.sleep(1));", "marked async?"],
+	["function save() { const old = await node.disk.get('a'); }", "marked async?"],
+	["node.disk.set('a', 1);", "Check the spelling"],
+])("the engine's error for %s has a hint", (body, hint) => {
+	expect(runApi(body).error).toMatchObject({ line: 2, message: expect.stringContaining(hint) });
+});
+
 test("a failed step keeps its log lines and sends nothing", () => {
 	const run = runApi(`node.log("before"); node.send("n1", "x"); null.x;`);
 	expect([run.log(), run.sent()]).toEqual([["before"], []]);

@@ -1,6 +1,7 @@
 /** Describes why a program stopped, in terms of its own files and of the message that it was handling. */
 import type { Program } from "../../shared/program/program.ts";
 import { formatProgramError, type SourceLine } from "../../shared/program/program-error.ts";
+import { errorHint } from "./error-hints.ts";
 import { shorten } from "./program-log.ts";
 
 /** What led to a step. Timers, calls and disk operations inherit the cause of the step that started them. */
@@ -52,9 +53,11 @@ function findOwnFrames(stack: string, { modules }: Program): SourceLine[] {
 
 export function describeFailure({ message, stack = "" }: Failure, program: Program, cause: Cause): string {
 	const [innermost, ...callers] = findOwnFrames(stack, program);
+	const lineText = innermost && program.modules.find(({ path }) => path === innermost.path)?.code.split("\n")[innermost.line - 1];
+	const hint = errorHint(message, lineText ?? "");
 	return formatProgramError({
 		...(innermost ?? { path: program.entry, line: null }),
-		message: shorten(message, messageLengthMax),
+		message: shorten(hint === "" ? message : `${message}. ${hint}`, messageLengthMax),
 		context: describeCause(cause),
 		callers: callers.slice(0, callersMax),
 	});
