@@ -75,13 +75,13 @@ export class ProgramRecording {
 	readonly #path: string;
 	readonly #recorder: DirectRecorder;
 
-	constructor(path: string, plan: Plan, detail: SessionDetail = "full") {
+	constructor(path: string, plan: Plan, detail: SessionDetail = "full", registry: ServiceRegistry = programRegistry()) {
 		const created = newSession({ plan, seed: 1, labText: "", detail, executor: "inline", createdMs: 0 });
-		const session = { ...created, header: { ...created.header, serviceVersions: collectServiceVersions(plan, programRegistry()) } };
+		const session = { ...created, header: { ...created.header, serviceVersions: collectServiceVersions(plan, registry) } };
 		this.#path = path;
 		this.#recorder = new DirectRecorder({ kind: "create", path, session });
-		this.kernel = new Kernel({ plan, seed: 1, executor: new InlineExecutor(programRegistry()) });
-		this.checks = new CheckSet(plan, programRegistry());
+		this.kernel = new Kernel({ plan, seed: 1, executor: new InlineExecutor(registry) });
+		this.checks = new CheckSet(plan, registry);
 		this.kernel.log.addSink(this.#recorder);
 		this.kernel.log.observe(this.checks);
 		this.kernel.log.observe(new CommandRecorder(this.kernel, (command) => this.#recorder.onCommand(command)));

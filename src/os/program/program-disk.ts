@@ -1,11 +1,10 @@
 /** A program's disk: one file for each key on the node's first drive. Values are JSON texts. */
 import type { DiskResult, Drive, NodeContext, Task } from "../../core/node-api.ts";
+import { programPathPrefix } from "../../shared/program/disk-path.ts";
 import { type GuestPort, timerName } from "./guest-port.ts";
 import { shorten } from "./program-log.ts";
 import type { DiskEffect } from "./protocol.ts";
 
-/** Keeps programs away from the files of other services on the node. */
-const pathPrefix = "program/";
 /** Read errors are transient. */
 const readAttemptsMax = 10;
 const keyLengthMax = 1_000;
@@ -19,17 +18,17 @@ function* read(drive: Drive, path: string): Task<DiskResult<unknown>> {
 function* perform(ctx: NodeContext, drive: Drive, effect: DiskEffect): Task<DiskResult<unknown>> {
 	switch (effect[0]) {
 		case "get":
-			return yield* read(drive, pathPrefix + effect[2]);
+			return yield* read(drive, programPathPrefix + effect[2]);
 		case "put":
-			return yield* drive.put(pathPrefix + effect[2], effect[3]);
+			return yield* drive.put(programPathPrefix + effect[2], effect[3]);
 		case "remove":
-			return yield* drive.remove(pathPrefix + effect[2]);
+			return yield* drive.remove(programPathPrefix + effect[2]);
 		case "sync":
 			return yield* drive.sync();
 		case "keys":
 			// Listing takes no time, but its result needs a step of its own.
 			yield* ctx.sleep(100, timerName);
-			return { ok: true, value: drive.list(pathPrefix).map((path) => path.slice(pathPrefix.length)) };
+			return { ok: true, value: drive.list(programPathPrefix).map((path) => path.slice(programPathPrefix.length)) };
 	}
 }
 

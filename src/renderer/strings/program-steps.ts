@@ -41,6 +41,7 @@ export const programStepStrings = {
 		moreFields: (count: number) => plural(count, "more field"),
 		noChange: "No change.",
 		memoryLost: "The node is down. Its memory is lost.",
+		lostWrites: (count: number) => `Its disk lost or tore ${plural(count, "write")} that no sync() had confirmed.`,
 		removed: "removed",
 		items: (count: number) => `now ${plural(count, "item")}`,
 		noState: "No state. Use node.show() to show one.",

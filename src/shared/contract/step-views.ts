@@ -52,6 +52,8 @@ const stepView = z.strictObject({
 	linesOmitted: count,
 	/** Set if the node stopped in this step because of its program. */
 	error: text(stepTextCharsMax).nullable(),
+	/** The disk writes that a crash in this step lost or tore. */
+	lostWrites: count,
 });
 
 export const stepReply = z.strictObject({

@@ -1,10 +1,12 @@
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { TempFolder } from "../../../../test/support/command-line.ts";
 import { ProgramRecording, programError, programPlan, programRegistry } from "../../../../test/support/program-session.ts";
+import { registryOf, service, tinyPlan } from "../../../../test/support/tiny-plan.ts";
 import type { ServiceRegistry } from "../../../core/node-api.ts";
 import { type StepReply, stepJsonCharsMax, stepReply } from "../../../shared/contract/step-views.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import type { Plan } from "../../../shared/plan.ts";
+import { programMessageName } from "../../../shared/program/message.ts";
 import type { SessionDetail } from "../../../shared/session.ts";
 import type { LogLocation } from "../../session-store/log-location.ts";
 import { OpenLogs } from "../open-logs.ts";
@@ -90,6 +92,24 @@ test("simultaneous steps are visited one by one, with the states between them", 
 	const middle = await stepper.at({ ...last.previous });
 	expect([last.step?.node, middle.step?.node, middle.step?.atUs, middle.step?.cause.kind]).toEqual([2, 1, 250_000, "timer"]);
 	expect(middle.states.map(({ state }) => JSON.parse(state ?? "").ticks)).toEqual([1, 1, 0]);
+});
+
+test("a crash tells how many unsynced writes it lost", async () => {
+	const writer = service("program", [programMessageName], (ctx) => ({
+		*boot() {
+			for (let key = 0; key < 20; key++) yield* ctx.drives[0]!.put(`program/${key}`, key);
+		},
+	}));
+	const registry = registryOf(
+		writer,
+		service("client", [], () => ({})),
+	);
+	const plan = tinyPlan({ nodes: { n0: { services: ["program"] } }, story: [[100_000, "crash n0"]] }, registry);
+	const stepper = new Stepper(new ProgramRecording(folder.file("run.quorate"), plan, "full", registry).finish(), {}, registry);
+	const { step, previous } = await stepper.at({ atUs: 100_000 });
+	expect(step).toMatchObject({ cause: { kind: "crash" }, after: null });
+	expect(step?.lostWrites).toBeGreaterThan(0);
+	expect((await stepper.at({ ...previous })).step).toMatchObject({ cause: { kind: "disk", text: expect.stringContaining('put("19")') }, lostWrites: 0 });
 });
 
 test("starts, crashes and errors are steps, and each step begins with the state that the previous one left", async () => {

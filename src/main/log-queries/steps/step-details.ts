@@ -11,6 +11,7 @@ import { type Arrow, MessageTracker } from "../messages.ts";
 import { findSend } from "../program-calls.ts";
 import { type ScanContext, scanInSlices } from "../sliced-scan.ts";
 import { toBoundedJson } from "./bounded-json.ts";
+import { diskText } from "./disk-text.ts";
 import { isCommandedCrash, type StepSpan } from "./step-index.ts";
 
 /** Events scanned after a step, to find the outcomes of its messages. */
@@ -48,7 +49,7 @@ function readCause(log: OpenLog, stored: StoredEvent): StepCause {
 		case "diskSynced":
 		case "diskRead":
 		case "diskFailed":
-			return { kind: "disk", text: eventText(event, plan).slice(0, 1_000) };
+			return { kind: "disk", text: (diskText(event) ?? eventText(event, plan)).slice(0, 1_000).toWellFormed() };
 		default:
 			return { kind: isCommandedCrash(stored) ? "crash" : "other" };
 	}
@@ -60,6 +61,7 @@ class StepOutput {
 	linesOmitted = 0;
 	sentOmitted = 0;
 	error: string | null = null;
+	lostWrites = 0;
 	/** By the index of the send event. */
 	readonly sent = new Map<number, StepMessage>();
 	readonly #tracker = new MessageTracker();
@@ -73,6 +75,9 @@ class StepOutput {
 		if (kind === idOf.logLine) {
 			if (this.lines.length < stepLinesMax) this.lines.push(bodyText(stored));
 			else this.linesOmitted++;
+		} else if (kind === idOf.diskLost) {
+			const { lost, torn } = decodeEvent(stored).fields;
+			this.lostWrites = Number(lost) + Number(torn);
 		} else if (kind === idOf.nodeCrashed && !isCommandedCrash(stored)) {
 			this.error = bodyText(stored) || eventText(decodeEvent(stored), plan);
 		} else if (kind === idOf.messageSent && this.sent.size >= stepMessagesMax) this.sentOmitted++;
@@ -104,6 +109,6 @@ export async function readStep(context: ScanContext, { node, index, lastIndex, a
 		output.follow(event);
 		return event.index >= lastIndex && !output.hasMessagesInFlight;
 	});
-	const { sent, sentOmitted, lines, linesOmitted, error } = output;
-	return { node, index, atUs, cause, sent: [...sent.values()], sentOmitted, lines, linesOmitted, error };
+	const { sent, sentOmitted, lines, linesOmitted, error, lostWrites } = output;
+	return { node, index, atUs, cause, sent: [...sent.values()], sentOmitted, lines, linesOmitted, error, lostWrites };
 }

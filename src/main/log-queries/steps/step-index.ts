@@ -24,7 +24,7 @@ export interface LogPoint {
 
 const idsOf = (...kinds: readonly EventKind[]): ReadonlySet<number> => new Set(kinds.map(kindId));
 const causeIds = idsOf("nodeBooted", "messageDelivered", "timerFired", "diskWritten", "diskSynced", "diskRead", "diskFailed");
-const effectIds = idsOf("messageSent", "logLine", "nodeCrashed");
+const effectIds = idsOf("messageSent", "logLine", "nodeCrashed", "diskLost");
 export const stepKindIds: ReadonlySet<number> = new Set([...causeIds, ...effectIds]);
 
 const crashReasonOffset = offsetOf("nodeCrashed", "reason");

@@ -1,7 +1,7 @@
-/** The programs' latest log lines and errors up to the displayed time of the run in `RunContext`. Fills its parent. */
+/** The programs' latest log lines, crashes and lost writes up to the displayed time of the run in `RunContext`. Fills its parent. */
 import { type ReactElement, useEffect, useMemo, useRef, useState } from "react";
 import { type PagedEvent, readEventPage } from "../../../shared/contract/event-page.ts";
-import { formatTime } from "../../../shared/projection/event-text.ts";
+import { eventText, formatTime } from "../../../shared/projection/event-text.ts";
 import { decodeOrNull } from "../../../shared/projection/preview.ts";
 import { useRun, useRunState } from "../../parts/context.ts";
 import { Scroll } from "../../parts/Scroll.tsx";
@@ -19,6 +19,9 @@ interface LogPage {
 	readonly hasEarlier: boolean;
 }
 
+/** Other events are described in a sentence, which names the node. */
+const hasOwnText = (event: PagedEvent): boolean => event.kind === "logLine" || crashErrorOf(event) !== "";
+
 function useProgramLog(): LogPage | null {
 	const run = useRun();
 	const [page, setPage] = useState<LogPage | null>(null);
@@ -28,10 +31,10 @@ function useProgramLog(): LogPage | null {
 			new LatestRequest<number>({
 				async run(toIndex, signal) {
 					const unbounded = { fromIndex: null, fromUs: null, toUs: null, text: null };
-					const filter = { toIndex, kinds: ["logLine" as const, "nodeCrashed" as const], nodes: [...run.programNodes] };
+					const filter = { toIndex, kinds: ["logLine" as const, "nodeCrashed" as const, "diskLost" as const], nodes: [...run.programNodes] };
 					const reply = await run.queryLog("log.events", { ...unbounded, ...filter, limit: linesMax, backwards: true }, signal);
 					if (reply === undefined) return;
-					const events = readEventPage(reply).filter((event) => event.kind === "logLine" || crashErrorOf(event) !== "");
+					const events = readEventPage(reply);
 					setPage({ events, hasEarlier: reply.nextIndex !== null && events.length > 0 });
 				},
 			}),
@@ -60,9 +63,11 @@ export function ProgramLog({ onOpenSource }: { readonly onOpenSource?: OpenSourc
 						<button type="button" className="step-link number" title={labels.goToStep} onClick={() => programSteps.goTo(event, event.node)}>
 							{formatTime(event.atUs)}
 						</button>
-						<b>{plan.nodes[event.node]?.name}</b>
+						{hasOwnText(event) && <b>{plan.nodes[event.node]?.name}</b>}
 						{event.kind === "logLine" ? (
 							<pre>{String(decodeOrNull(event.body) ?? "").slice(0, lineCharsMax)}</pre>
+						) : !hasOwnText(event) ? (
+							<span className="tone-warning">{eventText(event, plan)}</span>
 						) : (
 							<CrashError error={crashErrorOf(event)} onOpenSource={onOpenSource} />
 						)}

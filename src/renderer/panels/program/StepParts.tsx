@@ -42,7 +42,12 @@ export function StepIn({ cause }: { readonly cause: StepCause }): ReactElement {
 
 export function StepState({ step, problem }: { readonly step: StepView; readonly problem: StepReply["stateProblem"] }): ReactElement {
 	if (problem !== null) return <p className="soft">{labels.stateProblems[problem]}</p>;
-	if (step.after === null) return <p>{labels.memoryLost}</p>;
+	if (step.after === null)
+		return (
+			<p>
+				{labels.memoryLost} {step.lostWrites > 0 && <span className="tone-warning">{labels.lostWrites(step.lostWrites)}</span>}
+			</p>
+		);
 	const changes = compareStates(step);
 	if (changes.length === 0) return <p className="soft">{labels.noState}</p>;
 	return (
