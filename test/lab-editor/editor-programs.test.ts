@@ -6,7 +6,8 @@ import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
 import { newLabCommand } from "../../src/main/cli/lab-command.ts";
 import type { Terminal } from "../../src/main/cli/terminal.ts";
 import type { EditorController, EditorHost } from "../../src/renderer/state/editor/editor-controller.ts";
-import type { LabSource } from "../../src/renderer/state/editor/editor-route.ts";
+import type { EditorRoute, LabSource } from "../../src/renderer/state/editor/editor-route.ts";
+import { Editors, type EditorsHost } from "../../src/renderer/state/editor/editors.ts";
 import type { LabCodeSource } from "../../src/renderer/state/editor/lab-code-source.ts";
 import { openEditor } from "../../src/renderer/state/editor/open-editor.ts";
 import type { CallRequest } from "../../src/shared/contract/calls.ts";
@@ -46,6 +47,22 @@ async function open(source: LabSource | null, draft: string | null = null): Prom
 }
 
 const textOf = (code: LabCodeSource, path = "program.js"): string | undefined => code.store.get().files.get(path);
+
+test("a reload in the workbench opens the workbench again", async () => {
+	const openWindow = async (route: Parameters<Editors["restore"]>[0]): Promise<Editors> => {
+		const window = new Editors({ ...host, state: { labs: [], runs: [] }, goHome: () => {} } as Partial<EditorsHost> as EditorsHost);
+		await window.restore(route);
+		editors.push(window.current as EditorController);
+		return window;
+	};
+	const first = await openWindow({ draft: null, source: createLab("reloaded") });
+	expect(first.current?.store.get().code).toBeNull();
+	await first.current?.openProgram();
+	const second = await openWindow(first.store.get().route as EditorRoute);
+	expect(textOf(second.current?.store.get().code as LabCodeSource)).toContain("export default");
+	second.current?.closeProgram();
+	expect(second.store.get().route?.showsProgram).toBeUndefined();
+});
 
 test("`lab new` writes the programs and the editor's types, and replaces no file", () => {
 	createLab("new");

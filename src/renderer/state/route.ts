@@ -27,7 +27,7 @@ export function isSameScreen(a: Route, b: Route): boolean {
 }
 
 function isSameEditor({ editor: a }: Route, { editor: b }: Route): boolean {
-	return a?.draft === b?.draft && JSON.stringify(a?.source) === JSON.stringify(b?.source);
+	return a?.draft === b?.draft && a?.showsProgram === b?.showsProgram && JSON.stringify(a?.source) === JSON.stringify(b?.source);
 }
 
 export function isSameRoute(a: Route, b: Route): boolean {

@@ -6,5 +6,5 @@ const labSource = z.union([editorCalls["editor.read"].request.shape.origin, z.ob
 export type LabSource = Infer<typeof labSource>;
 
 /** The draft exists only while there are unsaved changes. Without it, the source is opened again. */
-export const editorRoute = z.object({ draft: draftId, source: labSource.nullable() });
+export const editorRoute = z.object({ draft: draftId, source: labSource.nullable(), showsProgram: z.literal(true).optional() });
 export type EditorRoute = Infer<typeof editorRoute>;

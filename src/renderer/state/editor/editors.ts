@@ -53,7 +53,7 @@ export class Editors {
 	}
 
 	/** Shows the editor of a draft or, if that is gone, of the source. @returns false if it could not be opened */
-	async restore(route: { readonly draft: string | null; readonly source: LabSource | null }): Promise<boolean> {
+	async restore(route: { readonly draft: string | null; readonly source: LabSource | null } & Pick<EditorRoute, "showsProgram">): Promise<boolean> {
 		if (route.draft === null || route.draft !== this.store.get().route?.draft) {
 			const openingId = ++this.#lastOpeningId;
 			await this.#closed;
@@ -61,6 +61,7 @@ export class Editors {
 			if (editor === undefined) return false;
 			if (openingId !== this.#lastOpeningId) return editor.close().then(() => false);
 			this.#replace(editor);
+			if (route.showsProgram) await editor.openProgram();
 		}
 		this.show();
 		return true;
@@ -145,7 +146,8 @@ export class Editors {
 		if (this.current !== null) this.#closed = this.current.close();
 		const publish = (): void => {
 			const state = editor?.store.get();
-			if (this.current === editor) this.store.set({ route: state === undefined ? null : { draft: state.draft, source: state.source } });
+			const route = state === undefined ? null : { draft: state.draft, source: state.source, ...(state.code !== null && { showsProgram: true as const }) };
+			if (this.current === editor) this.store.set({ route });
 		};
 		this.store.set({ current: editor });
 		editor?.store.subscribe(publish);
