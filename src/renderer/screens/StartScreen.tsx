@@ -1,5 +1,5 @@
 /** The start screen: lessons, current learner and recent sessions. */
-import { ChevronRight, FlaskConical, GraduationCap, PencilRuler } from "lucide-react";
+import { ChevronRight, Code, FlaskConical, GraduationCap, PencilRuler } from "lucide-react";
 import type { ReactElement } from "react";
 import { useApp } from "../parts/context.ts";
 import { LearnerButton } from "../parts/LearnerButton.tsx";
@@ -8,7 +8,7 @@ import { OpenFileButton } from "../parts/OpenFileButton.tsx";
 import { TopBar } from "../parts/TopBar.tsx";
 import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
-import { Lessons } from "./start/Lessons.tsx";
+import { Lessons, showExercises } from "./start/Lessons.tsx";
 import { Drafts } from "./start/OwnLabs.tsx";
 import { SessionRow } from "./start/SessionRow.tsx";
 
@@ -68,10 +68,22 @@ function MoreLinks(): ReactElement {
 	const app = useApp();
 	const labCount = useStore(app.store, (state) => state.labs.length);
 	const areAnswersOff = useStore(app.store, (state) => state.areAnswersOff);
+	const hasExercises = useStore(app.store, (state) => state.lessons.some(({ isExercise }) => isExercise));
 	return (
 		<section aria-labelledby="more-title">
 			<h2 id="more-title">{labels.more}</h2>
 			<ul className="rows">
+				{hasExercises && (
+					<li>
+						<button type="button" className="shelf-row" onClick={showExercises}>
+							<Code aria-hidden="true" />
+							<span>
+								<strong>{labels.exercises}</strong>
+								<small>{labels.exercisesAbout}</small>
+							</span>
+						</button>
+					</li>
+				)}
 				<li>
 					<button type="button" className="shelf-row to-labs" onClick={() => app.goHome("labs")}>
 						<FlaskConical aria-hidden="true" />

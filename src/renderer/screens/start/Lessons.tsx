@@ -170,3 +170,10 @@ function PathItem({ lesson, position, isDone, isCurrent }: PathItemProps): React
 		</li>
 	);
 }
+
+/** The exercises are below the lessons, out of sight on a laptop. */
+export function showExercises(): void {
+	const list = document.querySelector("nav.exercises");
+	list?.scrollIntoView({ block: "center" });
+	list?.querySelector("button")?.focus();
+}
