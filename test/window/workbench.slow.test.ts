@@ -1,6 +1,6 @@
 /** The workbench's controller, connected to a real lab service. */
 import { readdirSync, readFileSync } from "node:fs";
-import { afterEach, beforeEach, expect, test } from "vitest";
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import type { RunHost } from "../../src/renderer/state/run-host.ts";
 import { WorkbenchController } from "../../src/renderer/state/workbench/workbench-controller.ts";
 import { unattendedEventsMax } from "../../src/renderer/state/workbench/workbench-run.ts";
@@ -20,6 +20,7 @@ beforeEach(() => {
 });
 afterEach(async () => {
 	Reflect.deleteProperty(globalThis, "cancelAnimationFrame");
+	vi.unstubAllGlobals();
 	await lab.close();
 	expect(errors).toEqual([]);
 });
@@ -79,6 +80,18 @@ test("a failed test opens its shrunk faults at the violation, Save keeps them, a
 	expect(lab.service.resourceUsage.retained.runs).toBe(1);
 	await close();
 	expect(readdirSync(lab.folder).filter((name) => name.endsWith(".quorate") || name === ".batches")).toEqual([]);
+});
+
+test("a reload keeps the seed and the faults, and leaving the workbench forgets them", async () => {
+	const items = new Map<string, string>();
+	vi.stubGlobal("sessionStorage", { getItem: (key: string) => items.get(key) ?? null, setItem: items.set.bind(items), removeItem: items.delete.bind(items) });
+	const scenario = { seed: 3, faults: ["500ms cut greeter judge"] };
+	const first = await open(once);
+	await first.workbench.changeScenario(scenario);
+	const reloaded = await open(retrying);
+	expect(await reloaded.shown()).toMatchObject(scenario);
+	reloaded.source.lifetime.abort();
+	expect(await (await open(once)).shown()).toMatchObject({ seed: 7, faults: [] });
 });
 
 test("errors appear at their lines, and a file saved by another editor runs at once", async () => {

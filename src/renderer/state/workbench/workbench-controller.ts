@@ -13,6 +13,7 @@ import { type CodeProblem, compileProblems, runProblems } from "./code-problems.
 import type { CodeSource } from "./code-source.ts";
 import { CodeTest, type FinishedTest } from "./code-test.ts";
 import { type OpeningTime, RunSlot } from "./run-slot.ts";
+import { forgetScenario, readScenario, storeScenario } from "./stored-scenario.ts";
 import type { RunInputs, Scenario, WorkbenchRun } from "./workbench-run.ts";
 
 export const workbenchPanels = ["checks", "test", "states", "steps", "log", "inspect"] as const;
@@ -25,7 +26,7 @@ export interface WorkbenchState {
 	/** A request to put the cursor at a line. The editor clears it. */
 	readonly cursorRequest: { readonly path: string; readonly line: number } | null;
 	/** What is shown beside the editor. */
-	readonly side: "task" | "run";
+	readonly side: "task" | "run" | "api";
 	readonly panel: WorkbenchPanel;
 	/** The last message about the files, until the next edit. */
 	readonly note: string;
@@ -54,8 +55,8 @@ export class WorkbenchController {
 		this.files = new CodeFiles(source);
 		this.test = new CodeTest(host.client, source.setup);
 		this.runs = new RunSlot(this.#createRunHost(), source);
-		this.#scenario = { seed: source.setup.seed, faults: [], invariants: [] };
 		this.#labText = source.store.get().labText;
+		this.#scenario = readScenario(this.#labText, source.setup) ?? { seed: source.setup.seed, faults: [], invariants: [] };
 		const [path = ""] = this.files.state.texts.keys();
 		this.store = new Store<WorkbenchState>({ path, problems: [], cursorRequest: null, side: "task", panel: "checks", note: "" });
 		if (source.closed.aborted) return;
@@ -66,6 +67,7 @@ export class WorkbenchController {
 			unsubscribe();
 			this.test.cancel();
 			this.runs.close();
+			forgetScenario();
 			clearTimeout(this.#checkTimer);
 		});
 		void this.#run("violation");
@@ -185,7 +187,9 @@ export class WorkbenchController {
 		if (this.source.closed.aborted) return null;
 		const { texts } = this.files.state;
 		const { labText, files } = code ?? { labText: attachFiles(this.#labText, texts), files: texts };
-		return this.runs.show({ labText, files, scenario: this.#scenario }, opening);
+		const run = await this.runs.show({ labText, files, scenario: this.#scenario }, opening);
+		if (run !== null && !this.source.closed.aborted) storeScenario(run.inputs.labText, this.source.setup, run.inputs.scenario);
+		return run;
 	}
 
 	#onEdit(): void {
