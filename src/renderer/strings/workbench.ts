@@ -63,6 +63,12 @@ export const workbenchStrings = {
 		speed: (speed: string) => `Speed ${speed}`,
 		commandHint: "The run is repeated with this command at the displayed time.",
 		faultAtEnd: "The run has ended. Move the time slider back, then add the fault.",
+		api: "API",
+		apiAbout:
+			"Your function gets the object node. Type “node.” in the editor to complete these names. A duration is a number of milliseconds, or a text such as “2s”.",
+		callResult: "The result of node.call",
+		handlerMessage: "The second argument of a handler",
+		timerResult: "The result of node.after and node.every",
 		faults: {
 			count: (count: number) => (count === 0 ? "No added faults" : plural(count, "added fault")),
 			none: "To add a fault, move the time slider back, then select a node or link.",
@@ -72,6 +78,9 @@ export const workbenchStrings = {
 			list,
 			link: (from: string, to: string, isOneWay: boolean) => (isOneWay ? `the link from ${from} to ${to}` : `the link between ${from} and ${to}`),
 			crash: verb("crashes and stays down", "crash and stay down"),
+			// The node is up only after its boot time.
+			crashWithRestart: (atUs: number, nodes: string, areSeveral: boolean, durationUs: number) =>
+				`At ${time(atUs)}, ${nodes} ${areSeveral ? "crash, and begin" : "crashes, and begins"} to restart ${time(durationUs)} later.`,
 			restart: verb("restarts", "restart"),
 			pause: verb("pauses", "pause"),
 			resume: verb("resumes", "resume"),
@@ -104,6 +113,7 @@ export const workbenchStrings = {
 			headings: { passed: "Test passed", failed: "Test failed", overLimit: "Test failed", undecided: "Test not decided", incomplete: "Test not completed" },
 			earlierCode: "This result is for earlier code. Test again.",
 			shrunk: (drawn: number) => `The test began with ${plural(drawn, "fault")} and removed all that the failure does not need.`,
+			noChecks: "This lab has no checks, so the test cannot tell whether your program gives the right results.",
 			open: "Show the failure",
 			retry: "Run with these faults",
 			tried: (kinds: string, nodes: readonly string[]) => `Faults: ${kinds || "none"}. Nodes: ${nodes.join(", ")}.`,

@@ -8,7 +8,7 @@ import { NoWrapUnits } from "../parts/NoWrapUnits.tsx";
 import { Scroll } from "../parts/Scroll.tsx";
 import { useStore } from "../state/store.ts";
 import type { FinishedTest } from "../state/workbench/code-test.ts";
-import { faultText } from "../state/workbench/fault-text.ts";
+import { asSentence, faultText } from "../state/workbench/fault-text.ts";
 import { strings } from "../strings.ts";
 import { useIsOutdated, useWorkbench } from "./context.ts";
 
@@ -81,7 +81,7 @@ function Result({ test }: { readonly test: FinishedTest }): ReactElement {
 			</div>
 			{isOutdated && <p className="tone-warning">{labels.earlierCode}</p>}
 			<p>{summary}</p>
-			{explanation !== "" && <p className="workbench-explanation">{explanation}</p>}
+			{explanation !== "" && <p className="workbench-explanation">{asSentence(explanation, plan)}</p>}
 			{failure !== null && failure.commands.length > 0 && (
 				<ul>
 					{failure.commands.map((line, index) => (
@@ -96,7 +96,7 @@ function Result({ test }: { readonly test: FinishedTest }): ReactElement {
 			{status === "passed" && (
 				<>
 					<p className="soft">{labels.tried(faultKindWords(result.tried.faults.map(({ kind }) => kind)), result.nodes)}</p>
-					<p>{strings.search.noProof}</p>
+					<p>{plan.checks.length === 0 ? labels.noChecks : strings.search.noProof}</p>
 				</>
 			)}
 		</>

@@ -1,4 +1,4 @@
-/** Describes a scenario line in a sentence. Pure. */
+/** Turns scenario lines and the explanations of failures into sentences. Pure. */
 import type { CommandTemplate, Target } from "../../../shared/command.ts";
 import { formatTarget } from "../../../shared/command-format.ts";
 import { parseScheduled } from "../../../shared/command-grammar.ts";
@@ -9,9 +9,10 @@ import { strings } from "../../strings.ts";
 
 const labels = strings.workbench.faults;
 
+const names = (targets: readonly Target[]): string => labels.list(targets.map(formatTarget));
+
 /** @returns null for a command that reads well enough as it is */
 function describeTemplate(template: CommandTemplate, plan: Plan): string | null {
-	const names = (targets: readonly Target[]): string => labels.list(targets.map(formatTarget));
 	const sender = (node: number): string => plan.nodes[node]?.name ?? "";
 	const link = "isOneWay" in template ? labels.link(formatTarget(template.from), formatTarget(template.to), template.isOneWay) : "";
 	switch (template.kind) {
@@ -54,10 +55,18 @@ export function faultText(scenarioLine: string, plan: Plan): string {
 	try {
 		const { atUs, line } = parseScheduled(scenarioLine, plan);
 		const { template, timing, durationUs } = parseRule(line, plan);
+		if (timing === null && template.kind === "crash" && durationUs !== null)
+			return labels.crashWithRestart(atUs, names(template.nodes), template.nodes.length > 1, durationUs);
 		const text = timing === null ? describeTemplate(template, plan) : null;
 		return text === null ? scenarioLine : labels.sentence(atUs, text, durationUs);
 	} catch (error) {
 		if (error instanceof QuorateError && !isUnloggedBug(error)) return scenarioLine;
 		throw error;
 	}
+}
+
+/** Capitalises the first word, unless it is the name of a node or a file. */
+export function asSentence(text: string, plan: Plan): string {
+	const word = /^[a-z]+(?= )/.exec(text)?.[0];
+	return word === undefined || plan.nodes.some(({ name }) => name === word) ? text : text.charAt(0).toUpperCase() + text.slice(1);
 }
