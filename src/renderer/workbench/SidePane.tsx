@@ -1,4 +1,4 @@
-/** The workbench's right half: the task, or the run with its topology, time bar and panels. */
+/** The workbench's right half: the task, the API, or the run with its topology, time bar and panels. */
 import * as Tabs from "@radix-ui/react-tabs";
 import { LoaderCircle, Wrench } from "lucide-react";
 import type { ReactElement, ReactNode } from "react";
@@ -7,8 +7,10 @@ import { RunContext, useApp } from "../parts/context.ts";
 import { Scroll } from "../parts/Scroll.tsx";
 import type { RunController } from "../state/run-controller.ts";
 import { useStore } from "../state/store.ts";
+import type { WorkbenchState } from "../state/workbench/workbench-controller.ts";
 import { strings } from "../strings.ts";
 import { Topology } from "../topology/Topology.tsx";
+import { ApiReference } from "./ApiReference.tsx";
 import { useIsOutdated, useWorkbench, useWorkbenchState } from "./context.ts";
 import { RunPanels } from "./RunPanels.tsx";
 import { TimeRow } from "./TimeRow.tsx";
@@ -17,11 +19,11 @@ const labels = strings.workbench;
 
 export function SidePane({ description }: { readonly description: ReactNode }): ReactElement {
 	const workbench = useWorkbench();
-	const side = useWorkbenchState((state) => (description === undefined ? "run" : state.side));
+	const side = useWorkbenchState((state) => (description === undefined && state.side === "task" ? "run" : state.side));
 	const run = useStore(workbench.runs.store, (state) => state.run?.controller ?? null);
 	const isStarting = useStore(workbench.runs.store, (state) => state.isStarting);
 	return (
-		<Tabs.Root className="workbench-side" value={side} onValueChange={(value) => workbench.store.set({ side: value === "task" ? "task" : "run" })}>
+		<Tabs.Root className="workbench-side" value={side} onValueChange={(value) => workbench.store.set({ side: value as WorkbenchState["side"] })}>
 			<div className="workbench-head">
 				<Tabs.List className="tabs" aria-label={labels.sides}>
 					{description !== undefined && (
@@ -31,6 +33,9 @@ export function SidePane({ description }: { readonly description: ReactNode }): 
 					)}
 					<Tabs.Trigger value="run" className="tab">
 						{labels.run}
+					</Tabs.Trigger>
+					<Tabs.Trigger value="api" className="tab">
+						{labels.api}
 					</Tabs.Trigger>
 				</Tabs.List>
 				<div className="workbench-status" role="status">
@@ -50,6 +55,9 @@ export function SidePane({ description }: { readonly description: ReactNode }): 
 					{run === null ? <div /> : <TimeRow />}
 					<RunPanels />
 				</RunContext>
+			</Tabs.Content>
+			<Tabs.Content value="api" className="workbench-task" tabIndex={-1}>
+				<ApiReference />
 			</Tabs.Content>
 		</Tabs.Root>
 	);

@@ -8,7 +8,7 @@ import definitions from "../../../resources/programs/quorate.d.ts?raw";
 import { ApiTypes } from "./api-types.ts";
 import { type ApiMember, readProgramApi } from "./program-api.ts";
 
-const api = readProgramApi(definitions);
+export const api = readProgramApi(definitions);
 /** Without a prototype, whose members would be offered as globals. */
 const standardObjects: object = Object.assign(Object.create(null), { Array, Error, JSON, Map, Math, Number, Object, Promise, Set, String });
 
