@@ -23,10 +23,10 @@ const explanationLengthMax = 2_000;
 const noEntryPoint = "the program neither exports a default function nor reads stdin. Start it with: export default function (node) { ... }";
 const noInitReply = "the program did not answer init with init_ok within 10 seconds. Does each message on stdout end with a newline?";
 
-function describeStart(ctx: NodeContext, { entry, config, isJudge }: ProgramConfig): StartInfo {
+function describeStart(ctx: NodeContext, { entry, config, isJudge }: ProgramConfig, { main }: Program): StartInfo {
 	const addresses = ctx.nodes.map(({ name }) => name);
 	return {
-		entry,
+		entry: main ?? entry,
 		id: ctx.self.name,
 		nodes: ctx.nodes.filter(({ program }) => program === entry).map(({ name }) => name),
 		addresses,
@@ -59,7 +59,7 @@ export class RunningProgram implements GuestPort {
 	constructor(ctx: NodeContext, config: ProgramConfig) {
 		this.#ctx = ctx;
 		this.#program = ctx.programs.find(({ entry }) => entry === config.entry) ?? fail(`program: the lab has no program ${config.entry}`);
-		this.#info = describeStart(ctx, config);
+		this.#info = describeStart(ctx, config, this.#program);
 		this.#sandbox = ctx.openSandbox(scriptsOf(this.#program));
 		this.#log = new ProgramLog(ctx);
 		this.#outbox = new Outbox(ctx);
