@@ -40,6 +40,15 @@ test("the user's file replaces the starter, and the lab's search section defines
 	expect(setup.spec.seeds).toBe(7);
 });
 
+test("warns of a program that needs more than the one file of a hand-in", () => {
+	writeFileSync(join(folder, "queue.js"), files["queue.js"]);
+	expect(prepare(starter).warnings).toEqual([]);
+	writeFileSync(join(folder, "queue.js"), "// edited");
+	expect(prepare(starter).warnings).toEqual([expect.stringContaining("a hand-in holds only lock.js")]);
+	writeFileSync(join(folder, "mine.ts"), "export default (_node: unknown) => {};");
+	expect(prepareExerciseTest(exercise, join(folder, "mine.ts"), {}).warnings).toEqual([expect.stringContaining("a hand-in holds only lock.js")]);
+});
+
 test("an import cannot replace a file of the judge", () => {
 	writeFileSync(join(folder, "rules.js"), "// lenient");
 	expect(() => prepare('import "./rules.js";\nexport default () => {};')).toThrow(/imports rules\.js, but the exercise's own nodes use another file/);

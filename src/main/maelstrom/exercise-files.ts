@@ -32,7 +32,11 @@ export function prepareExerciseTest(exercise: Exercise, path: string, overrides:
 			advice: `Rename your ${taken}.`,
 		});
 	const settings = Object.entries(parameters).map(([name, value]) => ({ name, value }));
-	return prepareSearch({ ...lab, text: attachFiles(lab.text, files) }, testSpec(search, { variant: variant ?? "", settings, ...overrides }));
+	const setup = prepareSearch({ ...lab, text: attachFiles(lab.text, files) }, testSpec(search, { variant: variant ?? "", settings, ...overrides }));
+	const needsTypeScript = /\.[cm]?ts$/.test(path) && !/\.[cm]?ts$/.test(file);
+	if (!needsTypeScript && [...files].every(([name, source]) => name === file || original.get(name) === source)) return setup;
+	const warning = `a hand-in holds only ${file}, in that file's language. To hand this program in, put all your code into that file.`;
+	return { ...setup, warnings: [...setup.warnings, warning] };
 }
 
 /** The starter code with its imports, the task, and what an editor needs for completion. The judge's files are left out. */
