@@ -104,7 +104,9 @@ describe("checks", () => {
 	});
 
 	test("evidence has a program's whole error", () => {
-		expect(verdictOf("program errors")?.evidence[0]?.text).toBe(`n1 crashed because of a program error: ${programError.replaceAll("\n", "; ")}`);
+		expect(verdictOf("program errors")?.evidence[0]?.text).toBe(
+			`n1 crashed because of a program error: ${programError.replace("\n", " – ").replaceAll("\n", "; ")}`,
+		);
 	});
 
 	test("a lab without programs still rejects an unknown name", () => {
@@ -157,6 +159,6 @@ describe("exports", () => {
 	test("the report counts messages by type and has a program's whole error", async () => {
 		const report = await withSession(location.path, (session) => exportText(session, "html"));
 		expect(report.replace(/<[^>]*>/g, " ").replace(/\s+/g, " ")).toContain(" gossip 18 14 4 ");
-		expect(report).toContain("wrong; while handling explode from c1: {}; called from add.js:30");
+		expect(report).toContain("wrong. – while handling explode from c1: {}; called from add.js:30");
 	});
 });

@@ -14,7 +14,7 @@ import type { SessionDetail } from "../../src/shared/session.ts";
 import { DirectRecorder } from "./direct-recorder.ts";
 import { registryOf, service, type TinyPlan, tinyPlan } from "./tiny-plan.ts";
 
-export const programError = `add.js:12: TypeError: ${"very ".repeat(60)}wrong\nwhile handling explode from c1: {}\ncalled from add.js:30`;
+export const programError = `add.js:12: TypeError: ${"very ".repeat(60)}wrong.\nwhile handling explode from c1: {}\ncalled from add.js:30`;
 const names = [programMessageName, "program.timer"];
 
 /** Adds the number of each `add` to its sum, gossips it to the other servers and replies. */

@@ -33,7 +33,7 @@ function unfinishedVerdict({ tried }: SearchResult, { firstSeed, testEventsMax =
 	const seed = firstSeed + tried.seeds - 1;
 	const reason = tried.firstProblem.replace(/^seed \d+: /, "");
 	const unfinished = { seed, commands: [], explanation: withFullStop(reason) };
-	if (tried.errors > 0) return { ...unfinished, status: "incomplete", summary: `Seed ${seed} hit a bug in Quorate.` };
+	if (tried.errors > 0) return { ...unfinished, status: "incomplete", summary: `Seed ${seed} could not be run. That is not the program's fault.` };
 	if (reason !== eventLimitReason(testEventsMax)) return { ...unfinished, status: "overLimit", summary: `Seed ${seed} did not finish.` };
 	return {
 		...unfinished,

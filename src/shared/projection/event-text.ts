@@ -115,8 +115,9 @@ class EventFieldTexts {
 	error(): string {
 		const value = decodeOrNull(this.#event.body);
 		if (typeof value !== "string" || programMessageIndex(this.#plan) < 0) return this.line();
+		const lineBreakAt = (offset: number): string => (/[.?!]/.test(value.charAt(offset - 1)) ? " – " : "; ");
 		return oneLine(
-			value.slice(0, 2 * programErrorCharsMax).replace(/\s+/g, (gap) => (gap.includes("\n") ? "; " : " ")),
+			value.slice(0, 2 * programErrorCharsMax).replace(/\s+/g, (gap, offset: number) => (gap.includes("\n") ? lineBreakAt(offset) : " ")),
 			programErrorCharsMax,
 		);
 	}
