@@ -130,7 +130,8 @@ export class Jobs {
 		const job = this.#jobs.get(id);
 		if (job === undefined) throw new QuorateError("job-not-found", `Job not found: ${id}`);
 		if (job.view.state === "running") {
-			job.controller.abort();
+			// The default reason is an error, whose stack would retain the cancelling window as long as the job is listed.
+			job.controller.abort("cancelled");
 			await job.settled;
 		}
 		return job.view;
