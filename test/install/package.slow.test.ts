@@ -65,7 +65,7 @@ test("installed from the tarball, the package runs, saves, verifies, exports, ru
 	await expect(fetch(server.address)).rejects.toThrow();
 });
 
-const buildTools = new Set(["electron-vite", "vite", "@vitejs/plugin-react", ...bundledPackages]);
+const buildTools = new Set(["electron-vite", "vite", "@vitejs/plugin-react", "@jitl/quickjs-ng-wasmfile-release-sync", ...bundledPackages]);
 
 /** Creates a git repository of the current sources. Omits test and lint dependencies and Node, to keep the install fast. */
 function createRepository(): string {
