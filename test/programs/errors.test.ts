@@ -108,7 +108,7 @@ test("a message without a handler names the handlers that exist", () => {
 	]);
 });
 
-test.each(["", "export function main(node) {}", "setInterval(() => {}, 1000);"])("the program %j is told that it has no entry point", (source) => {
+test.each(["", "export function main(node) {}", "setInterval(() => {}, 1000);"])("the program %j fails with a missing entry point error", (source) => {
 	expect(runProgram({ files: { "main.js": source }, duration: "11s" }).error?.message).toContain("neither exports a default function nor reads stdin");
 });
 
