@@ -1,6 +1,6 @@
 /**
  * A classroom workflow on every target: start a lab, inject faults, branch, save, verify and export. Each test continues from the
- * previous one.
+ * previous one. The run advances only to given times, so that it cannot end early on a slow computer.
  */
 import { closeSync, mkdirSync, mkdtempSync, openSync, readFileSync, readSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -102,15 +102,16 @@ describe.each(targets)("a classroom workflow on %s", (_title, { skipReason, open
 	test.skipIf(skipReason)("the front-door lab starts, and its web servers receive messages", async () => {
 		await driver.selectLab("front-door");
 		await driver.page.getByLabel("Visitors per second (mean)").fill("100");
-		await driver.page.getByRole("button", { name: "Start", exact: true }).click();
+		await driver.page.getByRole("button", { name: "Start paused", exact: true }).click();
 		await driver.page.locator(".lab").waitFor();
-		await driver.page.getByRole("button", { name: "Pause", exact: true }).waitFor();
+		await driver.runUntil("1s");
 		await driver.waitForRowRate("web-3", /^[1-9]/);
 	});
 
 	test.skipIf(skipReason)("crashing web-3 by mouse moves its traffic to the other servers", async () => {
 		await driver.clickNodeMenu("web-3", "Crash");
 		await driver.waitForRowState("web-3", "down");
+		await driver.runUntil("4s");
 		await driver.waitForRowRate("web-3", /^0$/);
 		for (const name of ["web-1", "web-2", "web-4", "web-5"]) await driver.waitForRowRate(name, /^[1-9]/);
 	});
@@ -119,6 +120,7 @@ describe.each(targets)("a classroom workflow on %s", (_title, { skipReason, open
 		await driver.tabTo("balancer – web-1");
 		await driver.keyboard.press("x");
 		await driver.waitForRowState("balancer – web-1", "cut");
+		await driver.runUntil("7s");
 		await driver.waitForRowRate("web-1", /^0$/);
 		for (const name of ["web-2", "web-4", "web-5"]) await driver.waitForRowRate(name, /^[1-9]/);
 	});
@@ -127,13 +129,12 @@ describe.each(targets)("a classroom workflow on %s", (_title, { skipReason, open
 		await driver.lasso("web-4", "web-5");
 		await driver.page.getByRole("button", { name: "Partition 2 nodes from the rest" }).first().click();
 		await driver.page.getByText("partition {web-4 web-5} {crowd balancer web-1 web-2 web-3}").first().waitFor();
+		await driver.runUntil("10s");
 		for (const name of ["web-4", "web-5"]) await driver.waitForRowRate(name, /^0$/);
 		await driver.waitForRowRate("web-2", /^[1-9]/);
 	});
 
 	test.skipIf(skipReason)("seeking and stepping back show the state of the link at the viewed time", async () => {
-		await driver.keyboard.press(" ");
-		await driver.page.getByRole("button", { name: "Play", exact: true }).waitFor();
 		await driver.keyboard.press("Home");
 		await driver.page.getByText("Viewing the past").waitFor();
 		await driver.waitForRowState("balancer – web-1", "up");

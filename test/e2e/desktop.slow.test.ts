@@ -325,7 +325,7 @@ describe("shutdown", () => {
 	beforeEach(async () => {
 		page = await launchApp();
 		driver = new WindowDriver(page);
-		await driver.start("front-door", "Start");
+		await driver.startSlowly("front-door");
 		await driver.waitForRowRate("web-1", /^[1-9]/);
 	});
 	afterEach(() => desktop.close());

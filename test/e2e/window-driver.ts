@@ -123,11 +123,26 @@ export class WindowDriver {
 			.click();
 	}
 
-	/** Starts a lab with its default settings. @param lab its id, or its title */
+	/**
+	 * Starts a lab with its default settings. With "Start", the run may end at any step of the test; see `startSlowly`.
+	 * @param lab its id, or its title
+	 */
 	async start(lab: string, buttonName: "Start" | "Start paused"): Promise<void> {
 		await this.selectLab(lab);
 		await this.button(buttonName).click();
 		await this.page.locator(".lab").waitFor();
+	}
+
+	/** Runs a lab to its first second, then plays it at a tenth of real time, so that it outlasts the test on a slow computer. */
+	async startSlowly(lab: string): Promise<void> {
+		await this.start(lab, "Start paused");
+		await this.runUntil("1s");
+		for (const speed of ["0.5×", "0.2×", "0.1×"]) {
+			await this.keyboard.press("<");
+			await this.page.locator(".speed output").getByText(speed, { exact: true }).waitFor();
+		}
+		await this.button("Play").click();
+		await this.button("Pause").waitFor();
 	}
 
 	/** Opens a session from the library. @param name default: the latest */

@@ -107,7 +107,7 @@ describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 	});
 
 	test.skipIf(skipReason)("reloading the page during a run returns to that run, which keeps playing", async () => {
-		await driver.start("front-door", "Start");
+		await driver.startSlowly("front-door");
 		await driver.waitForRowRate("web-1", /^[1-9]/);
 		await fixture.lab.reload();
 		await driver.page.locator(".lab").waitFor();

@@ -177,7 +177,7 @@ test("the window reports that its server was killed, and a new server continues 
 		return { host, driver: new WindowDriver(page) };
 	};
 	const first = await startServer();
-	await first.driver.start("front-door", "Start");
+	await first.driver.startSlowly("front-door");
 	await first.driver.waitForRowRate("web-1", /^[1-9]/);
 	await first.driver.command("crash web-3");
 	await first.driver.waitForRowState("web-3", "down");
