@@ -1,14 +1,17 @@
 /** Reads Vitest's JSON report and formats the summary of a test run. A missing report or a file that fails to load is a failure. */
 import { readFileSync } from "node:fs";
 import { relative } from "node:path";
+import { stripVTControlCharacters } from "node:util";
 import { rootDirectory } from "./build-state.mjs";
 
 const slowestFileCount = 10;
+const reasonLengthMax = 200;
 
 /**
  * @typedef {object} TestReport
  * @property {number} passed
  * @property {readonly string[]} failed names, as `file > suite > test`
+ * @property {ReadonlyMap<string, string>} reasons why a test failed, by its name
  * @property {readonly string[]} skipped names
  * @property {readonly { path: string, seconds: number }[]} files wall time from the first to the last test of each file
  */
@@ -17,10 +20,22 @@ const slowestFileCount = 10;
  * @typedef {object} VitestFile
  * @property {string} name
  * @property {string} status
+ * @property {string} [message] the error of a file that failed outside its tests
  * @property {number} startTime
  * @property {number} endTime
- * @property {readonly { status: string, ancestorTitles: readonly string[], title: string }[]} assertionResults
+ * @property {readonly { status: string, ancestorTitles: readonly string[], title: string, failureMessages?: readonly string[] | null }[]} assertionResults
  */
+
+/**
+ * The first line of an error, and the line of the test file that raised it.
+ * @param {string} stack
+ * @param {string} path of the test file
+ */
+function describeFailure(stack, path) {
+	const [headline = "", ...frames] = stripVTControlCharacters(stack).split("\n");
+	const line = frames.map((frame) => frame.replaceAll("\\", "/").split(`${path}:`)[1]?.split(":")[0]).find((found) => found !== undefined);
+	return `${line === undefined ? "" : `line ${line}: `}${headline.slice(0, reasonLengthMax)}`;
+}
 
 /**
  * @param {string} reportPath
@@ -32,24 +47,31 @@ export function readReport(reportPath) {
 	try {
 		results = JSON.parse(readFileSync(reportPath, "utf8")).testResults;
 	} catch {
-		return { passed: 0, failed: ["the test runner exited without a report"], skipped: [], files: [] };
+		return { passed: 0, failed: ["the test runner exited without a report"], reasons: new Map(), skipped: [], files: [] };
 	}
 	let passed = 0;
+	/** @type {Map<string, string>} */
+	const reasons = new Map();
 	const failed = [];
 	const skipped = [];
 	const files = [];
 	for (const file of results) {
 		const path = relative(rootDirectory, file.name).replaceAll("\\", "/");
 		files.push({ path, seconds: (file.endTime - file.startTime) / 1000 });
-		for (const { status, ancestorTitles, title } of file.assertionResults) {
+		for (const { status, ancestorTitles, title, failureMessages } of file.assertionResults) {
 			const name = [path, ...ancestorTitles, title].join(" > ").replaceAll("\n", " ");
 			if (status === "passed") passed++;
 			else if (status === "failed") failed.push(name);
 			else skipped.push(name);
+			if (failureMessages?.[0]) reasons.set(name, describeFailure(failureMessages[0], path));
 		}
-		if (file.status === "failed" && !file.assertionResults.some(({ status }) => status === "failed")) failed.push(`${path} (while loading, or in a hook)`);
+		if (file.status === "failed" && !file.assertionResults.some(({ status }) => status === "failed")) {
+			const name = `${path} (while loading, or in a hook)`;
+			failed.push(name);
+			if (file.message) reasons.set(name, describeFailure(file.message, path));
+		}
 	}
-	return { passed, failed, skipped, files };
+	return { passed, failed, reasons, skipped, files };
 }
 
 /**
@@ -72,7 +94,7 @@ export function formatSummary(report, steps, totalSeconds) {
 		...passedSteps.map(({ name, seconds }) => `ok      ${name} (${seconds.toFixed(1)} s)`),
 		`${totalSeconds.toFixed(1)} s in all`,
 		...[...notRun].map((name) => `skipped ${name}`),
-		...failed.map((name) => `FAILED  ${name}`),
+		...failed.flatMap((name) => [`FAILED  ${name}`, ...(report.reasons.has(name) ? [`        ${report.reasons.get(name)}`] : [])]),
 		`${report.passed + passedSteps.length} passed, ${failed.length} failed, ${report.skipped.length} skipped`,
 		"",
 	].join("\n");
