@@ -5,6 +5,7 @@
 
 import type { Kernel } from "../../core/kernel.ts";
 import type { InFlightSummary } from "../../core/network/network.ts";
+import { sampleFastFlights } from "../../shared/drawing/fast-flights.ts";
 import { programMessageName } from "../../shared/program/message.ts";
 import { type FactQueryResult, LatestFacts } from "../../shared/projection/latest-facts.ts";
 import { MessageTypes } from "../../shared/projection/message-types.ts";
@@ -36,13 +37,17 @@ export class LiveState {
 		if (this.#messageTypes !== null) kernel.log.observe(this.#messageTypes);
 	}
 
-	/** @param paceRatio simulated seconds per wall second */
-	renderState(paceRatio: number): RenderState {
+	/**
+	 * @param paceRatio simulated seconds per wall second
+	 * @param isSampled lists only a sample of the messages that are too fast to follow
+	 */
+	renderState(paceRatio: number, { isSampled }: { readonly isSampled: boolean }): RenderState {
 		const { nowUs, plan } = this.#kernel;
 		const lost = this.#losses.pruneAndList(nowUs - lossVisibleMs * 1_000 * paceRatio, this.#flights);
 		this.#flights = this.#kernel.inFlight(reportedFlightsMax);
 		const wallClocksUs = plan.nodes.map((_, node) => this.#kernel.wallUs(node));
-		return { wallClocksUs, flights: this.#withTypes(this.#flights), omitted: this.#kernel.inFlightCount - this.#flights.length, lost: this.#withTypes(lost) };
+		const flights = isSampled ? sampleFastFlights(this.#flights, paceRatio) : this.#flights;
+		return { wallClocksUs, flights: this.#withTypes(flights), omitted: this.#kernel.inFlightCount - flights.length, lost: this.#withTypes(lost) };
 	}
 
 	#withTypes<Flight extends InFlightSummary>(flights: readonly Flight[]): readonly Flight[] {

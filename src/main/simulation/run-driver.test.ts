@@ -54,6 +54,21 @@ describe("RunDriver", () => {
 		expect(countIn(0) / countIn(2_500_000)).toBeCloseTo(2, 0);
 	});
 
+	test("lists a sample of hundreds of fast messages while running, and all of them afterwards", async () => {
+		// The link holds 300 requests at a time, which cross it in 30 ms at this speed.
+		const plan = { ...driverPlan, untilUs: 20_000_000, story: [{ atUs: 0, line: "set link a b latency 3s" }] };
+		const { harness } = await runDriver({ task: { plan, untilUs: plan.untilUs, speed: 100, statusEveryMs: 10, tracksLiveState: true } });
+		const statuses = harness.of("status").map(({ status }) => status);
+		const running = statuses.filter(({ mode, virtualUs }) => mode === "running" && virtualUs > 7_000_000);
+		expect(running.length).toBeGreaterThan(2);
+		for (const { renderState, view } of running) {
+			expect(renderState?.flights.length).toBeLessThanOrEqual(32);
+			expect(renderState?.omitted).toBe(view.messages.sent - view.messages.delivered - (renderState?.flights.length ?? 0));
+		}
+		expect(statuses.at(-1)?.renderState?.omitted).toBe(0);
+		expect(statuses.at(-1)?.renderState?.flights.length).toBeGreaterThan(500);
+	});
+
 	test("reports in-flight and lost messages only if the task tracks live state", async () => {
 		const lossCommand = { atUs: 1_000_000, line: "set link a b lossRatio 1" };
 		const { harness } = await runDriver({ task: { speed: 0.1, statusEveryMs: 1, tracksLiveState: true, initialCommands: [lossCommand] } });

@@ -50,7 +50,7 @@ const pausedSleepMs = 250;
 /** Polling interval while a commit is pending. */
 const commitPollMs = 5;
 const paceSampleMs = 1_000;
-/** With more messages in flight, a status is expensive to send and draw and no single message can be followed, so the rate is halved. */
+/** With more messages in flight, a status is expensive to send and draw so a running run sends half as many, with fewer messages. */
 const crowdedFlightCount = 200;
 
 export class RunDriver {
@@ -354,9 +354,13 @@ export class RunDriver {
 		const { statusEveryMs } = this.#task;
 		this.#reportLines();
 		if (statusEveryMs === 0 || (nowMs < this.#statusDueMs && !this.#hasFileCaughtUp())) return;
-		this.#statusDueMs = nowMs + statusEveryMs * (this.#kernel.inFlightCount > crowdedFlightCount ? 2 : 1);
+		this.#statusDueMs = nowMs + statusEveryMs * (this.#isCrowded ? 2 : 1);
 		this.#measurePace(nowMs);
 		this.#reportStatus(nowMs);
+	}
+
+	get #isCrowded(): boolean {
+		return this.#mode === "running" && this.#kernel.inFlightCount > crowdedFlightCount;
 	}
 
 	#hasFileCaughtUp(): boolean {
@@ -382,7 +386,7 @@ export class RunDriver {
 				view: this.#projection.snapshot(),
 				checks: this.#checks.verdicts(this.#kernel.nowUs),
 				committedEvents: this.#reportedCommittedEvents,
-				...(this.#liveState === null ? {} : { renderState: this.#liveState.renderState(this.#viewerPaceRatio) }),
+				...(this.#liveState === null ? {} : { renderState: this.#liveState.renderState(this.#viewerPaceRatio, { isSampled: this.#isCrowded }) }),
 			},
 		});
 	}

@@ -2,7 +2,13 @@ import { afterAll, beforeAll, expect, test, vi } from "vitest";
 
 /** The module needs DOM globals, so it is imported after they are stubbed. */
 interface SceneModule {
-	readonly Scene: new (run: unknown, graph: unknown, canvases: unknown) => { drawnUs(state: unknown, nowMs: number): number };
+	readonly Scene: new (run: unknown, graph: unknown, canvases: unknown) => TestedScene;
+}
+
+interface TestedScene {
+	readonly messages: readonly { readonly at: { readonly x: number } }[];
+	drawnUs(state: unknown, nowMs: number): number;
+	update(nowMs: number): boolean;
 }
 
 let module: SceneModule;
@@ -10,7 +16,9 @@ const reducedMotion = { matches: false, addEventListener: () => {} };
 
 beforeAll(async () => {
 	for (const [name, value] of Object.entries({
-		document: { documentElement: { dataset: {} } },
+		document: { documentElement: { dataset: {} }, createElement: () => ({ getContext: () => null }) },
+		window: { devicePixelRatio: 1 },
+		getComputedStyle: () => ({ getPropertyValue: () => "" }),
 		matchMedia: (query: string): object => (query.includes("reduced-motion") ? reducedMotion : { matches: false, addEventListener: () => {} }),
 		devicePixelRatio: 1,
 	}))
@@ -42,4 +50,32 @@ test("extrapolates the time between snapshots at the run's pace, for at most 250
 test("does not extrapolate when the user prefers reduced motion", () => {
 	reducedMotion.matches = true;
 	expect(createScene().drawnUs(runningState, 1_100)).toBe(5_000_000);
+});
+
+/** Plays three frames between two snapshots, with one message that is half-way along its link in the first. */
+function playMessage(crossingUs: number): { readonly positions: readonly (number | undefined)[]; readonly paintCount: number } {
+	reducedMotion.matches = false;
+	const times = { enteredUs: 5_000_000 - crossingUs / 2, arrivesUs: 5_000_000 + crossingUs / 2, lostUs: null };
+	const flight = { from: 0, to: 1, name: 0, link: 0, backward: false, fate: "unknown", ...times };
+	const state = { ...runningState, selection: null, causality: null, shown: { ...runningState.shown, flights: [flight] } };
+	const context = { setTransform: vi.fn(), clearRect: vi.fn(), drawImage: vi.fn() };
+	const layer = { getContext: () => context };
+	const route = [0, 1_000].map((x) => ({ x, y: 0 }));
+	const graph = { layout: { routeOf: () => route, style: { radius: 20 } }, core: { zoom: () => 1 }, toStage: (point: unknown) => point };
+	const linkedPlan = { ...plan, nodes: [{}, {}], links: [{ a: 0, b: 1, forward: { floorUs: crossingUs } }] };
+	const scene = new module.Scene({ plan: linkedPlan, state }, graph, { staticLayer: layer, messageLayer: layer });
+	const positions = [1_000, 1_016, 1_033].map((nowMs) => {
+		scene.update(nowMs);
+		return scene.messages[0]?.at.x;
+	});
+	return { positions, paintCount: context.clearRect.mock.calls.length };
+}
+
+test("a slow message moves in every frame", () => {
+	const { positions, paintCount } = playMessage(1_000_000);
+	expect([new Set(positions).size, paintCount]).toEqual([3, 3]);
+});
+
+test("a message that is too fast to follow stays in place until the next snapshot, without repainting", () => {
+	expect(playMessage(20_000)).toEqual({ positions: [500, 500, 500], paintCount: 1 });
 });

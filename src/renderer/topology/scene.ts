@@ -3,6 +3,7 @@
  * changes, the message layer on every frame with movement. Driven by the shared frame loop.
  */
 
+import { isTooFastToFollow } from "../../shared/drawing/fast-flights.ts";
 import { InFlightPositions, isCopy } from "../../shared/drawing/flights.ts";
 import type { Point } from "../../shared/drawing/message-path.ts";
 import { messageSizePx } from "../../shared/drawing/topology/small-symbols.ts";
@@ -42,6 +43,11 @@ const coneEmphasis = (side: ConeSide | "dim" | null | undefined): Emphasis => (s
 
 /** Equal keys need no repaint. */
 const appearanceKey = (scene: TopologyScene | null): string => JSON.stringify(scene) + readPalette().paper;
+
+/** Other messages stay where the snapshot has them. A fast one would otherwise flicker, because it arrives before the next snapshot. */
+function isAnimated(flight: FlightView, state: RunState): boolean {
+	return flight.lostUs === null && !(isPlaying(state) && isTooFastToFollow(flight, state.paceRatio));
+}
 
 export class Scene implements Drawing {
 	readonly #run: RunController;
@@ -87,7 +93,8 @@ export class Scene implements Drawing {
 		this.#lastSnapshot = state.shown;
 		const atUs = this.drawnUs(state, nowMs);
 		const flights = state.shown?.flights;
-		const inputs = [flights, state.selection, state.causality, flights?.length ? Math.round(atUs) : 0, this.#graph.version, readPalette()];
+		const isMoving = flights?.some((flight) => isAnimated(flight, state)) === true;
+		const inputs = [flights, state.selection, state.causality, isMoving ? Math.round(atUs) : null, this.#graph.version, readPalette()];
 		// Nothing moved: keep the last frame.
 		if (isShallowEqual(inputs, this.#messageInputs)) return hasNewSnapshot;
 		this.#messageInputs = inputs;
@@ -149,8 +156,9 @@ export class Scene implements Drawing {
 	#paintMessages(context: CanvasRenderingContext2D, state: RunState, atUs: number): void {
 		const [sizePx, palette] = [this.#messageSizePx, readPalette()];
 		const occupied = new Set<string>();
+		const snapshotUs = state.shown?.view.virtualUs ?? atUs;
 		this.messages = (state.shown?.flights ?? []).flatMap((flight) => {
-			const point = this.#flights.at(flight, this.#graph.layout.routeOf, atUs);
+			const point = this.#flights.at(flight, this.#graph.layout.routeOf, isAnimated(flight, state) ? atUs : snapshotUs);
 			if (point === undefined) return [];
 			// On a busy link, one symbol stands for the ordinary messages that it would cover.
 			const at = this.#graph.toStage(point);
