@@ -73,11 +73,21 @@ describe("fetching past states", () => {
 		store.set({ isReplaying: true });
 		for (const atUs of [1, 2, 3]) show(atUs);
 		expect([shownUs(), listedUs()]).toEqual([3, 1]);
-		vi.advanceTimersByTime(125);
+		vi.advanceTimersByTime(250);
 		expect(listedUs()).toBe(3);
 		store.set({ isReplaying: false });
 		show(4);
 		expect(listedUs()).toBe(4);
+	});
+
+	it("updates the list snapshot only together with a snapshot, while they keep arriving", () => {
+		store.set({ isReplaying: true });
+		const listedUs = [0, 100, 200, 300, 400].map((virtualUs) => {
+			feed.show({ view: { virtualUs, nodes: [] } } as unknown as StateSnapshot);
+			vi.advanceTimersByTime(100);
+			return store.get().listed?.view.virtualUs;
+		});
+		expect(listedUs).toEqual([0, 0, 200, 200, 400]);
 	});
 
 	it("cancels the request on close without reporting an error", async () => {

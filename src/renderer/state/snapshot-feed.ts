@@ -13,7 +13,7 @@ import { Throttle } from "./throttle.ts";
 
 /** A request that takes longer shows the busy indicator. */
 const busyDelayMs = 350;
-/** Nobody reads numbers faster, and rendering rows is the page's largest cost. Canvases are not throttled. */
+/** Nobody reads numbers faster, and rendering rows is the page's largest cost. Canvases are not throttled. Lists change together with a snapshot where possible, which saves a layout. */
 const listIntervalMs = 125;
 
 export interface SnapshotFeedDependencies {
@@ -34,7 +34,7 @@ export class SnapshotFeed {
 		const { client, store } = dependencies;
 		const { plan, run } = store.get();
 		this.#dependencies = dependencies;
-		this.#listThrottle = new Throttle({ action: () => store.set({ listed: store.get().shown }), intervalMs: listIntervalMs });
+		this.#listThrottle = new Throttle({ action: () => store.set({ listed: store.get().shown }), intervalMs: listIntervalMs, trailingDelayMs: listIntervalMs });
 		this.#roleFacts = new LatestFactsFeed({
 			client,
 			run: run.run,
