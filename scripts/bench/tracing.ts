@@ -13,6 +13,8 @@ import { labText } from "../../test/support/lab-run.ts";
 import { type BenchResult, rounded } from "./result.ts";
 
 const overheadMax = 0.15;
+/** The runs are short, so compiling or a garbage collection can double the cost of one. Only the cheapest counts. */
+const pairCount = 6;
 const labs: readonly (readonly [lab: string, untilUs: number])[] = [
 	["front-door", 20_000_000],
 	["leader-election", 15_000_000],
@@ -23,7 +25,14 @@ const realStartSpan = ProgramContext.prototype.startSpan;
 const noSpan: Span = { sequence: 0, finish: () => undefined };
 const noopStartSpan = (): Span => noSpan;
 
-function measureRun(plan: Plan, startSpan: typeof realStartSpan): { readonly cpuMs: number; readonly events: number } {
+interface RunCost {
+	readonly cpuMs: number;
+	readonly events: number;
+}
+
+const cheapest = (costs: readonly RunCost[]): RunCost => costs.reduce((best, cost) => (cost.cpuMs < best.cpuMs ? cost : best));
+
+function measureRun(plan: Plan, startSpan: typeof realStartSpan): RunCost {
 	ProgramContext.prototype.startSpan = startSpan;
 	const startCpu = process.cpuUsage();
 	const kernel = new Kernel({ plan, seed: 1, executor: new InlineExecutor(registry) });
@@ -38,9 +47,8 @@ export function benchTracing(): Promise<BenchResult> {
 	const notes: string[] = [];
 	for (const [lab, untilUs] of labs) {
 		const { plan } = compileLab({ text: labText(lab), fileName: `${lab}.yaml`, services: registry.values(), overrides: { untilUs } });
-		measureRun(plan, realStartSpan);
-		measureRun(plan, noopStartSpan);
-		const [on, off] = [measureRun(plan, realStartSpan), measureRun(plan, noopStartSpan)];
+		const pairs = Array.from({ length: pairCount }, () => ({ on: measureRun(plan, realStartSpan), off: measureRun(plan, noopStartSpan) }));
+		const [on, off] = [cheapest(pairs.map((pair) => pair.on)), cheapest(pairs.map((pair) => pair.off))];
 		metrics[`${lab}: spans on over off`] = rounded(on.cpuMs / off.cpuMs);
 		notes.push(`${lab} ${on.events} events with spans, ${off.events} without`);
 	}
