@@ -6,11 +6,8 @@
  */
 
 import { statSync } from "node:fs";
-import { blockEvents } from "../../core/log-sink.ts";
-import { sameBytes } from "../../shared/bytes.ts";
 import type { JsonValue } from "../../shared/canonical-json.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { readUs, recordAtWord } from "../../shared/event-record.ts";
 import type { Plan } from "../../shared/plan.ts";
 import { programMessageIndex } from "../../shared/projection/program-messages.ts";
 import {
@@ -26,38 +23,17 @@ import {
 	type SessionNote,
 } from "../../shared/session.ts";
 import { answerRow, fieldValue, labFilePaths, labFileRow, noteRow } from "./annotations.ts";
-import { unpack } from "./compression.ts";
+import { type BranchView, createBranchView } from "./branch-view.ts";
 import { copyRun } from "./copy-run.ts";
 import { type Database, translateError } from "./database.ts";
-import { type CheckDepth, type CheckedBranch, type CheckedSession, checkAppended, checkSession } from "./integrity-check.ts";
+import { type EventQuery, EventScanner, type StoredBlock } from "./event-scanner.ts";
+import { type CheckDepth, type CheckedSession, checkAppended, checkSession } from "./integrity-check.ts";
 import { checkedPath } from "./path.ts";
 import { incompleteError, type MissingData, openReadable, type ReadableFile } from "./readable-file.ts";
-import { recordLength } from "./record-check.ts";
-import { type BlockRow, blockRow, commandRow, partRecords, storedBranch } from "./rows.ts";
-import { sha256 } from "./seal.ts";
-import { readVerdicts } from "./session-json.ts";
+import { commandRow, storedBranch } from "./rows.ts";
 import { BranchMessageTypes, type StoredEvent } from "./stored-event.ts";
 
-export type { StoredEvent };
-
-export interface StoredBlock {
-	readonly block: number;
-	readonly firstIndex: number;
-	readonly eventCount: number;
-	/** Value of the digest chain after this block. */
-	readonly digest: Uint8Array;
-	readonly fromUs: number;
-	readonly untilUs: number;
-}
-
-/** Bounds are inclusive and optional. */
-export interface EventQuery {
-	readonly branch?: number;
-	readonly fromIndex?: number;
-	readonly toIndex?: number;
-	readonly fromUs?: number;
-	readonly toUs?: number;
-}
+export type { EventQuery, StoredEvent };
 
 export interface OpenOptions {
 	/** `refuse` (default) throws for a damaged file. `prefix` opens its intact prefix; see `damage`. */
@@ -65,12 +41,6 @@ export interface OpenOptions {
 	readonly depth?: CheckDepth;
 	/** Index of the run in the file; 0 by default. */
 	readonly run?: number;
-}
-
-interface BranchView extends SessionBranch {
-	readonly checked: CheckedBranch;
-	/** Number of readable events. */
-	readonly readable: number;
 }
 
 export class Session {
@@ -95,6 +65,7 @@ export class Session {
 	readonly #branches: ReadonlyMap<number, BranchView>;
 	readonly #file: ReadableFile;
 	readonly #checked: CheckedSession;
+	readonly #scanner: EventScanner;
 	/** By branch; null for a lab without programs. */
 	readonly #messageTypes: Map<number, BranchMessageTypes> | null;
 
@@ -112,6 +83,14 @@ export class Session {
 		this.#database = file.database;
 		this.#file = file;
 		this.#checked = checked;
+		this.#scanner = new EventScanner({
+			database: file.database,
+			run: checked.run,
+			detail: checked.header.detail,
+			branch: (branch) => this.#branch(branch),
+			read: (action) => this.#read(action),
+			damagedError: (reason) => this.#damagedError(reason),
+		});
 		this.#messageTypes = previous !== undefined ? previous.#messageTypes : programMessageIndex(checked.plan) < 0 ? null : new Map();
 		const isIntact = checked.reasons.length === 0;
 		const views = [...checked.branches.values()].map((branch) => createBranchView(branch, isIntact)).filter((view) => view !== undefined);
@@ -204,13 +183,8 @@ export class Session {
 	}
 
 	/** Block metadata, starting at the block that contains event `fromIndex`. */
-	*blocks({ branch = 0, fromIndex = 0 }: { readonly branch?: number; readonly fromIndex?: number } = {}): Generator<StoredBlock> {
-		const { readable } = this.#branch(branch);
-		for (let block = Math.floor(fromIndex / blockEvents); block * blockEvents < readable; block++) {
-			const { row } = this.#block(branch, block);
-			const { eventCount, digest, fromUs, untilUs } = row;
-			yield { block, firstIndex: block * blockEvents, eventCount, digest, fromUs, untilUs };
-		}
+	blocks(query: Pick<EventQuery, "branch" | "fromIndex"> = {}): Generator<StoredBlock> {
+		return this.#scanner.blocks(query);
 	}
 
 	/**
@@ -218,31 +192,11 @@ export class Session {
 	 * @throws QuorateError `session-damaged` if records fail their check
 	 */
 	events(query: EventQuery = {}): Generator<StoredEvent> {
-		if (this.#messageTypes === null) return this.#records(query);
+		if (this.#messageTypes === null) return this.#scanner.records(query);
 		const { branch = 0 } = query;
 		const types = this.#messageTypes.get(branch) ?? new BranchMessageTypes(this.plan);
 		this.#messageTypes.set(branch, types);
-		return types.annotate(this.#records(query), (fromIndex, toIndex) => this.#records({ branch, fromIndex, toIndex }));
-	}
-
-	*#records(query: EventQuery): Generator<StoredEvent> {
-		const { branch = 0, fromUs = 0, toUs = Number.POSITIVE_INFINITY } = query;
-		const { readable } = this.#branch(branch);
-		const fromIndex = Math.max(query.fromIndex ?? 0, fromUs > 0 ? this.#findBlockByTime(branch, readable, fromUs) * blockEvents : 0);
-		const toIndex = Math.min(query.toIndex ?? readable - 1, readable - 1);
-		for (let block = Math.floor(fromIndex / blockEvents); block * blockEvents <= toIndex; block++) {
-			const { ownerBranch, row } = this.#block(branch, block);
-			if (row.fromUs > toUs) return;
-			for (const part of row.parts.keys()) {
-				for (const event of this.#partEvents(ownerBranch, row, part)) {
-					if (event.index < fromIndex) continue;
-					if (event.index > toIndex) return;
-					const atUs = readUs(event.words, event.start + recordAtWord);
-					if (atUs > toUs) return;
-					if (atUs >= fromUs) yield event;
-				}
-			}
-		}
+		return types.annotate(this.#scanner.records(query), (fromIndex, toIndex) => this.#scanner.records({ branch, fromIndex, toIndex }));
 	}
 
 	/**
@@ -269,60 +223,6 @@ export class Session {
 		this.#file.close();
 	}
 
-	*#partEvents(ownerBranch: number, row: BlockRow, part: number): Generator<StoredEvent> {
-		const { words, firstOffset, storedCount, eventCount } = this.#partWords(ownerBranch, row, part);
-		const prefixed = this.header.detail !== "full";
-		let position = 0;
-		let offset = firstOffset - 1;
-		for (let i = 0; i < storedCount; i++) {
-			const next = prefixed ? words[position++] : offset + 1;
-			const length = recordLength(words, position);
-			if (next === undefined || next <= offset || next >= eventCount || length === 0) throw this.#damagedError(`the records of block ${row.block} are invalid`);
-			offset = next;
-			yield { index: row.block * blockEvents + offset, words, start: position };
-			position += length;
-		}
-		if (position !== words.length) throw this.#damagedError(`block ${row.block} has more data than its records`);
-	}
-
-	#partWords(ownerBranch: number, { block, eventCount }: BlockRow, part: number): UnpackedPart {
-		const storedBranchId = storedBranch(this.run, ownerBranch);
-		const { row, records } = this.#read(() => ({
-			// The last block may have been rewritten with more events since its row was read.
-			row: blockRow(this.#database, storedBranchId, block),
-			records: partRecords(this.#database, storedBranchId, block, part),
-		}));
-		const sealedPart = typeof row === "object" && row.eventCount >= eventCount ? row.parts[part] : undefined;
-		if (typeof row !== "object" || sealedPart === undefined || records === undefined || !sameBytes(sha256(records), sealedPart.checksum))
-			throw this.#damagedError(`the records of block ${block} do not match their checksum`);
-		const words = unpack(records, sealedPart.rawBytes);
-		if (words === undefined) throw this.#damagedError(`the records of block ${block} cannot be unpacked`);
-		return { words, firstOffset: sealedPart.firstOffset, storedCount: sealedPart.storedCount, eventCount: row.eventCount };
-	}
-
-	/** Resolves a block of a branch to the ancestor that stores it. */
-	#block(branch: number, block: number): { readonly ownerBranch: number; readonly row: BlockRow } {
-		let view = this.#branch(branch);
-		while (block < view.checked.firstBlock) view = this.#branch(view.parent);
-		const { lastBlock } = view.checked;
-		if (lastBlock?.block === block) return { ownerBranch: view.branch, row: lastBlock };
-		const row = this.#read(() => blockRow(this.#database, storedBranch(this.run, view.branch), block));
-		if (typeof row !== "object") throw this.#damagedError(row ?? `block ${block} is missing`);
-		return { ownerBranch: view.branch, row };
-	}
-
-	/** Binary search for the first block that ends at or after `atUs`. */
-	#findBlockByTime(branch: number, readable: number, atUs: number): number {
-		let low = 0;
-		let high = Math.ceil(readable / blockEvents);
-		while (low < high) {
-			const middle = Math.floor((low + high) / 2);
-			if (this.#block(branch, middle).row.untilUs < atUs) low = middle + 1;
-			else high = middle;
-		}
-		return low;
-	}
-
 	#branch(branch: number): BranchView {
 		const view = this.#branches.get(branch);
 		if (view === undefined) throw new QuorateError("usage", `Branch ${branch} of ${this.path} cannot be read`);
@@ -341,37 +241,6 @@ export class Session {
 	#damagedError(reason: string): QuorateError {
 		return new QuorateError("session-damaged", `${this.path} is damaged: ${reason}`, { kept: "The file was not changed." });
 	}
-}
-
-interface UnpackedPart {
-	readonly words: Int32Array;
-	readonly firstOffset: number;
-	readonly storedCount: number;
-	/** Current event count of the part's block. */
-	readonly eventCount: number;
-}
-
-/** @returns undefined if no part of the branch can be trusted */
-function createBranchView(checked: CheckedBranch, isIntact: boolean): BranchView | undefined {
-	const { row, firstBlock, intactBlocks, lastBlock } = checked;
-	const { branch, parent, forkIndex, forkUs } = row;
-	if (isIntact) {
-		const verdicts = readVerdicts(row.verdicts);
-		if (verdicts instanceof QuorateError) throw verdicts;
-		const head = { eventCount: row.eventCount, untilUs: row.untilUs, digest: row.digest, finished: row.finished === 1, verdicts };
-		return { branch, parent, forkIndex, forkUs, name: row.name, head, checked, readable: row.eventCount };
-	}
-	// Only a branch's own blocks authenticate its fork point.
-	if (lastBlock === undefined) return branch === 0 ? createPrefixView(checked, 0) : undefined;
-	return createPrefixView(checked, (firstBlock + intactBlocks - 1) * blockEvents + lastBlock.eventCount);
-}
-
-/** View of a branch in a damaged file: the events with intact links, without the unverifiable head data. */
-function createPrefixView(checked: CheckedBranch, readable: number): BranchView {
-	const { branch, parent, forkIndex, forkUs } = checked.row;
-	const digest = checked.lastBlock?.digest ?? new Uint8Array(32);
-	const head = { eventCount: readable, untilUs: checked.lastBlock?.untilUs ?? 0, digest, finished: false, verdicts: [] };
-	return { branch, parent, forkIndex, forkUs, name: "", head, checked, readable };
 }
 
 /**
