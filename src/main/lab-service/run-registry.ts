@@ -94,6 +94,10 @@ export class RunRegistry {
 		return this.#reservedNames.has(session);
 	}
 
+	isRecording(session: string): boolean {
+		return this.isStarting(session) || this.writerOf(session) !== undefined;
+	}
+
 	/** Reserves the session name until `work` settles. */
 	async withReservedName<Result>(session: string, work: () => Promise<Result>): Promise<Result> {
 		this.#reservedNames.add(session);
@@ -109,4 +113,8 @@ export class RunRegistry {
 		const name = library.uniqueName(preferredName);
 		return this.#reservedNames.has(name) ? library.uniqueName(`${preferredName} ${this.#lastId + 1}`) : name;
 	}
+}
+
+export function sessionStartingError(): QuorateError {
+	return new QuorateError("session-locked", "Another run of this session is starting", { advice: "Try again in a moment." });
 }
