@@ -16,7 +16,9 @@ const separator = "\n--- # program files\n";
 function parseFiles(json: string): SourceFiles {
 	try {
 		const entries = Object.entries(JSON.parse(json) as { readonly [path: string]: unknown });
-		if (entries.every(([path, source]) => typeof source === "string" && findPathProblem(path) === undefined)) return new Map(entries as [string, string][]);
+		// `attachFiles` writes no empty trailer.
+		if (entries.length > 0 && entries.every(([path, source]) => typeof source === "string" && findPathProblem(path) === undefined))
+			return new Map(entries as [string, string][]);
 	} catch {
 		// Reported below, like a value of the wrong type.
 	}
