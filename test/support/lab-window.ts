@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { HostCapabilities } from "../../src/main/lab-service/host-capabilities.ts";
-import { LabService } from "../../src/main/lab-service/lab-service.ts";
+import { LabService, type LabServiceOptions } from "../../src/main/lab-service/lab-service.ts";
 import type { CallRequest } from "../../src/shared/contract/calls.ts";
 import { type ByteTransport, LabClient } from "../../src/shared/contract/client.ts";
 import type { Push, PushName } from "../../src/shared/contract/pushes.ts";
@@ -50,7 +50,11 @@ export interface TestLab {
 }
 
 /** @param capabilities overrides for the default host capabilities */
-export function testLab(folder = mkdtempSync(join(tmpdir(), "quorate-lab-")), capabilities: Partial<HostCapabilities> = {}): TestLab {
+export function testLab(
+	folder = mkdtempSync(join(tmpdir(), "quorate-lab-")),
+	capabilities: Partial<HostCapabilities> = {},
+	options: Pick<LabServiceOptions, "executor"> = { executor: "inline" },
+): TestLab {
 	const service = new LabService({
 		host: {
 			name: "web",
@@ -60,7 +64,7 @@ export function testLab(folder = mkdtempSync(join(tmpdir(), "quorate-lab-")), ca
 			...capabilities,
 		},
 		libraryFolder: folder,
-		executor: "inline",
+		...options,
 	});
 	return {
 		service,
