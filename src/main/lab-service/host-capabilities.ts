@@ -1,3 +1,4 @@
+/** The interface between the lab service and its host. */
 import type { CallReply } from "../../shared/contract/calls.ts";
 import type { HostName } from "../../shared/contract/frames.ts";
 import type { Download } from "./file-transfers.ts";
