@@ -5,6 +5,12 @@
 import { assert } from "../shared/errors.ts";
 import type { Delivery } from "./executor.ts";
 
+/**
+ * The messages from programs that can wait for one paused or overloaded node. Later ones are dropped, as by a full socket buffer, so
+ * that programs cannot fill the host's heap. A program can handle this many at once within its limit on work.
+ */
+export const waitingProgramMessagesMax = 10_000;
+
 export class DeliveryQueue {
 	/** Live entries are in [`#head`, `#end`); other slots are cleared so that messages can be garbage-collected. */
 	readonly #items: (Delivery | undefined)[] = [];

@@ -15,7 +15,7 @@ import type { RecordBuffer } from "../shared/event-record.ts";
 import type { ProgramPlan } from "../shared/plan.ts";
 import { programMessageName } from "../shared/program/message.ts";
 import { usMax } from "../shared/units.ts";
-import { DeliveryQueue } from "./delivery-queue.ts";
+import { DeliveryQueue, waitingProgramMessagesMax } from "./delivery-queue.ts";
 import type { BootInput, Delivery, NodeControl, NodeFailure, NodeInspection, WindowResult } from "./executor.ts";
 import { routeAsk } from "./node/ask-routing.ts";
 import { type ContextDependencies, ProgramContext, RequestedCrash } from "./node/context.ts";
@@ -86,6 +86,8 @@ export class NodeRuntime {
 	#busyUntilUs = 0;
 	/** Negative, so that a queued message never ties with a loopback message. */
 	#queueSequence = -2_147_483_648;
+	/** Messages that were queued while overloaded and have not been handled. */
+	#queuedCount = 0;
 	#failure: NodeFailure | null = null;
 
 	constructor({ plan, seed, services, boot }: NodeRuntimeOptions) {
@@ -306,8 +308,17 @@ export class NodeRuntime {
 	}
 
 	#receiveLater(delivery: Delivery, trace: TraceContext): void {
-		this.#machine.recorder.delivered(delivery);
-		this.#enqueue(delivery.atUs, trace, () => this.#handle(delivery));
+		const { recorder, plan } = this.#machine;
+		recorder.delivered(delivery);
+		if (this.#queuedCount >= waitingProgramMessagesMax && plan.names[delivery.name] === programMessageName) {
+			recorder.logLine("warn", "ignored a message, because too many are waiting");
+			return;
+		}
+		this.#queuedCount++;
+		this.#enqueue(delivery.atUs, trace, () => {
+			this.#queuedCount--;
+			this.#handle(delivery);
+		});
 	}
 
 	#enqueue(atUs: number, trace: TraceContext, action: () => void): void {

@@ -127,12 +127,6 @@ describe("limits", () => {
 		expect(run.log().slice(-2)).toEqual(["The log keeps only the first 200 lines of a step.", "The log keeps only the first 5,000 lines after a node starts."]);
 	});
 
-	test("timers are limited even if the program makes the runtime forget them", () => {
-		const run = runApi(`for (;;) { const { set } = Map.prototype; Map.prototype.set = () => {};
-			for (let i = 0; i < 5000; i++) setTimeout(Object, 1e6); Map.prototype.set = set; await node.sleep(140); }`);
-		expect(run.error?.message).toBe("the program has more than 100,000 timers at once");
-	});
-
 	test("a message that is too long is refused", () => {
 		expect(runApi(`node.send("n1", "x", { text: "x".repeat(1_000_000) });`).error?.message).toBe("a message has more than 1,000,000 characters");
 	});

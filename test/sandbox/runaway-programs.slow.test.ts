@@ -16,7 +16,7 @@ const runaways: { readonly [name: string]: readonly [body: string, error: RegExp
 	recurse: ["const f = () => { try { f(); } catch {} }; f();", /^exception: recurse\.js:3: .*recursion/],
 	flood: [`for (;;) try { node.send("healthy", "hello"); } catch {}`, /^exception: flood\.js:3: .*too much/],
 	busy: [`const bytes = new Uint8Array(4e6); node.every(1, () => { for (let i = 0; i < 60; i++) bytes.fill(i); });`, /^exception: busy\.js.*busy all the time/],
-	timers: ["const again = () => { node.after(0, again); node.after(0, again); }; again();", /^exception: timers\.js.*busy all the time/],
+	timers: ["const again = () => { node.after(0, again); node.after(0, again); }; again();", /^exception: timers\.js.*(busy all the time|too many timers)/],
 	files: [`require("node:fs").readFileSync("lab.yaml");`, /^exception: files\.js:3: /],
 	network: [`await fetch("http://localhost/");`, /^exception: network\.js:3: /],
 	processes: [`node.log.constructor("return process")().binding("spawn_sync");`, /^exception: processes\.js:3: /],
@@ -54,6 +54,27 @@ test("timers that large messages have set do not fill the heap of a node thread"
 	const hoarder = `const text = "€".repeat(1e5); node.on("big", () => void node.after("1h", () => {})); node.every(50, () => node.send(node.id, "big", { text }));`;
 	const { nodes } = await run(writeLab("hoard", { healthy, hoarder }), "--until", "6s", "--executor", "threads", "--heap-mb", "16");
 	expect(nodes.map(({ lastError }) => lastError)).toEqual(["", ""]);
+});
+
+test("programs that make the host retain or parse much stop alike under every executor", async () => {
+	const lab = writeLab("backlogs", {
+		healthy: "",
+		values: `const text = "€".repeat(1e5); for (;; await node.sleep(50)) node.disk.put("key", text);`,
+		keys: `const prefix = "€".repeat(990); for (let n = 0; ; n++) { await node.disk.put(prefix + n, 0); if (n % 5 === 0) await node.disk.sync(); }`,
+		parsed: "",
+	});
+	// Parsed, this line takes more than the 64 MB of a built-in service's thread.
+	const line = `"[".repeat(1e3).repeat(1200) + "]".repeat(1e3).repeat(1200)`;
+	writeFileSync(join(lab, "parsed.js"), `process.stdin.on("data", () => process.stdout.write(${line} + "\\n"));`);
+	const args = [lab, "--until", "6s", "--at", "0s slow disk values 100000x"];
+	const inline = await run(...args, "--executor", "inline");
+	expect(inline.nodes.map(({ lastError }) => lastError)).toEqual([
+		"",
+		expect.stringContaining("too many disk operations"),
+		expect.stringContaining("too many keys"),
+		expect.stringContaining("a message on stdout must be an object"),
+	]);
+	for (const executor of ["threads", "groups"]) expect((await run(...args, "--executor", executor)).digest).toBe(inline.digest);
 });
 
 test("a session verifies, replays and branches after its program files are deleted", async () => {

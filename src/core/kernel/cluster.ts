@@ -10,8 +10,10 @@ import { assert, fail } from "../../shared/errors.ts";
 import type { CrashReason, DriveFailureCause } from "../../shared/event-schema.ts";
 import type { NodeFaults } from "../../shared/node-faults.ts";
 import type { NodePlan, Plan } from "../../shared/plan.ts";
+import { programMessageName } from "../../shared/program/message.ts";
 import type { LocalUs } from "../../shared/units.ts";
 import { NodeClock } from "../clock.ts";
+import { waitingProgramMessagesMax } from "../delivery-queue.ts";
 import type { DurableDisks } from "../durable-disks.ts";
 import type { Delivery, Executor, NodeControl, WindowResult } from "../executor.ts";
 import type { InFlightMessage } from "../network/in-flight-message.ts";
@@ -239,7 +241,8 @@ export class Cluster {
 				this.stage(node, delivery);
 				return true;
 			case "paused":
-				state.held.push(delivery);
+				if (state.held.length < waitingProgramMessagesMax || this.#dependencies.plan.names[delivery.name] !== programMessageName) state.held.push(delivery);
+				else this.#dependencies.network.returnDelivery(delivery, "queueFull");
 				return true;
 			default:
 				return false;

@@ -7,8 +7,11 @@
 import { type ByteRange, emptyRange } from "../../shared/byte-range.ts";
 import type { Delivery } from "../executor.ts";
 
+/** Why the receiver does not take a message. */
+export type ReceiverDrop = "nodeDown" | "queueFull";
+
 /** Why the message will be dropped at the end of its current link, or `none`. */
-export type PendingDrop = "none" | "corruption" | "nodeDown";
+export type PendingDrop = "none" | "corruption" | ReceiverDrop;
 
 export class InFlightMessage implements Delivery {
 	// --- filled by the sender (the kernel) before Network.send

@@ -16,7 +16,7 @@ import { usMax } from "../../shared/units.ts";
 import { JitterSamplers } from "../distributions/samplers.ts";
 import type { Delivery } from "../executor.ts";
 import { Philox } from "../random.ts";
-import { InFlightMessage } from "./in-flight-message.ts";
+import { InFlightMessage, type ReceiverDrop } from "./in-flight-message.ts";
 import { LinkDirection } from "./link-direction.ts";
 import {
 	isNetworkCommand,
@@ -109,7 +109,7 @@ export class Network {
 		while (internalEvents.nextUs < beforeUs) {
 			const message = internalEvents.pop();
 			if (message.pendingDrop === "corruption") this.#log.messageDropped(message.atUs, message, message.directionIndex >> 1, "corruption");
-			else if (message.pendingDrop === "nodeDown") this.#log.messageDropped(message.atUs, message, -1, "nodeDown");
+			else if (message.pendingDrop !== "none") this.#log.messageDropped(message.atUs, message, -1, message.pendingDrop);
 			else this.#forward(message);
 		}
 	}
@@ -122,17 +122,17 @@ export class Network {
 		const { deliveries } = this.#transit;
 		while (deliveries.nextUs < endUs) {
 			const message = deliveries.pop();
-			if (!sink(message.to, message)) this.#transit.scheduleNodeDownDrop(message);
+			if (!sink(message.to, message)) this.#transit.scheduleReceiverDrop(message, "nodeDown");
 		}
 	}
 
 	/**
-	 * Takes back a delivery whose node stopped before handling it. It is logged as `nodeDown` at its `atUs`, which must not precede
-	 * the log's latest event.
+	 * Takes back a delivery that its node will not handle. It is logged as dropped at its `atUs`, which must not precede the log's
+	 * latest event.
 	 */
-	returnDelivery(delivery: Delivery): void {
+	returnDelivery(delivery: Delivery, reason: ReceiverDrop = "nodeDown"): void {
 		assert(delivery instanceof InFlightMessage, "a returned delivery is an InFlightMessage");
-		this.#transit.scheduleNodeDownDrop(delivery);
+		this.#transit.scheduleReceiverDrop(delivery, reason);
 	}
 
 	/** Number of in-flight messages, including duplicates. */

@@ -10,7 +10,7 @@ import { lengthOf } from "../../shared/byte-range.ts";
 import type { DropReason } from "../../shared/event-schema.ts";
 import { type Philox, purposes } from "../random.ts";
 import { InFlightHeap } from "./in-flight-heap.ts";
-import { cloneMessage, compareByArrival, type InFlightMessage } from "./in-flight-message.ts";
+import { cloneMessage, compareByArrival, type InFlightMessage, type ReceiverDrop } from "./in-flight-message.ts";
 import { headerBytes, type LinkDirection } from "./link-direction.ts";
 import type { NetworkLog } from "./network-log.ts";
 
@@ -59,9 +59,9 @@ export class Transit {
 		else this.#crossLink(message, direction, atUs, 0);
 	}
 
-	/** Schedules a `nodeDown` drop for a message whose receiver is down. */
-	scheduleNodeDownDrop(message: InFlightMessage): void {
-		message.pendingDrop = "nodeDown";
+	/** Schedules the drop of a message that has arrived. */
+	scheduleReceiverDrop(message: InFlightMessage, reason: ReceiverDrop): void {
+		message.pendingDrop = reason;
 		message.directionIndex = -1;
 		this.internalEvents.push(message);
 	}

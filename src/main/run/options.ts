@@ -3,12 +3,14 @@ import { randomInt } from "node:crypto";
 import { availableParallelism } from "node:os";
 import { digestHeader, engineVersion } from "../../core/event-log.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
+import { processService } from "../../os/process/recording.ts";
 import { registry } from "../../os/registry.ts";
 import { canonicalJson } from "../../shared/canonical-json.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { eventSchemaVersion } from "../../shared/event-schema.ts";
 import type { LabDescription } from "../../shared/lab/describe.ts";
 import type { Plan } from "../../shared/plan.ts";
+import { programService } from "../../shared/program/program.ts";
 import { guideFile, lessonTitleFile, type SessionDetail, type SessionHeader, sessionFormatVersion } from "../../shared/session.ts";
 import { normaliseNumber, normaliseQuantity } from "../../shared/typed-text.ts";
 import type { NewSession } from "../session-store/recording.ts";
@@ -34,12 +36,22 @@ export function executorOptionsFor(name: ExecutorName, overrides: ExecutorOverri
 }
 
 /**
+ * Users' programs must stop at their counted limits, never at the heap limit of one executor. Parsing their JSON, and the messages of one
+ * time window, can briefly take more than a node thread's usual heap, so it gets that of a shared thread. This reserves no memory.
+ */
+function executorDefaultsFor(services: readonly string[]): ExecutorOverrides {
+	return services.includes(programService) || services.includes(processService) ? { heapMb: heapMbDefault.inline } : {};
+}
+
+/**
  * Services that may hang or exhaust memory get a thread per node, so that only the offending node is stopped. Otherwise all nodes
  * share one thread at full speed, which is fastest. A paced run gets a thread per node for as long as that keeps up.
  */
-function chooseExecutor(plan: Plan, speed: Speed, overrides: ExecutorOverrides): ExecutorOptions {
+function chooseExecutor(plan: Plan, speed: Speed, given: ExecutorOverrides): ExecutorOptions {
+	const services = plan.nodes.flatMap((node) => node.services.map(({ service }) => service));
+	const overrides = { ...executorDefaultsFor(services), ...given };
 	if (overrides.name !== undefined) return executorOptionsFor(overrides.name, overrides);
-	const needsThreads = plan.nodes.some(({ services }) => services.some(({ service }) => registry.get(service)?.needsOwnThread === true));
+	const needsThreads = services.some((service) => registry.get(service)?.needsOwnThread === true);
 	if (needsThreads) return executorOptionsFor("threads", overrides);
 	if (speed === "max") return executorOptionsFor("inline", overrides);
 	// A heap limit that was meant for one node would be too small for all of them.

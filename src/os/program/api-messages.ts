@@ -1,5 +1,6 @@
 /** Maps the messages, calls and replies of the students' API to Maelstrom bodies. Runs outside the sandbox, where it is much cheaper. */
 import type { NodeContext, Timer } from "../../core/node-api.ts";
+import { type Backlog, itemBytes } from "./backlog.ts";
 import type { Cause } from "./failure.ts";
 import { type GuestPort, type Incoming, timeoutName } from "./guest-port.ts";
 import type { MessageEffect } from "./protocol.ts";
@@ -19,13 +20,15 @@ interface PendingCall {
 export class ApiMessages {
 	readonly #ctx: NodeContext;
 	readonly #guest: GuestPort;
+	readonly #backlog: Backlog;
 	/** By `msg_id`. */
 	readonly #calls = new Map<unknown, PendingCall>();
 	#lastMessageId: number;
 
-	constructor(ctx: NodeContext, guest: GuestPort) {
+	constructor(ctx: NodeContext, guest: GuestPort, backlog: Backlog) {
 		this.#ctx = ctx;
 		this.#guest = guest;
+		this.#backlog = backlog;
 		this.#lastMessageId = (ctx.incarnation - 1) * idsPerStart;
 	}
 
@@ -46,7 +49,7 @@ export class ApiMessages {
 		}
 		const call = this.#calls.get(inReplyTo);
 		if (call?.to !== from) return; // a late or duplicate reply
-		this.#calls.delete(inReplyTo);
+		this.#closeCall(inReplyTo);
 		call.timeout.cancel();
 		const result = type === "error" ? { ok: false, error: "refused", code: fields.code ?? crashCode, text: fields.text ?? "" } : { ok: true, body: fields };
 		this.#guest.step(["result", call.guestId, result], call.cause);
@@ -54,13 +57,19 @@ export class ApiMessages {
 
 	/** Returns the call's `msg_id`. */
 	#openCall(to: string, { guestId, timeoutUs }: { readonly guestId: number; readonly timeoutUs: number }): number {
+		this.#backlog.add("calls", itemBytes);
 		const messageId = ++this.#lastMessageId;
 		const { cause } = this.#guest;
 		const timeout = this.#ctx.after(timeoutUs, timeoutName, () => {
-			this.#calls.delete(messageId);
+			this.#closeCall(messageId);
 			this.#guest.step(["result", guestId, { ok: false, error: "timeout" }], cause);
 		});
 		this.#calls.set(messageId, { to, guestId, timeout, cause });
 		return messageId;
+	}
+
+	#closeCall(messageId: unknown): void {
+		this.#calls.delete(messageId);
+		this.#backlog.remove("calls", itemBytes);
 	}
 }

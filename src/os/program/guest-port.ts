@@ -7,8 +7,8 @@ export const timerName = "program.timer";
 export const timeoutName = "program.timeout";
 
 export interface GuestPort {
-	/** The cause of the current step. */
-	readonly cause: Cause;
+	/** The cause of the current step, which errors name. */
+	cause: Cause;
 	/** Runs one step of the program and applies its effects. Must not be called while effects are being applied. */
 	step(event: GuestEvent, cause: Cause): void;
 	/** Sends a message on behalf of the program, within its limits. */

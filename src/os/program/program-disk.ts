@@ -1,6 +1,7 @@
 /** A program's disk: one file for each key on the node's first drive. Values are JSON texts. */
 import type { DiskResult, Drive, NodeContext, Task } from "../../core/node-api.ts";
 import { programPathPrefix } from "../../shared/program/disk-path.ts";
+import { type Backlog, itemBytesWith } from "./backlog.ts";
 import { type GuestPort, timerName } from "./guest-port.ts";
 import { shorten } from "./program-log.ts";
 import type { DiskEffect } from "./protocol.ts";
@@ -32,13 +33,59 @@ function* perform(ctx: NodeContext, drive: Drive, effect: DiskEffect): Task<Disk
 	}
 }
 
-export function* runDiskOperation(ctx: NodeContext, guest: GuestPort, effect: DiskEffect): Task {
-	const { cause } = guest;
-	const [kind, id, key = ""] = effect;
-	const drive = ctx.drives[0] ?? guest.fail({ message: "this node has no disk, because the lab gives it drives: 0" });
-	if (key !== shorten(key, keyLengthMax)) guest.fail({ message: `a key on the disk is a well-formed text of at most ${keyLengthMax} characters` });
-	const result = yield* perform(ctx, drive, effect);
-	// Like the built-in services, stop the node when its disk is full or broken. This form of text does not count as a program error.
-	if (!result.ok) throw new Error(`program: disk.${kind} failed: ${result.error}`);
-	guest.step(result.value === undefined ? ["result", id] : ["result", id, result.value], cause);
+export class ProgramDisk {
+	readonly #ctx: NodeContext;
+	readonly #guest: GuestPort;
+	readonly #backlog: Backlog;
+	/** The files that are counted in the backlog, as of this generation of the drive. */
+	#paths = new Set<string>();
+	#generation = 0;
+
+	constructor(ctx: NodeContext, guest: GuestPort, backlog: Backlog) {
+		this.#ctx = ctx;
+		this.#guest = guest;
+		this.#backlog = backlog;
+	}
+
+	/** Counts the stored keys at the node's start, and again after a wipe. */
+	countKeys(): void {
+		const [drive] = this.#ctx.drives;
+		if (drive === undefined || drive.generation === this.#generation) return;
+		this.#generation = drive.generation;
+		this.#paths = new Set(drive.list(programPathPrefix));
+		this.#backlog.clear("unsyncedWrites");
+		this.#backlog.clear("keys");
+		for (const path of this.#paths) this.#backlog.add("keys", itemBytesWith(path));
+	}
+
+	*run(effect: DiskEffect): Task {
+		const guest = this.#guest;
+		const { cause } = guest;
+		const [kind, id, key = "", json = ""] = effect;
+		const drive = this.#ctx.drives[0] ?? guest.fail({ message: "this node has no disk, because the lab gives it drives: 0" });
+		if (key !== shorten(key, keyLengthMax)) guest.fail({ message: `a key on the disk is a well-formed text of at most ${keyLengthMax} characters` });
+		const pendingBytes = itemBytesWith(key) + itemBytesWith(json);
+		this.countKeys();
+		this.#backlog.add("diskOperations", pendingBytes);
+		const result = yield* perform(this.#ctx, drive, effect);
+		// Like the built-in services, stop the node when its disk is full or broken. This form of text does not count as a program error.
+		if (!result.ok) throw new Error(`program: disk.${kind} failed: ${result.error}`);
+		this.#backlog.remove("diskOperations", pendingBytes);
+		guest.cause = cause;
+		this.countKeys();
+		if (kind === "sync") this.#backlog.clear("unsyncedWrites");
+		else if (kind === "put" || kind === "remove") this.#countWrite(kind, programPathPrefix + key, json.length);
+		guest.step(result.value === undefined ? ["result", id] : ["result", id, result.value], cause);
+	}
+
+	/** The kernel retains each write until the next sync, to decide its fate at a crash. */
+	#countWrite(kind: "put" | "remove", path: string, valueLength: number): void {
+		const keyBytes = itemBytesWith(path);
+		if (kind === "remove" && this.#paths.delete(path)) this.#backlog.remove("keys", keyBytes);
+		if (kind === "put" && !this.#paths.has(path)) {
+			this.#paths.add(path);
+			this.#backlog.add("keys", keyBytes);
+		}
+		this.#backlog.add("unsyncedWrites", keyBytes + valueLength);
+	}
 }

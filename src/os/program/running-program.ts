@@ -5,12 +5,13 @@ import { nodesMax } from "../../shared/plan.ts";
 import type { MaelstromBody } from "../../shared/program/message.ts";
 import type { Program, ProgramConfig } from "../../shared/program/program.ts";
 import { ApiMessages } from "./api-messages.ts";
+import { Backlog, itemBytesWith } from "./backlog.ts";
 import { isJsonObject, parseEffect, tryParseJson } from "./effects.ts";
 import { judgeFailedFact, judgePassedFact } from "./fact-names.ts";
 import { type Cause, describeFailure, type Failure, messageCause, startCause } from "./failure.ts";
 import { type GuestPort, type Incoming, timeoutName } from "./guest-port.ts";
 import { type ForwardedMessage, Outbox } from "./outbox.ts";
-import { runDiskOperation } from "./program-disk.ts";
+import { ProgramDisk } from "./program-disk.ts";
 import { ProgramLog, shorten } from "./program-log.ts";
 import { ProgramTimers } from "./program-timers.ts";
 import type { Effect, GuestEvent, GuestInput, ProgramMode, StartInfo } from "./protocol.ts";
@@ -37,6 +38,14 @@ function describeStart(ctx: NodeContext, { entry, config, isJudge }: ProgramConf
 	};
 }
 
+/** The parts of a message that are needed to deliver it. */
+type Received = Pick<Message<ForwardedMessage>, "from" | "body">;
+
+function parseMessage({ from, body: [type, json, src] }: Received): Incoming | null {
+	const body = tryParseJson(json);
+	return isJsonObject(body) ? { from, src, body, cause: messageCause(from, type, json) } : null;
+}
+
 export class RunningProgram implements GuestPort {
 	cause: Cause = startCause;
 	readonly #ctx: NodeContext;
@@ -45,13 +54,15 @@ export class RunningProgram implements GuestPort {
 	readonly #sandbox: Sandbox;
 	readonly #log: ProgramLog;
 	readonly #outbox: Outbox;
+	readonly #backlog: Backlog;
+	readonly #disk: ProgramDisk;
 	readonly #timers: ProgramTimers;
 	readonly #api: ApiMessages;
 	readonly #stdio: StdioMessages;
 	/** Null until the program's top level has shown which kind it is. */
 	#mode: ProgramMode | null = null;
-	/** Messages that arrived before the program was ready; null once it is. */
-	#held: Incoming[] | null = [];
+	/** Messages that arrived before the program was ready; null once it is. They are unparsed, because JSON can parse to many times its size. */
+	#held: Received[] | null = [];
 	#startDeadline: Timer | null = null;
 	#isInitSent = false;
 	#clocks: readonly [monoUs: number, wallUs: number] = [0, 0];
@@ -63,12 +74,15 @@ export class RunningProgram implements GuestPort {
 		this.#sandbox = ctx.openSandbox(scriptsOf(this.#program));
 		this.#log = new ProgramLog(ctx);
 		this.#outbox = new Outbox(ctx);
-		this.#timers = new ProgramTimers(ctx, this);
-		this.#api = new ApiMessages(ctx, this);
+		this.#backlog = new Backlog(ctx, this);
+		this.#disk = new ProgramDisk(ctx, this, this.#backlog);
+		this.#timers = new ProgramTimers(ctx, this, this.#backlog);
+		this.#api = new ApiMessages(ctx, this, this.#backlog);
 		this.#stdio = new StdioMessages(this, this.#info);
 	}
 
 	boot(): void {
+		this.#disk.countKeys();
 		this.step(["start", this.#info], startCause);
 		if (this.#held === null) return;
 		this.#startDeadline = this.#ctx.after(initTimeoutUs, timeoutName, () =>
@@ -76,13 +90,16 @@ export class RunningProgram implements GuestPort {
 		);
 	}
 
-	receive({ from, body: [type, json, src] }: Message<ForwardedMessage>): void {
-		const body = tryParseJson(json);
-		if (!isJsonObject(body)) return;
-		const message: Incoming = { from, src, body, cause: messageCause(from, type, json) };
+	receive(received: Received): void {
+		const message = parseMessage(received);
+		if (message === null) return;
 		// A Maelstrom program may call a service before it answers `init`.
-		if (this.#held === null || (this.#isInitSent && body.in_reply_to !== undefined)) this.#deliver(message);
-		else this.#held.push(message);
+		if (this.#held === null || (this.#isInitSent && message.body.in_reply_to !== undefined)) this.#deliver(message);
+		else {
+			this.cause = startCause;
+			this.#backlog.add("heldMessages", itemBytesWith(received.body[1]));
+			this.#held.push(received);
+		}
 	}
 
 	inspect(): Inspection {
@@ -131,7 +148,7 @@ export class RunningProgram implements GuestPort {
 		return this.fail(failure);
 	}
 
-	#continueStart(held: readonly Incoming[]): void {
+	#continueStart(held: readonly Received[]): void {
 		if (this.#mode === null) {
 			if (this.#timers.isIdle) this.fail({ message: noEntryPoint }, startCause);
 		} else if (this.#mode === "stdio" && !this.#isInitSent) {
@@ -140,7 +157,8 @@ export class RunningProgram implements GuestPort {
 		} else if (this.#mode === "api" || this.#stdio.isInitialised) {
 			this.#held = null;
 			this.#startDeadline?.cancel();
-			for (const message of held) this.#deliver(message);
+			this.#backlog.clear("heldMessages");
+			for (const received of held) this.receive(received);
 		}
 	}
 
@@ -166,7 +184,7 @@ export class RunningProgram implements GuestPort {
 			case "remove":
 			case "keys":
 			case "sync":
-				this.#ctx.spawn(runDiskOperation(this.#ctx, this, effect));
+				this.#ctx.spawn(this.#disk.run(effect));
 				return;
 			case "stdout":
 				this.#stdio.write(effect[1], effect[2]);
