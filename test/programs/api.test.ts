@@ -143,7 +143,7 @@ describe("show", () => {
 
 	test.each([
 		["node.show(() => missing.size);", /^main\.js:2: ReferenceError: .*missing/],
-		["node.show(() => { for (;;); });", /^main\.js/],
+		["node.show(() => { for (;;); });", /^main\.js.*5 million instructions.*endless loop/],
 	])("an error in %s is shown as text and stops nothing", (body, error) => {
 		const run = runApi(body);
 		expect([run.states, run.crashes]).toEqual([[{ error: expect.stringMatching(error) }], []]);

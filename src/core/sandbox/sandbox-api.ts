@@ -34,6 +34,6 @@ export interface SandboxResult {
 export interface Sandbox {
 	/** Runs `onCall` and all promise jobs. After a stop, every call returns that stop again. */
 	call(input: string): SandboxResult;
-	/** Like `call`, but leaves no trace, even if it stops. Safe in `Service.inspect`. Copies the sandbox's memory, so it is slower. */
+	/** Like `call`, but has less fuel and leaves no trace, even if it stops. Safe in `Service.inspect`. Copies the sandbox's memory, so it is slower. */
 	peek(input: string): SandboxResult;
 }

@@ -94,8 +94,8 @@ export class GuestCall implements InstanceHost {
 		});
 	}
 
-	run(input: string): CallResult {
-		return this.#limited(sandboxLimits.callFuel, () => {
+	run(input: string, fuel: number): CallResult {
+		return this.#limited(fuel, () => {
 			const engine = this.#engine;
 			const { context, onCall, onRejection } = this.#guest;
 			const text = this.#newString(input);
@@ -170,19 +170,19 @@ export class GuestCall implements InstanceHost {
 			return { output: this.#output, stop: null, fuel: fuel - counters.fuel.value, outputBytes: this.#outputBytes };
 		} catch (error) {
 			const output = [...this.#output];
-			return { output, stop: this.#describeStop(error), fuel, outputBytes: this.#outputBytes };
+			return { output, stop: this.#describeStop(error, fuel), fuel, outputBytes: this.#outputBytes };
 		} finally {
 			this.#instance.host = null;
 		}
 	}
 
-	#describeStop(error: unknown): SandboxStop {
+	#describeStop(error: unknown, fuel: number): SandboxStop {
 		if (error instanceof GuestThrew) {
 			const [message = "The program threw a value that cannot be shown", stack = ""] = this.#describe(() => error.value);
 			return { reason: "exception", message, stack };
 		}
 		const reason = this.#limitReached(error);
-		const message = reason === "exception" ? "The JavaScript engine failed" : limitMessage(reason, this.#heapBytes);
+		const message = reason === "exception" ? "The JavaScript engine failed" : limitMessage(reason, this.#heapBytes, fuel);
 		// The trap has left the guest's frames in memory, so an error that is created now lists them.
 		const { counters, words } = this.#instance;
 		const frame = words[(this.#guest.runtime + runtimeOffsets.currentFrame) / 4] as number;

@@ -4,6 +4,8 @@
  */
 export const sandboxLimits = {
 	callFuel: 20_000_000,
+	/** Lower, because a viewer peeks after every step. */
+	peekFuel: 5_000_000,
 	/** For parsing and running the scripts. */
 	loadFuel: 100_000_000,
 	/** All calls together: about one processor's worth of simulation time. The surcharges stand for the kernel's part of the work. */

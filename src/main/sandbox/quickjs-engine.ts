@@ -89,7 +89,7 @@ class QuickJsSandbox implements OpenSandbox {
 
 	call(input: string): SandboxResult {
 		if (this.#stop !== null) return { output: [], stop: this.#stop };
-		const result = new GuestCall(this.#instance(), this.#guest, this.#heapBytes).run(input);
+		const result = new GuestCall(this.#instance(), this.#guest, this.#heapBytes).run(input, sandboxLimits.callFuel);
 		const isWithinBudget = this.#budget.charge(result, this.#nowUs());
 		this.#stop = result.stop ?? (isWithinBudget ? null : { reason: "work", message: limitMessage("work", this.#heapBytes), stack: "" });
 		return { output: result.output, stop: this.#stop };
@@ -100,7 +100,7 @@ class QuickJsSandbox implements OpenSandbox {
 		const instance = this.#instance();
 		const snapshot = instance.save();
 		try {
-			const { output, stop } = new GuestCall(instance, this.#guest, this.#heapBytes).run(input);
+			const { output, stop } = new GuestCall(instance, this.#guest, this.#heapBytes).run(input, sandboxLimits.peekFuel);
 			return { output, stop };
 		} finally {
 			instance.restore(snapshot);

@@ -4,10 +4,10 @@ import { sandboxLimits } from "./limits.ts";
 
 const mebibyte = 1_048_576;
 
-export function limitMessage(reason: Exclude<SandboxStop["reason"], "exception">, heapBytes: number): string {
+export function limitMessage(reason: Exclude<SandboxStop["reason"], "exception">, heapBytes: number, fuel: number = sandboxLimits.callFuel): string {
 	switch (reason) {
 		case "fuel":
-			return `The program ran ${sandboxLimits.callFuel / 1_000_000} million instructions without waiting. Look for an endless loop.`;
+			return `The program ran ${fuel / 1_000_000} million instructions without waiting. Look for an endless loop.`;
 		case "work":
 			return "The program is busy all the time. Look for long loops, and for timers or messages that repeat without a pause.";
 		case "memory":

@@ -39,7 +39,7 @@ class Stepper {
 		};
 		const counting = new Map(registry).set("client", { ...client, start });
 		this.location = location;
-		this.#steps = new ProgramSteps(logs.open(location).session.plan, counting, options);
+		this.#steps = new ProgramSteps(logs.open(location).session.plan, counting, { nowMs: () => 0, ...options });
 	}
 
 	async at(request: Partial<StepRequest>): Promise<StepReply> {
@@ -140,6 +140,34 @@ test("a short history needs more replays, but gives the same steps", async () =>
 		const stepper = new Stepper(location, options);
 		expect(await stepper.walkBack()).toEqual(expected);
 		expect(stepper.replayCount).toBeGreaterThan(1);
+	}
+});
+
+test("if inspections are slow, few are made, in short slices, and the states are the same", async () => {
+	const location = record(programPlan({ untilUs: 10_000_000 }));
+	let elapsedMs = 0;
+	const program = programRegistry().get("program")!;
+	const start: typeof program.start = (ctx, config) => {
+		const started = program.start(ctx, config);
+		const inspect = () => {
+			elapsedMs += 100;
+			return started.inspect!();
+		};
+		return { ...started, inspect };
+	};
+	const slow = new Stepper(location, { nowMs: () => elapsedMs }, new Map(programRegistry()).set("program", { ...program, start }));
+	const sliceEndsMs = [0];
+	slow.yieldControl = async () => void sliceEndsMs.push(elapsedMs);
+	const fast = new Stepper(location);
+	let reply = await slow.at({ atUs: 9_990_000 });
+	expect(reply.count).toBeGreaterThan(400);
+	expect(elapsedMs).toBeLessThan(2_500);
+	expect(Math.max(...sliceEndsMs.slice(1).map((endMs, index) => endMs - sliceEndsMs[index]!))).toBeLessThanOrEqual(400);
+	expect(reply).toEqual(await fast.at({ atUs: 9_990_000 }));
+	for (let count = 0; count < 12; count++) {
+		const place = { ...reply.previous };
+		reply = await slow.at(place);
+		expect(reply).toEqual(await fast.at(place));
 	}
 });
 

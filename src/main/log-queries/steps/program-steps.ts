@@ -20,7 +20,11 @@ export interface ProgramStepsOptions {
 	/** States are recorded for this many steps before a requested one, so that stepping back rarely needs another replay. A step takes five times as long with inspection. */
 	readonly lookBackSteps?: number;
 	readonly historyCharsMax?: number;
+	readonly nowMs?: () => number;
 }
+
+/** Fewer states are recorded before a step if inspecting them would take longer, as with an endless loop in `node.show`. */
+const lookBackMsMax = 500;
 
 interface States extends Pick<StepReply, "states" | "stateProblem"> {
 	readonly before: NodeState;
@@ -37,12 +41,14 @@ export class ProgramSteps {
 	readonly #index: StepIndex;
 	/** Null while a query uses it, so that an interleaved query starts its own. */
 	#idleReplay: StateReplay | null = null;
+	/** The latest measured duration of an inspection. */
+	#inspectionMs = 0;
 	#isClosed = false;
 
-	constructor(plan: Plan, registry: ServiceRegistry, { lookBackSteps = 500, historyCharsMax = historyCharsMaxDefault }: ProgramStepsOptions = {}) {
+	constructor(plan: Plan, registry: ServiceRegistry, options: ProgramStepsOptions = {}) {
 		this.#plan = plan;
 		this.#registry = registry;
-		this.#options = { lookBackSteps, historyCharsMax };
+		this.#options = { lookBackSteps: 500, historyCharsMax: historyCharsMaxDefault, nowMs: () => performance.now(), ...options };
 		this.#index = new StepIndex(plan);
 	}
 
@@ -117,7 +123,8 @@ export class ProgramSteps {
 		this.#idleReplay = null;
 		if (idle !== null && timesUs.every((atUs) => idle.canServe(atUs)) && idle.adoptCommands(externalCommands(log.session, log.branch))) return idle;
 		idle?.close();
-		return new StateReplay(log, { registry: this.#registry, nodes: this.#index.nodes, historyCharsMax: this.#options.historyCharsMax });
+		const { historyCharsMax, nowMs } = this.#options;
+		return new StateReplay(log, { registry: this.#registry, nodes: this.#index.nodes, historyCharsMax, nowMs });
 	}
 
 	#giveBack(replay: StateReplay): void {
@@ -128,7 +135,13 @@ export class ProgramSteps {
 
 	async #advance({ log, yieldControl }: ScanContext, replay: StateReplay, toUs: number): Promise<void> {
 		const steps = this.#index.stepsOf(null);
-		const fromUs = steps[countUpTo(steps, { atUs: toUs, index: Number.POSITIVE_INFINITY }) - 1 - this.#options.lookBackSteps]?.atUs ?? 0;
-		while (!replay.advance(log(), { fromUs, toUs })) await yieldControl();
+		const position = countUpTo(steps, { atUs: toUs, index: Number.POSITIVE_INFINITY }) - 1;
+		for (;;) {
+			const lookBackSteps = Math.min(this.#options.lookBackSteps, Math.floor(lookBackMsMax / this.#inspectionMs));
+			const isReached = replay.advance(log(), { fromUs: steps[position - lookBackSteps]?.atUs ?? 0, toUs });
+			this.#inspectionMs = replay.inspectionMs ?? this.#inspectionMs;
+			if (isReached) return;
+			await yieldControl();
+		}
 	}
 }

@@ -18,6 +18,8 @@ import { type LogPoint, stepKindIds } from "./step-index.ts";
 /** Work per slice: some tens of milliseconds. */
 const windowsPerSlice = 64;
 const handlersPerSlice = 64;
+/** Ends a slice early if a program is slow to show its state. */
+const inspectionMsPerSlice = 50;
 /** Comparing reads whole blocks, so it waits for this many events. */
 const comparedEventsMin = 4_096;
 
@@ -25,6 +27,8 @@ export interface ReplayOptions {
 	readonly registry: ServiceRegistry;
 	readonly nodes: readonly number[];
 	readonly historyCharsMax: number;
+	/** Real time. It affects which states are recorded, never their values. */
+	readonly nowMs: () => number;
 }
 
 /** The states to record: those from `fromUs` up to and including `toUs`. Earlier events run without inspection, which is faster. */
@@ -37,6 +41,8 @@ export class StateReplay {
 	readonly history: StateHistory;
 	readonly #nodes: ReadonlySet<number>;
 	readonly #kernel: Kernel;
+	readonly #nowMs: () => number;
+	#sliceInspections = { count: 0, durationMs: 0 };
 	#commandCount: number;
 	/** All events before this time have run. */
 	#reachedUs = 0;
@@ -49,14 +55,21 @@ export class StateReplay {
 	#repeatedStarts: number[] = [];
 	#divergedUs = Number.POSITIVE_INFINITY;
 
-	constructor({ session, branch }: OpenLog, { registry, nodes, historyCharsMax }: ReplayOptions) {
+	constructor({ session, branch }: OpenLog, { registry, nodes, historyCharsMax, nowMs }: ReplayOptions) {
 		const commands = externalCommands(session, branch);
 		const executor = new InlineExecutor(registry, (node, _step, atUs) => this.#onHandlerStart(node, atUs));
 		this.history = new StateHistory(historyCharsMax);
 		this.#nodes = new Set(nodes);
+		this.#nowMs = nowMs;
 		this.#commandCount = commands.length;
 		this.#kernel = new Kernel({ plan: session.plan, seed: session.header.seed, executor, commands });
 		this.#kernel.log.observe({ onEvent: (words, start, index) => this.#onEvent(words, start, index) });
+	}
+
+	/** The mean duration of an inspection in the latest slice; null if it had none. */
+	get inspectionMs(): number | null {
+		const { count, durationMs } = this.#sliceInspections;
+		return count === 0 ? null : durationMs / count;
 	}
 
 	hasDivergedBy(atUs: number): boolean {
@@ -79,9 +92,11 @@ export class StateReplay {
 
 	/** Runs one slice. @returns whether the target was reached, or the run has diverged before it */
 	advance(log: OpenLog, { fromUs, toUs }: ReplayTarget): boolean {
+		this.#sliceInspections = { count: 0, durationMs: 0 };
 		if (this.hasDivergedBy(toUs)) return true;
 		if (this.#reachedUs < fromUs && !this.#isRecording) this.#skipTowards(fromUs);
-		else if (this.#reachedUs <= toUs) this.#recordTowards(toUs + 1);
+		// Simultaneous events before `fromUs` are finished first, so that the next slice can skip.
+		else if (this.#reachedUs <= toUs) this.#recordTowards((this.#reachedUs < fromUs ? this.#reachedUs : toUs) + 1);
 		const isReached = this.#reachedUs > toUs;
 		if (isReached || this.#repeatedStarts.length >= comparedEventsMin) this.#compare(log);
 		return isReached;
@@ -99,16 +114,15 @@ export class StateReplay {
 	/** Periods begin and end only between two times, so `#isRecording` stays set if a slice ends among simultaneous events. */
 	#recordTowards(untilUs: number): void {
 		const kernel = this.#kernel;
-		for (let count = 0; count < handlersPerSlice && this.#reachedUs < untilUs; count++) {
+		for (let count = 0; count < handlersPerSlice && this.#sliceInspections.durationMs < inspectionMsPerSlice && this.#reachedUs < untilUs; count++) {
 			if (!this.#isRecording && !this.history.canExtendAt(this.#reachedUs))
 				this.history.beginPeriod(this.#reachedUs, new Map([...this.#nodes].map((node) => [node, this.#inspect(node)])));
 			this.#isRecording = true;
 			const atUs = Math.max(this.#reachedUs, Math.min(kernel.nextUs, untilUs - 1));
 			const hasRun = kernel.step(atUs + 1);
 			this.#recordHandler();
-			if (hasRun && kernel.nextUs <= atUs) continue;
-			this.#isRecording = false;
-			this.#reachedUs = atUs + 1;
+			this.#isRecording = hasRun && kernel.nextUs <= atUs;
+			this.#reachedUs = this.#isRecording ? atUs : atUs + 1;
 			this.history.extendTo(this.#reachedUs);
 		}
 	}
@@ -128,7 +142,10 @@ export class StateReplay {
 	}
 
 	#inspect(node: number): NodeState {
+		const startMs = this.#nowMs();
 		const services = this.#kernel.inspect(node);
+		this.#sliceInspections.count++;
+		this.#sliceInspections.durationMs += this.#nowMs() - startMs;
 		return services === null ? null : toBoundedJson((services[programService] ?? {}) as PlainValue);
 	}
 
