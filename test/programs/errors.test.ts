@@ -3,6 +3,7 @@ import { runApi, runProgram, withNode } from "./program-run.ts";
 
 const client = `await node.call("n1", "put", { key: 7 });`;
 const handling = 'while handling put from c1: {"type":"put","key":7,"msg_id":1}';
+const resumed = "after an await in the default function";
 
 describe("an error names the program's line and the message", () => {
 	test.each([
@@ -13,6 +14,10 @@ describe("an error names the program's line and the message", () => {
 		["in a timer", `node.on("put", () => { node.after(5, () => {\nnull.x;\n}); });`, `in a timer set ${handling}`],
 		["in an async timer", "setInterval(async () => {\nnull.x;\n}, 1);", "in a timer set while starting"],
 		["at the start", "\nnull.x;", "while starting"],
+		["after a sleep in the default function", `node.on("put", () => {}); await node.sleep("2s");\nnull.x;`, resumed],
+		["after a call in the default function", `node.on("put", () => {}); await node.call("n1", "put");\nnull.x;`, resumed],
+		["after a read in the default function", `await node.disk.get("key");\nnull.x;`, resumed],
+		["in a timer that the default function sets later", "await node.sleep(1); node.after(1, () => {\nnull.x;\n});", `in a timer set ${resumed}`],
 		[
 			"in a handler that another message resumes",
 			`let resume; node.on("go", () => resume()); node.on("put", async () => { node.send("n1", "go"); await new Promise((resolve) => { resume = resolve; });\nnull.x;\n});`,

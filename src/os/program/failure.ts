@@ -9,6 +9,8 @@ export interface Cause {
 	/** Null for the start of the node. */
 	readonly message: { readonly from: string; readonly type: string; readonly json: string } | null;
 	readonly isTimer: boolean;
+	/** Without a message: the default function has awaited something, so the start can be long ago. */
+	readonly isResumed?: true;
 }
 
 export interface Failure {
@@ -18,6 +20,7 @@ export interface Failure {
 }
 
 export const startCause: Cause = { message: null, isTimer: false };
+export const resumedStartCause: Cause = { ...startCause, isResumed: true };
 
 const messageLengthMax = 1_000;
 const bodyLengthMax = 200;
@@ -31,9 +34,9 @@ export function messageCause(from: string, type: string, json: string): Cause {
 	return { message: { from, type, json: json.length <= bodyLengthMax ? json : [...json.slice(0, bodyLengthMax + 1)].join("") }, isTimer: false };
 }
 
-function describeCause({ message, isTimer }: Cause): string {
+function describeCause({ message, isTimer, isResumed }: Cause): string {
 	const prefix = isTimer ? "in a timer set " : "";
-	if (message === null) return `${prefix}while starting`;
+	if (message === null) return `${prefix}${isResumed ? "after an await in the default function" : "while starting"}`;
 	const body = message.json === "" ? "" : `: ${shorten(message.json, bodyLengthMax)}`;
 	return `${prefix}while handling ${shorten(message.type, bodyLengthMax) || "a message"} from ${message.from}${body}`;
 }

@@ -8,7 +8,7 @@ import { ApiMessages } from "./api-messages.ts";
 import { Backlog, itemBytesWith } from "./backlog.ts";
 import { isJsonObject, parseEffect, tryParseJson } from "./effects.ts";
 import { judgeFailedFact, judgePassedFact } from "./fact-names.ts";
-import { type Cause, describeFailure, type Failure, messageCause, startCause } from "./failure.ts";
+import { type Cause, describeFailure, type Failure, messageCause, resumedStartCause, startCause } from "./failure.ts";
 import { type GuestPort, type Incoming, timeoutName } from "./guest-port.ts";
 import { type ForwardedMessage, Outbox } from "./outbox.ts";
 import { ProgramDisk } from "./program-disk.ts";
@@ -113,7 +113,7 @@ export class RunningProgram implements GuestPort {
 	}
 
 	step(event: GuestEvent, cause: Cause): void {
-		this.cause = cause;
+		this.cause = cause === startCause && event[0] === "result" ? resumedStartCause : cause;
 		this.#clocks = [this.#ctx.monoUs(), this.#ctx.wallUs()];
 		const input: GuestInput = [...this.#clocks, event];
 		const { output, stop } = this.#sandbox.call(JSON.stringify(input));
