@@ -311,6 +311,8 @@ export interface Invariant {
 	 * of a shorter run.
 	 */
 	readonly isAboutEnd?: boolean;
+	/** False if no run of this cluster can decide the invariant. A search then watches it only on request. */
+	appliesTo?(cluster: Pick<ClusterView, "nodesWith">): boolean;
 	/** Creates the fold for one run. */
 	start(cluster: ClusterView): InvariantFold;
 }

@@ -1,5 +1,6 @@
 /** Validates a search, and resolves its defaults: the checks to watch, the kinds of faults, and their targets and times. */
 import { builtInCheck } from "../../core/checks/program-errors.ts";
+import { ClusterTracker } from "../../core/cluster-tracker.ts";
 import type { FaultSpace } from "../../core/fault-search/fault-space.ts";
 import { collectInvariants } from "../../core/invariants.ts";
 import { faultsExcludedFor } from "../../os/fault-models.ts";
@@ -57,7 +58,15 @@ function searchableChecks(plan: Plan): readonly WatchedCheck[] {
 	return [...own, ...others.map(({ name }) => ({ ...invariantCheck(name, plan, [...registry.values()]), invariant: name, isAdded: true }))];
 }
 
+/** Leaves out the added invariants that the lab cannot decide, such as that of a judge if it has none. */
+function defaultChecks(plan: Plan): readonly WatchedCheck[] {
+	const cluster = new ClusterTracker(plan);
+	const undecidable = collectInvariants(plan, registry).filter((invariant) => invariant.appliesTo?.(cluster) === false);
+	return searchableChecks(plan).filter(({ isAdded, invariant }) => !isAdded || !undecidable.some(({ name }) => name === invariant));
+}
+
 function selectChecks(plan: Plan, names: readonly string[]): readonly WatchedCheck[] {
+	if (names.length === 0) return defaultChecks(plan);
 	const all = searchableChecks(plan);
 	const selected = names.map((name) => {
 		const check = all.find(({ id }) => id === name) ?? all.find(({ invariant }) => invariant === name);
@@ -65,7 +74,7 @@ function selectChecks(plan: Plan, names: readonly string[]): readonly WatchedChe
 		const ids = all.map(({ id }) => id);
 		throw new QuorateError("usage", `unknown check: "${name}"${suggestionHint(name, ids)}`);
 	});
-	return names.length === 0 ? all : all.filter((check) => selected.includes(check));
+	return all.filter((check) => selected.includes(check));
 }
 
 /** A test always watches for program errors. They come first, because the first failed check is reported, and they explain later failures. */

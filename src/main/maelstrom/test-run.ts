@@ -70,7 +70,7 @@ export async function observeResult(setup: SearchSetup, result: SearchResult, in
 	return { result, run: await observe(setup, lastSeed, firstRunOfSeed(setup, lastSeed)) };
 }
 
-/** Leaves out the undecided invariants that the lab does not check, such as that of a judge in a lab without one. */
+/** Leaves out the undecided invariants that the lab does not check. */
 export function relevantVerdicts({ checks }: SearchSetup, { verdicts }: CheckedRun): CheckedRun["verdicts"] {
 	return verdicts.filter(({ id, result }) => result !== "undecided" || checks.some((check) => check.id === id && !check.isAdded));
 }

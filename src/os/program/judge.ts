@@ -1,17 +1,22 @@
 /** The invariant that judge programs decide. Any judge can fail a run, and every judge must pass it. */
-import type { Invariant } from "../../core/node-api.ts";
+import type { ClusterView, Invariant } from "../../core/node-api.ts";
 import { isFact } from "../../shared/fact.ts";
 import { programService } from "../../shared/program/program.ts";
 import { judgeFailedFact, judgePassedFact } from "./fact-names.ts";
+
+function judgesOf(cluster: Pick<ClusterView, "nodesWith">): readonly string[] {
+	return cluster.nodesWith(programService).flatMap(({ name, config }) => ((config as { readonly isJudge?: unknown } | null)?.isJudge === true ? [name] : []));
+}
 
 export const judgeInvariant: Invariant = {
 	name: "program.judge",
 	shows: "Every judge of the lab passes the run, and none fails it.",
 	facts: [judgeFailedFact, judgePassedFact],
 	isAboutEnd: true,
+	appliesTo: (cluster) => judgesOf(cluster).length > 0,
 	start(cluster) {
-		const judges = cluster.nodesWith(programService).filter(({ config }) => (config as { readonly isJudge?: unknown } | null)?.isJudge === true);
-		const waiting = new Set(judges.map(({ name }) => name));
+		const judges = judgesOf(cluster);
+		const waiting = new Set(judges);
 		return {
 			onFact(fact) {
 				if (isFact(fact, judgeFailedFact)) return fact.value;
