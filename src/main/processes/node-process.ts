@@ -2,7 +2,7 @@
 import type { ProcessMessage, ProcessOutput } from "../../os/process/recording.ts";
 import { shorten } from "../../os/program/program-log.ts";
 import { logLineLengthMax, logLinesMax } from "../../os/program/protocol.ts";
-import { parseStdoutLine } from "../../os/program/stdout-line.ts";
+import { findInitReplyProblem, initBody, initSender, parseStdoutLine } from "../../os/program/stdio-protocol.ts";
 import type { MaelstromBody } from "../../shared/program/message.ts";
 import { formatThousands } from "../../shared/units.ts";
 import { Child, type CommandLine, lineLengthMax } from "./child.ts";
@@ -31,8 +31,6 @@ export interface NodeProcessOptions {
 	readonly recorded: { bytes: number };
 }
 
-const initSender = "c0";
-const initId = 1;
 const stderrLinesShown = 20;
 const stderrLineLengthShown = 300;
 const typeLengthMax = 100;
@@ -74,7 +72,7 @@ export class NodeProcess {
 		});
 		this.#initTimer = setTimeout(() => this.fail(`the process did not answer init within ${limits.initMs / 1_000} s. ${this.#silenceAdvice()}`), limits.initMs);
 		void this.child.ended.then(() => clearTimeout(this.#initTimer));
-		this.child.writeLine(JSON.stringify({ src: initSender, dest: name, body: { type: "init", msg_id: initId, node_id: name, node_ids: servers } }));
+		this.child.writeLine(JSON.stringify({ src: initSender, dest: name, body: initBody(name, servers) }));
 	}
 
 	get isInitialised(): boolean {
@@ -138,8 +136,9 @@ export class NodeProcess {
 	}
 
 	#readInitReply(body: MaelstromBody): void {
-		if (body.type !== "init_ok" || body.in_reply_to !== initId) {
-			this.fail(`the reply to init must have "type": "init_ok" and "in_reply_to": ${initId}. It was: ${shorten(JSON.stringify(body), stderrLineLengthShown)}`);
+		const problem = findInitReplyProblem(body);
+		if (problem !== null) {
+			this.fail(problem);
 			return;
 		}
 		clearTimeout(this.#initTimer);

@@ -1,10 +1,7 @@
 /** Plays Maelstrom's part towards a program that uses stdin and stdout: `init` first, then one message on each line. */
 import type { GuestPort, Incoming } from "./guest-port.ts";
 import type { StartInfo } from "./protocol.ts";
-import { parseStdoutLine } from "./stdout-line.ts";
-
-const initSender = "c0";
-const initId = 1;
+import { findInitReplyProblem, initBody, initSender, parseStdoutLine } from "./stdio-protocol.ts";
 
 export class StdioMessages {
 	readonly #guest: GuestPort;
@@ -21,7 +18,7 @@ export class StdioMessages {
 	}
 
 	sendInit(): void {
-		const body = { type: "init", msg_id: initId, node_id: this.#info.id, node_ids: this.#info.nodes };
+		const body = initBody(this.#info.id, this.#info.nodes);
 		this.receive({ from: initSender, body, cause: { message: { from: initSender, type: body.type, json: JSON.stringify(body) }, isTimer: false } });
 	}
 
@@ -35,8 +32,8 @@ export class StdioMessages {
 		if ("problem" in message) this.#guest.fail({ message: message.problem, stack });
 		const { src, dest, body } = message;
 		if (dest === initSender && !this.#isInitialised) {
-			if (body.type !== "init_ok" || body.in_reply_to !== initId)
-				this.#guest.fail({ message: `the reply to init must have "type": "init_ok" and "in_reply_to": ${initId}. It was: ${JSON.stringify(body)}` });
+			const problem = findInitReplyProblem(body);
+			if (problem !== null) this.#guest.fail({ message: problem });
 			this.#isInitialised = true;
 		}
 		// In Maelstrom, the client that sent `init` stays a valid address.

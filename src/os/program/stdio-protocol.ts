@@ -1,4 +1,4 @@
-/** Checks a line that a Maelstrom program wrote to stdout (Maelstrom's doc/protocol.md, "Messages"). Pure. */
+/** Maelstrom's protocol (its doc/protocol.md), for programs in the sandbox and real processes: `init`, and the lines on stdout. Pure. */
 import type { MaelstromBody } from "../../shared/program/message.ts";
 import { isJsonObject, isNestedDeeperThan, tryParseJson } from "./effects.ts";
 import { shorten } from "./program-log.ts";
@@ -7,6 +7,21 @@ import { jsonDepthMax } from "./protocol.ts";
 export type StdoutLine = { readonly src: string; readonly dest: string; readonly body: MaelstromBody } | { readonly problem: string };
 
 const quotedLengthMax = 200;
+const initId = 1;
+export const initSender = "c0";
+
+export const initBody = (nodeName: string, servers: readonly string[]): MaelstromBody => ({
+	type: "init",
+	msg_id: initId,
+	node_id: nodeName,
+	node_ids: servers,
+});
+
+/** Returns null for a valid reply. */
+export function findInitReplyProblem(body: MaelstromBody): string | null {
+	if (body.type === "init_ok" && body.in_reply_to === initId) return null;
+	return `the reply to init must have "type": "init_ok" and "in_reply_to": ${initId}. It was: ${shorten(JSON.stringify(body), quotedLengthMax)}`;
+}
 
 /**
  * As in Maelstrom, `src` may be another node, so that a server can forward a client's request. A body needs no `type`, because servers
