@@ -18,7 +18,14 @@ function reply({ src, dest, body }, fields) {
 	process.stdout.write(`${line.replace('"LONG"', "9007199254740993")}\r\n`);
 }
 
+let requestCount = 0;
+
 const faults = {
+	// The second request shows that the first reply has been recorded.
+	marker(message) {
+		if (++requestCount === 2) appendFileSync(`${pidFile}.second-request`, "");
+		reply(message, { echo: message.body.echo });
+	},
 	none: (message) => reply(message, { echo: message.body.echo, id: "LONG" }),
 	json: () => process.stdout.write("hello\n"),
 	exit: () => process.exit(3),

@@ -1,12 +1,13 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { copyFileSync, writeFileSync } from "node:fs";
+import { copyFileSync, existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { type RecordOptions, recordProcesses } from "../../src/main/processes/record-processes.ts";
 import { LabRun } from "../../src/main/run/lab-run.ts";
 import { defaultTask, newSession } from "../../src/main/run/options.ts";
-import { parseLastJson, quorate, type RunJson, TempFolder } from "../support/command-line.ts";
+import type { Plan } from "../../src/shared/plan.ts";
+import { CliProcess, parseLastJson, quorate, type RunJson, TempFolder } from "../support/command-line.ts";
 import { testLab } from "../support/lab-window.ts";
 import { fakeNodePath, playBack, processLab, readPids, survivors } from "./process-lab.ts";
 
@@ -15,8 +16,8 @@ afterAll(() => folder.remove());
 let pidFileCount = 0;
 const newPidFile = (): string => folder.file(`pids-${pidFileCount++}`);
 
-function recordFake(fault: string, pidFile: string, options: Partial<RecordOptions> = {}): ReturnType<typeof recordProcesses> {
-	return recordProcesses({ plan: processLab().plan, seed: 1, command: process.execPath, args: [fakeNodePath, fault, pidFile], ...options });
+async function recordFake(fault: string, pidFile: string, options: Partial<RecordOptions> = {}): Promise<Plan> {
+	return (await recordProcesses({ plan: processLab().plan, seed: 1, command: process.execPath, args: [fakeNodePath, fault, pidFile], ...options })).plan;
 }
 
 const expectNoSurvivors = async (pidFile: string): Promise<void> => {
@@ -72,32 +73,51 @@ describe.skipIf(process.platform === "win32")("real processes", () => {
 		expect(readPids(pidFile)).toEqual([]);
 	});
 
-	test.each(["SIGINT", "SIGTERM", "SIGHUP"] as const)("%s ends Quorate and all processes", async (signal) => {
-		const pidFile = newPidFile();
-		const url = (path: string): string => JSON.stringify(new URL(path, import.meta.url));
-		const options = { command: process.execPath, args: [fakeNodePath, "noInit", pidFile], seed: 1, plan: processLab().plan, limits: { initMs: 600_000 } };
-		const script = `import { recordProcesses } from ${url("../../src/main/processes/record-processes.ts")}; await recordProcesses(${JSON.stringify(options)});`;
-		const child = spawn(process.execPath, ["--input-type=module", "--eval", script], { stdio: "ignore" });
-		await expect.poll(() => readPids(pidFile)).toHaveLength(2);
-		child.kill(signal);
-		expect(await once(child, "exit")).toEqual([null, signal]);
+	const startTest = (fault: string, pidFile: string, session: string): CliProcess => {
+		const options = ["-w", "echo", "--node-count", "1", "--time-limit", "600", "--save", session, "--json"];
+		return new CliProcess(["test", "--bin", process.execPath, fakeNodePath, fault, pidFile, ...options]);
+	};
+
+	test("Ctrl-C saves the run so far as unfinished, and leaves no process", async () => {
+		const [pidFile, session] = [newPidFile(), folder.file("interrupted.quorate")];
+		const cli = startTest("marker", pidFile, session);
+		await expect.poll(() => existsSync(`${pidFile}.second-request`), { timeout: 30_000 }).toBe(true);
+		cli.child.kill("SIGINT");
+		const result = await cli.finished;
+		expect({ code: result.code, ...parseLastJson<object>(result) }).toMatchObject({ code: 130, status: "incomplete", saved: session, checks: [], errors: [] });
+		await expectNoSurvivors(pidFile);
+		const [verified, replayed] = await Promise.all([quorate(["verify", session]), quorate(["replay", session, "--node", "n0"])]);
+		expect(verified).toMatchObject({ code: 0, out: expect.stringContaining("the run is not finished") });
+		expect(replayed.out).toContain("echo_ok");
+		expect(replayed.out).not.toContain("The recording");
+	});
+
+	test.each(["SIGINT", "SIGTERM", "SIGHUP"] as const)("%s before init_ok ends all processes, and says that nothing was saved", async (signal) => {
+		const [pidFile, session] = [newPidFile(), folder.file(`${signal}.quorate`)];
+		const cli = startTest("noInit", pidFile, session);
+		await expect.poll(() => readPids(pidFile), { timeout: 30_000 }).toHaveLength(2);
+		cli.child.kill(signal);
+		expect(await cli.finished).toMatchObject({ code: 130, err: expect.stringContaining("Nothing was saved") });
+		expect(existsSync(session)).toBe(false);
 		await expectNoSurvivors(pidFile);
 	});
 
-	test("an aborted recording leaves no process", async () => {
+	test("an exit during a recording, as after a second Ctrl-C, leaves no process", async () => {
 		const pidFile = newPidFile();
-		const controller = new AbortController();
-		const outcome = recordFake("noInit", pidFile, { signal: controller.signal }).catch((error) => error);
-		await expect.poll(() => readPids(pidFile)).toHaveLength(2);
-		controller.abort();
-		expect(await outcome).toMatchObject({ code: "cancelled" });
+		const url = JSON.stringify(new URL("../../src/main/processes/record-processes.ts", import.meta.url));
+		const options = { command: process.execPath, args: [fakeNodePath, "noInit", pidFile], seed: 1, plan: processLab().plan, limits: { initMs: 600_000 } };
+		const script = `import { recordProcesses } from ${url}; process.on("SIGINT", () => process.exit(130)); await recordProcesses(${JSON.stringify(options)});`;
+		const child = spawn(process.execPath, ["--input-type=module", "--eval", script], { stdio: "ignore" });
+		await expect.poll(() => readPids(pidFile), { timeout: 30_000 }).toHaveLength(2);
+		child.kill("SIGINT");
+		expect(await once(child, "exit")).toEqual([130, null]);
 		await expectNoSurvivors(pidFile);
 	});
 
 	test("the Python example delivers every broadcast across a partition", async () => {
 		const { plan } = processLab({ workload: "broadcast", count: 3, story: ["100ms partition {n0} {n1 n2} for 350ms"] });
 		const command = join(import.meta.dirname, "../../resources/programs/examples/broadcast.py");
-		const { bodies, failures } = playBack(await recordProcesses({ plan, seed: 1, command, args: [] }));
+		const { bodies, failures } = playBack((await recordProcesses({ plan, seed: 1, command, args: [] })).plan);
 		expect({ failures, crashes: bodies("nodeCrashed") }).toEqual({ failures: [], crashes: [] });
 		expect(bodies("logLine", "n0")).toEqual([expect.stringMatching(/^neighbours: n/)]);
 	});

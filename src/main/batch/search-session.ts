@@ -16,6 +16,13 @@ export function failureOverrides(spec: SearchSpec, { commands, check, isAddedInv
 	return { ...labOverridesOf(spec), story: [...spec.story, ...commands], invariants: isAddedInvariant ? [check] : [] };
 }
 
+export interface SaveTarget {
+	readonly path: string;
+	readonly replaces: boolean;
+	/** Saves an unfinished run that stops at this time. */
+	readonly stopUs?: number | undefined;
+}
+
 /**
  * @param recordedPlan the plan of the failing run, if it holds the output of real processes and so cannot be compiled
  * @throws QuorateError `session-exists`, `disk-full`
@@ -23,13 +30,18 @@ export function failureOverrides(spec: SearchSpec, { commands, check, isAddedInv
 export async function saveFailure(
 	{ lab, spec, limits }: SearchSetup,
 	failure: RunToSave,
-	{ path, replaces }: { readonly path: string; readonly replaces: boolean },
+	{ path, replaces, stopUs }: SaveTarget,
 	recordedPlan?: Plan,
 ): Promise<void> {
 	const plan = recordedPlan ?? compile(lab, registry, failureOverrides(spec, failure)).plan;
 	const { seed } = failure;
 	const task = defaultTask({ plan, seed, executor: limits.watchdogMs === undefined ? {} : { watchdogMs: limits.watchdogMs } });
 	const session = newSession({ plan, seed, labText: lab.text, guide: lab.guide, detail: "full", executor: task.executor.name, createdMs: Date.now() });
-	const { recordingFailure } = await new LabRun({ ...task, recording: { kind: "at-once", target: { kind: "create", path, session, replaces } } }, {}).outcome;
+	const run: LabRun = new LabRun(
+		{ ...task, startPaused: stopUs !== undefined, recording: { kind: "at-once", target: { kind: "create", path, session, replaces } } },
+		{ onMessage: (message) => message.kind === "paused" && message.reason === "until" && run.send({ kind: "stop" }) },
+	);
+	if (stopUs !== undefined) run.send({ kind: "runUntil", untilUs: stopUs });
+	const { recordingFailure } = await run.outcome;
 	if (recordingFailure !== null) throw deserialiseError(recordingFailure);
 }

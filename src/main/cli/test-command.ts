@@ -20,6 +20,7 @@ import { requireNewSessionPath } from "../run/session-file.ts";
 import { parseWorkLimits, withBatchControls } from "./batch-flags.ts";
 import { type ExitCode, exitCodeOfChecks, exitCodes } from "./exit-codes.ts";
 import { pluralise, printable, printableJson } from "./format.ts";
+import { Interrupts } from "./interrupts.ts";
 import { libraryOf } from "./library-flag.ts";
 import { ownCommand } from "./own-command.ts";
 import { Progress } from "./progress.ts";
@@ -44,7 +45,7 @@ interface Test {
 	readonly setup: SearchSetup;
 	readonly title: string;
 	/** Only with `--bin`. */
-	readonly record?: RecordRun;
+	readonly record?: (run: Parameters<RecordRun>[0] & { readonly signal: AbortSignal | undefined }) => ReturnType<RecordRun>;
 	/** The arguments that repeat one run. */
 	repeatArguments(run: RunToRepeat): readonly string[];
 }
@@ -76,7 +77,6 @@ function exerciseTest(args: readonly string[], name: string, flags: TestFlags): 
 	};
 }
 
-/** Ctrl-C needs no handler here: `recordProcesses` kills the processes, and then lets the signal end Quorate. */
 function processTest(args: readonly string[], command: string, flags: TestFlags): Test {
 	const options = parseWorkloadOptions(flags);
 	return {
@@ -113,8 +113,9 @@ function search(setup: SearchSetup, flags: TestFlags, terminal: Terminal): Promi
 	});
 }
 
-async function execute({ setup, record }: Test, flags: TestFlags, terminal: Terminal): Promise<TestOutcome> {
-	if (record !== undefined || (setup.spec.seeds === 1 && setup.space.kinds.length === 0)) return testInTurn(setup, record);
+async function execute({ setup, record }: Test, flags: TestFlags, terminal: Terminal, signal?: AbortSignal): Promise<TestOutcome> {
+	if (record !== undefined) return testInTurn(setup, (run) => record({ ...run, signal }));
+	if (setup.spec.seeds === 1 && setup.space.kinds.length === 0) return testInTurn(setup);
 	if (setup.spec.seeds === 1 && flags.exercise === undefined) {
 		// A search would run the seed without faults, with them, and again for the report. Only a failure needs it, for shrinking.
 		const outcome = await testInTurn(setup);
@@ -174,13 +175,29 @@ async function testCommand(args: readonly string[], flags: TestFlags, terminal: 
 	if (save !== undefined && !force) requireNewSessionPath(save);
 	for (const warning of [...setup.warnings, ...sandboxHints(flags)]) terminal.note(printable(`Note: ${warning}`));
 	if (!json) terminal.line(printable(`${test.title}, ${pluralise(setup.spec.seeds, "seed")}.`));
-	const { result, run } = await execute(test, flags, terminal);
+	if (test.record === undefined) return reportOutcome(test, await execute(test, flags, terminal), flags, terminal);
+	// A run of real processes cannot be repeated, so the first signal must let it be saved.
+	const abortController = new AbortController();
+	const interrupts = new Interrupts(
+		terminal,
+		() => abortController.abort(),
+		(text) => terminal.note(`\n${text}`),
+	);
+	try {
+		return await reportOutcome(test, await execute(test, flags, terminal, abortController.signal), flags, terminal);
+	} finally {
+		interrupts.release();
+	}
+}
+
+async function reportOutcome(test: Test, { result, run }: TestOutcome, flags: TestFlags, terminal: Terminal): Promise<ExitCode> {
+	const { save, force = false, json = false } = flags;
 	let report = buildReport(test, { result, run }, flags);
 	try {
 		if (save !== undefined && run !== null) {
-			await saveRun(setup, { result, run }, { path: save, replaces: force });
+			await saveRun(test.setup, { result, run }, { path: save, replaces: force });
 			report = { ...report, saved: save };
-		}
+		} else if (save !== undefined && result.status === "cancelled") terminal.note("Nothing was saved, because the test stopped before it had a run to report.");
 	} finally {
 		// A full disk must not cost the result of a long test.
 		for (const line of json ? [printableJson(report)] : testReportLines(report, result.failure?.check === programErrorsCheck.id)) terminal.line(line);

@@ -10,7 +10,7 @@ import type { Plan } from "../../shared/plan.ts";
 import { type HeadlessRun, runHeadless } from "../batch/headless-run.ts";
 import { describeFailure } from "../batch/search-failure.ts";
 import { type CheckedRun, checkedRun, failedVerdicts, overEventLimit } from "../batch/search-job.ts";
-import { saveFailure } from "../batch/search-session.ts";
+import { type SaveTarget, saveFailure } from "../batch/search-session.ts";
 import { labOverridesOf, prepareSearch, type SearchSetup } from "../batch/search-setup.ts";
 import { compile } from "../run/lab-catalog.ts";
 import { RunSummary } from "./run-summary.ts";
@@ -19,11 +19,13 @@ export interface ObservedRun {
 	readonly seed: number;
 	/** The drawn faults, as scenario lines. */
 	readonly commands: readonly string[];
-	/** Null if the run has too many events. */
+	/** Null if the run has too many events, or was aborted. */
 	readonly checked: CheckedRun | null;
 	readonly summary: RunSummary;
 	/** Only for real processes: the plan with their output. */
 	readonly recordedPlan: Plan | undefined;
+	/** Only for an aborted run of real processes: the end of their output. */
+	readonly abortedUs?: number;
 }
 
 export interface TestOutcome {
@@ -32,8 +34,8 @@ export interface TestOutcome {
 	readonly run: ObservedRun | null;
 }
 
-/** Runs a plan with real processes, and returns a plan that plays their output back. */
-export type RecordRun = (run: Pick<HeadlessRun, "plan" | "seed">) => Promise<Plan>;
+/** Runs a plan with real processes, and returns a plan that plays their output back, up to `abortedUs` if that is not null. */
+export type RecordRun = (run: Pick<HeadlessRun, "plan" | "seed">) => Promise<{ readonly plan: Plan; readonly abortedUs: number | null }>;
 
 async function observe(setup: SearchSetup, seed: number, planned: PlannedRun, record?: RecordRun): Promise<ObservedRun> {
 	const sequence = checkedRun(setup, seed, planned);
@@ -41,7 +43,8 @@ async function observe(setup: SearchSetup, seed: number, planned: PlannedRun, re
 	assert(start.done !== true, "a checked run yields one run");
 	const { plan, observers } = start.value;
 	const summary = new RunSummary(plan);
-	const recordedPlan = await record?.({ plan, seed });
+	const { plan: recordedPlan, abortedUs = null } = (await record?.({ plan, seed })) ?? {};
+	if (abortedUs !== null) return { seed, commands: planned.faults().map(scheduledFaultLine), checked: null, summary, recordedPlan, abortedUs };
 	const end = sequence.next(await runHeadless({ ...start.value, plan: recordedPlan ?? plan, observers: [...observers, summary] }));
 	assert(end.done === true, "a checked run yields one run");
 	return { seed, commands: planned.faults().map(scheduledFaultLine), checked: end.value, summary, recordedPlan };
@@ -87,9 +90,12 @@ export async function testInTurn(setup: SearchSetup, record?: RecordRun): Promis
 	const { spec, space, checks } = setup;
 	const watched = { checks: checks.map(({ id }) => id), alreadyViolated: [], kinds: [...space.kinds], nodes: [...space.nodes] };
 	let tried = nothingTried;
+	let previous: ObservedRun | null = null;
 	for (let seed = spec.firstSeed; ; seed++) {
 		const planned = firstRunOfSeed(setup, seed);
 		const run = await observe(setup, seed, planned, record);
+		if (run.abortedUs !== undefined) return { result: { status: "cancelled", failure: null, ...watched, tried }, run: run.abortedUs > 0 ? run : previous };
+		previous = run;
 		const faults = planned.faults();
 		tried = addSeed(tried, seedResultOf(setup, run.checked, faults), seed);
 		const check = checks.find(({ id }) => failedVerdicts(run.checked).some((verdict) => verdict.id === id));
@@ -99,13 +105,9 @@ export async function testInTurn(setup: SearchSetup, record?: RecordRun): Promis
 	}
 }
 
-/** A run with too many events is saved up to its limit. @throws QuorateError `session-exists`, `disk-full` */
-export function saveRun(
-	setup: SearchSetup,
-	{ result, run }: TestOutcome & { readonly run: ObservedRun },
-	target: Parameters<typeof saveFailure>[2],
-): Promise<void> {
+/** A run with too many events is saved up to its limit, and an aborted one as unfinished. @throws QuorateError `session-exists`, `disk-full` */
+export function saveRun(setup: SearchSetup, { result, run }: TestOutcome & { readonly run: ObservedRun }, target: SaveTarget): Promise<void> {
 	const spec = run.checked === null ? { ...setup.spec, untilUs: Math.max(1, run.summary.lastUs) } : setup.spec;
 	const saved = result.failure ?? { seed: run.seed, commands: [...run.commands], check: "", isAddedInvariant: false };
-	return saveFailure({ ...setup, spec }, saved, target, run.recordedPlan);
+	return saveFailure({ ...setup, spec }, saved, { ...target, stopUs: run.abortedUs }, run.recordedPlan);
 }

@@ -21,15 +21,21 @@ import { NodeProcess, type ProcessLimits, processLimits } from "./node-process.t
 export interface RecordOptions extends CommandLine {
 	readonly plan: Plan;
 	readonly seed: number;
+	/** Ends the recording early. The caller must handle signals: being in groups of their own, the processes do not get them. */
 	readonly signal?: AbortSignal | undefined;
 	readonly limits?: Partial<ProcessLimits>;
+}
+
+export interface ProcessRecording {
+	readonly plan: Plan;
+	/** The exclusive end of the recording if it was aborted, or else null. With 0, nothing was recorded. */
+	readonly abortedUs: number | null;
 }
 
 /** After a stall of this computer, simulation time falls behind. A jump would let requests time out that no process has seen. */
 const advanceUsMax = 10_000;
 const silenceUsMax = 5_000_000;
 const unsupportedFaults: ReadonlySet<string> = new Set(["pause", "slow", "clockStep", "clockDrift"]);
-const terminationSignals = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
 
 interface Boot {
 	readonly name: string;
@@ -55,16 +61,17 @@ class ProcessRun {
 		this.#servers = options.plan.nodes.filter(({ services }) => services.some(({ service }) => service === processService)).map(({ name }) => name);
 	}
 
-	async run(): Promise<Plan> {
+	async run(): Promise<ProcessRecording> {
 		for (const name of this.#servers) this.#firstProcesses.set(name, this.#startProcess(name));
-		while (!this.#processes.every(({ isInitialised }) => isInitialised) && !this.#processes.some(({ hasEnded }) => hasEnded)) await this.#wait();
+		while (!this.#processes.every(({ isInitialised }) => isInitialised) && !this.#processes.some(({ hasEnded }) => hasEnded))
+			if (!(await this.#wait())) return { plan: this.#options.plan, abortedUs: 0 };
 		const kernel = this.#createKernel();
 		try {
-			await this.#simulate(kernel);
+			const abortedUs = await this.#simulate(kernel);
+			return { plan: this.#recordedPlan(abortedUs), abortedUs };
 		} finally {
 			kernel.close();
 		}
-		return this.#recordedPlan();
 	}
 
 	readonly kill = (): void => {
@@ -76,10 +83,11 @@ class ProcessRun {
 		await Promise.all(this.#processes.map(({ child }) => child.ended));
 	}
 
-	async #wait(): Promise<void> {
+	/** @returns false if the recording has been aborted */
+	async #wait(): Promise<boolean> {
 		await sleep(1);
 		if (this.#error !== null) throw this.#error;
-		if (this.#options.signal?.aborted === true) throw new QuorateError("cancelled", "The test was interrupted");
+		return this.#options.signal?.aborted !== true;
 	}
 
 	#startProcess(name: string): NodeProcess {
@@ -131,12 +139,12 @@ class ProcessRun {
 		}
 	}
 
-	/** Ends at the plan's end, or at the first failure of a process. */
-	async #simulate(kernel: Kernel): Promise<void> {
+	/** Ends at the plan's end, or at the first failure of a process. @returns the time at which it was aborted, if it was */
+	async #simulate(kernel: Kernel): Promise<number | null> {
 		const { untilUs } = this.#options.plan;
 		let lastMs = performance.now();
 		while (kernel.nowUs < untilUs && !this.#boots.some(({ node }) => node.hasFailed)) {
-			await this.#wait();
+			if (!(await this.#wait())) return kernel.nowUs;
 			const nowMs = performance.now();
 			const stepUs = Math.min(advanceUsMax, Math.round((nowMs - lastMs) * 1_000));
 			lastMs = nowMs;
@@ -147,6 +155,7 @@ class ProcessRun {
 			if (!this.#failIfSilent(running, isLastChance ? Math.min(silenceUsMax, untilUs / 2) : silenceUsMax))
 				kernel.advance({ untilUs: Math.min(untilUs, kernel.nowUs + stepUs) });
 		}
+		return null;
 	}
 
 	/** A single node may have reasons not to answer, but not the whole cluster. */
@@ -157,13 +166,14 @@ class ProcessRun {
 		return silent !== undefined;
 	}
 
-	#recordedPlan(): Plan {
+	#recordedPlan(abortedUs: number | null): Plan {
 		const { plan } = this.#options;
+		const endUs = abortedUs ?? plan.untilUs;
 		const failed = this.#boots.find(({ node }) => node.hasFailed);
 		const configOf = (name: string): PlainValue => {
 			const boots = this.#boots.filter((boot) => boot.name === name);
 			if (failed !== undefined && boots.at(-1)?.isUp === true) boots.at(-1)?.node.recordNote(`Quorate stopped this process, because ${failed.name} failed.`);
-			const recorded = boots.map(({ node, incarnation, atUs }): ProcessBoot => ({ incarnation, batches: node.batches, endLocalUs: plan.untilUs - atUs }));
+			const recorded = boots.map(({ node, incarnation, atUs }): ProcessBoot => ({ incarnation, batches: node.batches, endLocalUs: endUs - atUs }));
 			return { boots: recorded } as unknown as PlainValue;
 		};
 		const nodes = plan.nodes.map((node) => ({
@@ -176,28 +186,18 @@ class ProcessRun {
 
 /**
  * A process that exits, or breaks the protocol or a limit, crashes its node in the returned plan. No process outlives the call.
- * @throws QuorateError `usage` if the command cannot be started or the scenario has a fault that a process cannot suffer; `cancelled`
+ * @throws QuorateError `usage` if the command cannot be started or the scenario has a fault that a process cannot suffer
  */
-export async function recordProcesses(options: RecordOptions): Promise<Plan> {
+export async function recordProcesses(options: RecordOptions): Promise<ProcessRecording> {
 	const { plan, command } = options;
 	const unsupported = plan.story.find(({ line }) => unsupportedFaults.has(parseRule(line, plan).template.kind));
 	if (unsupported !== undefined) throw new QuorateError("usage", `"${unsupported.line}" is not possible with --bin: real processes use this computer's clock`);
-	const interruption = new AbortController();
-	const signals = options.signal === undefined ? [interruption.signal] : [interruption.signal, options.signal];
-	const run = new ProcessRun({ ...options, command: resolveCommand(command), signal: AbortSignal.any(signals) });
-	// Being in groups of their own, the processes do not get the signals that end Quorate.
-	const onSignal = (signal: NodeJS.Signals): void => {
-		interruption.abort();
-		run.kill();
-		if (process.listenerCount(signal) === 0) process.kill(process.pid, signal);
-	};
+	const run = new ProcessRun({ ...options, command: resolveCommand(command) });
 	process.on("exit", run.kill);
-	for (const signal of terminationSignals) process.once(signal, onSignal);
 	try {
 		return await run.run();
 	} finally {
 		await run.stop();
 		process.off("exit", run.kill);
-		for (const signal of terminationSignals) process.off(signal, onSignal);
 	}
 }
