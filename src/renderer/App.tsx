@@ -22,6 +22,7 @@ import { watchFocus } from "./parts/focus.ts";
 import { InlineNotice } from "./parts/InlineNotice.tsx";
 import { Logo } from "./parts/Logo.tsx";
 import { AssignmentScreen } from "./screens/AssignmentScreen.tsx";
+import { ConnectionLostScreen } from "./screens/ConnectionLostScreen.tsx";
 import { ExploreScreen } from "./screens/ExploreScreen.tsx";
 import { LabsScreen } from "./screens/LabsScreen.tsx";
 import { MarkingScreen } from "./screens/MarkingScreen.tsx";
@@ -38,15 +39,16 @@ const EditorScreen = lazy(async () => ({ default: (await import("./editor/Editor
 
 export function App({ app }: { readonly app: AppController }): ReactElement {
 	const connection = useStore(app.store, (state) => state.connection);
-	const disconnectReason = useStore(app.store, (state) => state.disconnectReason);
 	useEffect(() => {
+		if (connection === "lost") return;
 		const onKey = (event: KeyboardEvent): void => onWindowKey(app, event);
 		window.addEventListener("keydown", onKey);
 		return () => window.removeEventListener("keydown", onKey);
-	}, [app]);
+	}, [app, connection]);
 	useEffect(() => watchFocus(), []);
 	useEffect(() => app.onMenu((action) => void runWindowAction(app, action)), [app]);
-	if (connection !== "open") return <Splash isLost={connection === "lost"} reason={disconnectReason} />;
+	if (connection === "connecting") return <Splash />;
+	if (connection === "lost") return <ConnectionLostScreen app={app} />;
 	return (
 		<AppContext value={app}>
 			<Suspense fallback={null}>
@@ -77,20 +79,12 @@ function Screen(): ReactElement {
 	return page === "labs" ? <LabsScreen /> : <StartScreen />;
 }
 
-function Splash({ isLost, reason }: { readonly isLost: boolean; readonly reason: string }): ReactElement {
+function Splash(): ReactElement {
 	return (
 		<main className="splash">
 			<Logo />
-			<h1>{isLost ? strings.app.connectionLost : strings.app.name}</h1>
-			<p role="status">{isLost ? reason : strings.app.connecting}</p>
-			{isLost && (
-				<>
-					<p>{strings.app.connectionLostAdvice}</p>
-					<button type="button" className="button" onClick={() => window.location.reload()}>
-						{strings.app.reload}
-					</button>
-				</>
-			)}
+			<h1>{strings.app.name}</h1>
+			<p role="status">{strings.app.connecting}</p>
 		</main>
 	);
 }

@@ -21,6 +21,7 @@ import { parameterStrings } from "./strings/parameters.ts";
 import { startStrings } from "./strings/start.ts";
 import { startPageStrings } from "./strings/start-page.ts";
 import { teacherStrings } from "./strings/teacher.ts";
+import { unsavedWorkStrings } from "./strings/unsaved-work.ts";
 import { windowStrings } from "./strings/window.ts";
 import { workbenchStrings } from "./strings/workbench.ts";
 
@@ -33,6 +34,7 @@ export const strings = {
 	...filesStrings,
 	...parameterStrings,
 	...ownLabStrings,
+	...unsavedWorkStrings,
 	...windowStrings,
 	...startPageStrings,
 	...teacherStrings,

@@ -96,3 +96,15 @@ test("input that failed to save is saved with the next change", async () => {
 	expect(await marking.save()).toBe(true);
 	expect(saved.map(({ value }) => value.points)).toEqual([1, 2]);
 });
+
+test("input that failed to save is listed with its student and question", async () => {
+	const { marking, disk, edit } = await openMarking();
+	disk.isFull = true;
+	edit({ points: 1 });
+	await marking.save();
+	edit({ comment: "Say why." });
+	expect(marking.listUnsaved()).toMatchObject([{ text: "Ada, one-link/q0: points 1, Say why." }]);
+	disk.isFull = false;
+	await marking.save();
+	expect(marking.listUnsaved()).toEqual([]);
+});

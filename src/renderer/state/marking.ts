@@ -11,6 +11,8 @@ import { type Decision, emptyMark, type MarkEdit, type MarkValue } from "../../s
 import { strings } from "../strings.ts";
 import { nextUnmarked, type OpenAnswer, preserveSelection } from "./marking-order.ts";
 import { Store } from "./store.ts";
+import { describeUnsavedMarks } from "./unsaved-marks.ts";
+import type { UnsavedItem } from "./unsaved-work.ts";
 
 type MarkingView = CallReply<"marking.open">;
 
@@ -229,6 +231,13 @@ export class Marking {
 		this.#saving = Promise.all([this.#saving, ...Array.from(batches, ([assignment, batch]) => this.#send(assignment, batch))]).then(() => {});
 		await this.#saving;
 		return this.#state?.isSaved !== false;
+	}
+
+	listUnsaved(): readonly UnsavedItem[] {
+		return describeUnsavedMarks(
+			this.#unsaved.map(({ change }) => change),
+			this.#state?.results.students ?? [],
+		);
 	}
 
 	async #send(assignment: string, batch: readonly UnsavedChange[]): Promise<void> {

@@ -23,7 +23,6 @@ export const startStrings = {
 		connecting: "Connecting…",
 		connectionLost: "Connection lost",
 		connectionEnded: "The connection to Quorate has ended",
-		connectionLostAdvice: "Your runs are saved. Restart Quorate to continue.",
 		reload: "Reload",
 		reopenAssignment: "Open the file of the assignment again to continue. Your answers are saved.",
 		dismiss: "Dismiss",

@@ -2,6 +2,7 @@
 import type { LabDocument } from "../../../shared/contract/editor-calls.ts";
 import { LatestRequest } from "../latest-request.ts";
 import type { RunHost } from "../run-host.ts";
+import { type UnsavedItem, unsavedWriters } from "../unsaved-work.ts";
 
 export interface Draft {
 	readonly draft: string;
@@ -12,7 +13,11 @@ export interface Draft {
 interface DraftContent {
 	readonly title: string;
 	readonly document: LabDocument;
+	/** The lab's own text differs from the one that was opened or last saved. */
+	readonly isLabEdited: boolean;
 }
+
+const labFileName = "lab.yaml";
 
 /** `crypto.randomUUID` is missing on pages that another computer serves over HTTP. */
 export const newDraft = (): Draft => ({
@@ -22,16 +27,25 @@ export const newDraft = (): Draft => ({
 
 export class DraftKeeper {
 	#stored: Draft;
+	/** Null while there is no stored draft, or it is being removed. */
+	#storedDocument: LabDocument | null;
+	#latest: DraftContent | null = null;
 	/** Why the last write failed; null if it succeeded. */
 	#failure: string | null = null;
 	readonly #requests: LatestRequest<DraftContent | null>;
 
 	/** @param onId receives the draft's id, which changes if another window has written the same draft */
-	constructor({ client, fail }: Pick<RunHost, "client" | "fail">, stored: Draft, onId: (draft: string) => void) {
-		this.#stored = stored;
+	constructor(
+		{ client, fail }: Pick<RunHost, "client" | "fail">,
+		opened: { readonly draft: Draft; readonly document: LabDocument },
+		onId: (draft: string) => void,
+	) {
+		this.#stored = opened.draft;
+		this.#storedDocument = opened.draft.version === null ? null : opened.document;
 		const store = async (content: DraftContent | null): Promise<Draft> => {
 			const { draft, version } = this.#stored;
-			if (content !== null) return client.call("drafts.write", { draft, version, ...content });
+			if (content !== null) return client.call("drafts.write", { draft, version, title: content.title, document: content.document });
+			this.#storedDocument = null;
 			if (version !== null) await client.call("drafts.discard", { draft, version });
 			return { draft, version: null };
 		};
@@ -39,6 +53,8 @@ export class DraftKeeper {
 			run: async (content) => {
 				try {
 					this.#stored = await store(content);
+					this.#storedDocument = content?.document ?? null;
+					if (content === this.#latest) unsavedWriters.delete(this);
 					this.#failure = null;
 					onId(this.#stored.draft);
 				} catch (error) {
@@ -52,7 +68,20 @@ export class DraftKeeper {
 
 	/** @param content null removes the draft */
 	keep(content: DraftContent | null): void {
+		this.#latest = content;
+		unsavedWriters.add(this);
 		this.#requests.request(content);
+	}
+
+	/** The edited files that the stored draft lacks. */
+	listUnsaved(): readonly UnsavedItem[] {
+		if (this.#latest === null) return [];
+		const { title, document, isLabEdited } = this.#latest;
+		const stored = this.#storedDocument;
+		const isLabUnsaved = stored === null ? isLabEdited : stored.text !== document.text;
+		const programs = (document.files ?? []).filter(({ path, text }) => !stored?.files?.some((file) => file.path === path && file.text === text));
+		const files = [...(isLabUnsaved ? [{ path: labFileName, text: document.text }] : []), ...programs];
+		return files.map(({ path, text }) => ({ place: title, name: path, fileName: path, text }));
 	}
 
 	/** @returns why the draft is not stored, or null */

@@ -80,7 +80,7 @@ export class EditorController {
 			hasPrograms: document.files !== undefined,
 			code: null,
 		});
-		this.#drafts = new DraftKeeper({ client: host.client, fail: (error) => host.fail(error) }, draft, (id) => this.store.set({ draft: id }));
+		this.#drafts = new DraftKeeper({ client: host.client, fail: (error) => host.fail(error) }, { draft, document }, (id) => this.store.set({ draft: id }));
 		const lookAtFile = (): void => void this.#inTurn(() => this.#lookAtFile());
 		this.#unsubscribes = [
 			this.editing.document.subscribe(({ docChanged }) => {
@@ -228,9 +228,10 @@ export class EditorController {
 	}
 
 	#updateDraft(): void {
-		const hasUnsavedChanges = this.#savedText === null || !this.editing.document.matches(this.#savedText) || this.#programs.hasChanges;
+		const isLabEdited = this.#savedText === null || !this.editing.document.matches(this.#savedText);
+		const hasUnsavedChanges = isLabEdited || this.#programs.hasChanges;
 		this.store.set({ hasUnsavedChanges });
-		this.#drafts.keep(hasUnsavedChanges ? { title: this.#title, document: this.#current } : null);
+		this.#drafts.keep(hasUnsavedChanges ? { title: this.#title, document: this.#current, isLabEdited } : null);
 		this.#publishPrograms();
 		this.store.get().code?.showSaving(this.#drafts.whenStored(), hasUnsavedChanges);
 	}

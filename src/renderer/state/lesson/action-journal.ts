@@ -4,6 +4,9 @@
  */
 import { QuorateError } from "../../../shared/errors.ts";
 import type { ActionLog, ActionOf, LessonAction, LessonLogStore } from "../../../shared/lesson/action-log.ts";
+import type { Lesson } from "../../../shared/lesson/lesson.ts";
+import { type UnsavedItem, unsavedWriters } from "../unsaved-work.ts";
+import { describeUnsavedActions } from "./unsaved-actions.ts";
 
 const retryDelayMs = 3_000;
 
@@ -26,6 +29,7 @@ export class ActionJournal {
 	/** Why the pending actions are not stored; null if the last write succeeded. */
 	error: Error | null = null;
 	onChange: () => void = () => {};
+	readonly #lesson: Lesson;
 	readonly #store: LessonLogStore;
 	#stored: ActionLog;
 	#inFlight: ActionLog = [];
@@ -34,7 +38,8 @@ export class ActionJournal {
 	#isWriteQueued = false;
 	#retryTimer: ReturnType<typeof setTimeout> | undefined;
 
-	constructor(store: LessonLogStore, stored: ActionLog) {
+	constructor(lesson: Lesson, store: LessonLogStore, stored: ActionLog) {
+		this.#lesson = lesson;
 		this.#store = store;
 		this.#stored = stored;
 	}
@@ -56,6 +61,10 @@ export class ActionJournal {
 		return this.#pending.length > 0;
 	}
 
+	listUnsaved(): readonly UnsavedItem[] {
+		return describeUnsavedActions(this.#lesson, [...this.#inFlight, ...this.#pending]);
+	}
+
 	/**
 	 * Adds the actions to `log` immediately; a draft or code replaces a directly preceding unsent one for the same lesson block. Resolves
 	 * when the actions are stored, or `error` is set.
@@ -65,6 +74,7 @@ export class ActionJournal {
 		const replacesLast = isTyping(lastPending) && isTyping(firstNew) && lastPending.kind === firstNew.kind && lastPending.block === firstNew.block;
 		this.#pending = [...(replacesLast ? this.#pending.slice(0, -1) : this.#pending), ...actions];
 		unsavedJournals.add(this);
+		unsavedWriters.add(this);
 		this.onChange();
 		return this.sync();
 	}
@@ -88,6 +98,7 @@ export class ActionJournal {
 			this.error = error instanceof Error ? error : new Error(String(error));
 		}
 		this.#inFlight = [];
+		if (this.isSaved) unsavedWriters.delete(this);
 		// Retrying cannot help if the learner was removed, or the log is full.
 		const isPermanent = this.error instanceof QuorateError && this.error.code === "usage";
 		if (this.#pending.length === 0 || isPermanent) unsavedJournals.delete(this);

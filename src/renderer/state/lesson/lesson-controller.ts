@@ -102,7 +102,7 @@ export class LessonController {
 	 */
 	static async open(host: RunHost, lessonCase: LessonCase, logStore: LessonLogStore): Promise<LessonController> {
 		await flushJournals();
-		const journal = new ActionJournal(logStore, await logStore.append([]));
+		const journal = new ActionJournal(lessonCase.lesson, logStore, await logStore.append([]));
 		const simulation = new SimulationClient(host.client, lessonCase.lesson);
 		const work = foldLog(journal.log);
 		const progress = await simulation.run(deriveProgress(lessonCase, work));
