@@ -21,6 +21,7 @@ import { DropZone } from "./parts/DropZone.tsx";
 import { watchFocus } from "./parts/focus.ts";
 import { InlineNotice } from "./parts/InlineNotice.tsx";
 import { Logo } from "./parts/Logo.tsx";
+import { useConfirmUnload } from "./parts/use-confirm-unload.ts";
 import { AssignmentScreen } from "./screens/AssignmentScreen.tsx";
 import { ConnectionLostScreen } from "./screens/ConnectionLostScreen.tsx";
 import { ExploreScreen } from "./screens/ExploreScreen.tsx";
@@ -29,6 +30,7 @@ import { MarkingScreen } from "./screens/MarkingScreen.tsx";
 import { StartScreen } from "./screens/StartScreen.tsx";
 import { TeacherScreen } from "./screens/TeacherScreen.tsx";
 import type { AppController } from "./state/app-controller.ts";
+import { isUnfinished } from "./state/assignment-maker.ts";
 import { useStore } from "./state/store.ts";
 import { strings } from "./strings.ts";
 
@@ -46,6 +48,7 @@ export function App({ app }: { readonly app: AppController }): ReactElement {
 		return () => window.removeEventListener("keydown", onKey);
 	}, [app, connection]);
 	useEffect(() => watchFocus(), []);
+	useConfirmUnload(useStore(app.assignmentMaker.store, isUnfinished));
 	useEffect(() => app.onMenu((action) => void runWindowAction(app, action)), [app]);
 	if (connection === "connecting") return <Splash />;
 	if (connection === "lost") return <ConnectionLostScreen app={app} />;

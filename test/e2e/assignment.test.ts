@@ -48,6 +48,8 @@ test.each(availableTargets)("on %s, a teacher creates an assignment, a student h
 	await page.getByLabel("Question 4: Why does client-1 wait?").fill("5");
 	await page.getByText("5 questions, 13 points in total").waitFor();
 	await driver.button("Make the assignment").click();
+	await page.keyboard.press("Escape");
+	await driver.button("Save the files…").click();
 	copyFileSync(await saveFile(() => driver.button("Save the assignment…").click()), assignmentPath);
 	copyFileSync(await saveFile(() => driver.button("Save the key…").click()), keyPath);
 	const key = readKey(readFileSync(keyPath, "utf8"), "key");

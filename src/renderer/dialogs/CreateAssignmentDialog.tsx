@@ -1,145 +1,149 @@
 /** Dialog that creates an assignment from lessons: the students' file and the answer key. */
-import { Download, FilePlus2, LoaderCircle } from "lucide-react";
-import { type ReactElement, useEffect, useRef, useState } from "react";
-import type { CallReply } from "../../shared/contract/calls.ts";
+import { Check, Download, FilePlus2, LoaderCircle } from "lucide-react";
+import { type ReactElement, useRef } from "react";
 import { lessonLimits } from "../../shared/lesson/lesson.ts";
 import { useApp } from "../parts/context.ts";
 import { Dialog } from "../parts/Dialog.tsx";
+import { assignedLessonsOf, canMake } from "../state/assignment-maker.ts";
 import { readFileText } from "../state/file-text.ts";
 import { lessonPath } from "../state/lesson-path.ts";
-import { addPickedFiles, noPickedLessons, removePickedLesson } from "../state/picked-lessons.ts";
+import { addPickedFiles, removePickedLesson } from "../state/picked-lessons.ts";
 import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
-import { type Points, QuestionPoints } from "./QuestionPoints.tsx";
+import { QuestionPoints } from "./QuestionPoints.tsx";
 
 const labels = strings.making;
 
 export function CreateAssignmentDialog(): ReactElement {
 	const app = useApp();
+	const phase = useStore(app.assignmentMaker.store, (state) => state.phase);
+	return (
+		<Dialog title={labels.title} onClose={() => app.openDialog(null)}>
+			{phase.kind === "made" ? <MadeFiles unsaved={phase.unsaved} /> : <Form />}
+		</Dialog>
+	);
+}
+
+function MadeFiles({ unsaved }: { readonly unsaved: readonly string[] }): ReactElement {
+	const maker = useApp().assignmentMaker;
+	const iconOf = (file: string): ReactElement => (unsaved.includes(file) ? <Download aria-hidden="true" /> : <Check aria-hidden="true" />);
+	return (
+		<div className="learner-form">
+			<p>
+				<strong>{maker.state.form.title}</strong>
+			</p>
+			<p>{labels.done}</p>
+			<div className="dialog-foot">
+				<button type="button" className="button primary" onClick={() => void maker.save("assignment")}>
+					{iconOf("assignment")} {labels.saveAssignment}
+				</button>
+				<button type="button" className="button" onClick={() => void maker.save("key")}>
+					{iconOf("key")} {labels.saveKey}
+				</button>
+				{unsaved.length > 0 && (
+					<button type="button" className="button quiet" onClick={() => maker.discard()}>
+						{labels.discard}
+					</button>
+				)}
+			</div>
+		</div>
+	);
+}
+
+function Form(): ReactElement {
+	const app = useApp();
+	const maker = app.assignmentMaker;
 	const lessons = lessonPath(useStore(app.store, (state) => state.lessons));
-	const [selectedIds, setSelectedIds] = useState<readonly string[]>([]);
-	const [picked, setPicked] = useState(noPickedLessons);
-	const [title, setTitle] = useState("");
-	const [seeds, setSeeds] = useState(30);
-	/** Points that differ from the default, by `lesson/question`. */
-	const [points, setPoints] = useState<Points>({});
-	const [progress, setProgress] = useState<{ readonly done: number; readonly total: number } | null>(null);
-	const [created, setCreated] = useState<CallReply<"assignments.make"> | null>(null);
+	const state = useStore(maker.store, (makerState) => makerState);
+	const { form, phase } = state;
+	const { title, selectedIds, picked, seeds, points } = form;
 	const fileInputRef = useRef<HTMLInputElement>(null);
-	useEffect(() => app.client.on("making", setProgress), [app]);
-	const assignedLessons = [
-		...picked.lessons.map(({ id, text, labFiles }) => ({ lesson: id, text, labFiles, questions: [] })),
-		...selectedIds.map((lesson) => ({ lesson, text: null, questions: [] })),
-	];
-	const isReady = assignedLessons.length > 0 && title.trim() !== "" && progress === null;
+	const assignedLessons = assignedLessonsOf(form);
 	const addFiles = async (files: readonly File[]): Promise<void> => {
 		// Read all files first: a lesson is not valid without its lab and program files.
 		const contents = await Promise.all(files.map(async (file) => ({ fileName: file.name, text: await readFileText(file, 4 * lessonLimits.fileChars) })));
 		const tooLong = contents.filter(({ text }) => text.length > lessonLimits.fileChars);
 		for (const { fileName } of tooLong) app.notify("fault", labels.tooLong(fileName, lessonLimits.fileChars), { isOfDialog: true });
 		const accepted = contents.filter((file) => !tooLong.includes(file));
-		const updated = addPickedFiles(picked, accepted, selectedIds);
+		const before = maker.state.form;
+		const updated = addPickedFiles(before.picked, accepted, before.selectedIds);
 		// A revised lesson may have other questions.
-		const revised = updated.lessons.filter(({ id, text }) => !picked.lessons.some((other) => other.id === id && other.text === text));
-		setPoints((previous) => Object.fromEntries(Object.entries(previous).filter(([name]) => !revised.some(({ id }) => name.startsWith(`${id}/`)))));
-		setPicked(updated);
-	};
-	const create = async (): Promise<void> => {
-		if (!isReady) return;
-		setProgress({ done: 0, total: seeds });
-		const assignedPoints = Object.fromEntries(Object.entries(points).filter(([name]) => assignedLessons.some(({ lesson }) => name.startsWith(`${lesson}/`))));
-		const reply = await app.client
-			.call("assignments.make", { title: title.trim(), lessons: assignedLessons, seeds, points: assignedPoints })
-			.catch((error: unknown) => app.fail(error, { isOfDialog: true }));
-		setProgress(null);
-		if (reply !== undefined) setCreated(reply);
+		const revised = updated.lessons.filter(({ id, text }) => !before.picked.lessons.some((other) => other.id === id && other.text === text));
+		const keptPoints = Object.entries(before.points).filter(([name]) => !revised.some(({ id }) => name.startsWith(`${id}/`)));
+		maker.edit({ picked: updated, points: Object.fromEntries(keptPoints) });
 	};
 	return (
-		<Dialog title={labels.title} onClose={() => app.openDialog(null)}>
-			{created !== null ? (
-				<div className="learner-form">
-					<p>{labels.done}</p>
-					<div className="dialog-foot">
-						<button type="button" className="button primary" onClick={() => void app.save(created.assignment.ticket)}>
-							<Download aria-hidden="true" /> {labels.saveAssignment}
-						</button>
-						<button type="button" className="button" onClick={() => void app.save(created.key.ticket)}>
-							<Download aria-hidden="true" /> {labels.saveKey}
-						</button>
-					</div>
-				</div>
-			) : (
-				<form
-					className="learner-form"
-					onSubmit={(event) => {
-						event.preventDefault();
-						void create();
+		<form
+			className="learner-form"
+			onSubmit={(event) => {
+				event.preventDefault();
+				void maker.make();
+			}}
+		>
+			<fieldset className="learner-form making-fields" disabled={phase.kind === "making"}>
+				<label className="field">
+					<span>{labels.name}</span>
+					<input className="input" maxLength={200} value={title} onChange={(event) => maker.edit({ title: event.target.value })} />
+				</label>
+				<fieldset className="making-lessons">
+					<legend>{labels.select}</legend>
+					{picked.lessons.map(({ id, title: name, fileName, labFiles }) => (
+						<label key={id}>
+							<input type="checkbox" checked onChange={() => maker.edit({ picked: removePickedLesson(picked, id) })} /> {name || id}{" "}
+							<small className="soft">{[fileName, ...Object.keys(labFiles)].join(", ")}</small>
+						</label>
+					))}
+					{lessons.map(({ id, title: name, isOwn }) => (
+						<label key={id}>
+							<input
+								type="checkbox"
+								checked={selectedIds.includes(id)}
+								onChange={() => maker.edit({ selectedIds: selectedIds.includes(id) ? selectedIds.filter((other) => other !== id) : [...selectedIds, id] })}
+							/>{" "}
+							{name} {isOwn && <span className="chip">{strings.building.inLibrary}</span>}
+						</label>
+					))}
+				</fieldset>
+				{lessons.some(({ id, isOwn, isExercise }) => !isOwn && !isExercise && selectedIds.includes(id)) && <p className="soft">{labels.practiceOnly}</p>}
+				<button type="button" className="button" title={labels.ownFilesHint} onClick={() => fileInputRef.current?.click()}>
+					<FilePlus2 aria-hidden="true" /> {labels.addCustomLesson}
+				</button>
+				{picked.lessons.length > 0 && <small className="soft">{labels.ownFilesHint}</small>}
+				<input
+					ref={fileInputRef}
+					type="file"
+					accept=".md,.yaml,.yml,.js,.mjs,.cjs,.ts,.mts,.cts,.json"
+					multiple
+					hidden
+					onChange={(event) => {
+						addFiles([...(event.target.files ?? [])]).catch((error: unknown) => app.fail(error, { isOfDialog: true }));
+						event.target.value = "";
 					}}
-				>
-					<label className="field">
-						<span>{labels.name}</span>
-						<input className="input" maxLength={200} value={title} onChange={(event) => setTitle(event.target.value)} />
-					</label>
-					<fieldset className="making-lessons">
-						<legend>{labels.select}</legend>
-						{picked.lessons.map(({ id, title: name, fileName, labFiles }) => (
-							<label key={id}>
-								<input type="checkbox" checked onChange={() => setPicked(removePickedLesson(picked, id))} /> {name || id}{" "}
-								<small className="soft">{[fileName, ...Object.keys(labFiles)].join(", ")}</small>
-							</label>
-						))}
-						{lessons.map(({ id, title: name, isOwn }) => (
-							<label key={id}>
-								<input
-									type="checkbox"
-									checked={selectedIds.includes(id)}
-									onChange={() => setSelectedIds(selectedIds.includes(id) ? selectedIds.filter((other) => other !== id) : [...selectedIds, id])}
-								/>{" "}
-								{name} {isOwn && <span className="chip">{strings.building.inLibrary}</span>}
-							</label>
-						))}
-					</fieldset>
-					{lessons.some(({ id, isOwn, isExercise }) => !isOwn && !isExercise && selectedIds.includes(id)) && <p className="soft">{labels.practiceOnly}</p>}
-					<button type="button" className="button" title={labels.ownFilesHint} onClick={() => fileInputRef.current?.click()}>
-						<FilePlus2 aria-hidden="true" /> {labels.addCustomLesson}
-					</button>
-					{picked.lessons.length > 0 && <small className="soft">{labels.ownFilesHint}</small>}
+				/>
+				{assignedLessons.length > 0 && <QuestionPoints lessons={assignedLessons} points={points} change={(changed) => maker.edit({ points: changed })} />}
+				<label className="field">
+					<span>{labels.seeds}</span>
 					<input
-						ref={fileInputRef}
-						type="file"
-						accept=".md,.yaml,.yml,.js,.mjs,.cjs,.ts,.mts,.cts,.json"
-						multiple
-						hidden
-						onChange={(event) => {
-							addFiles([...(event.target.files ?? [])]).catch((error: unknown) => app.fail(error, { isOfDialog: true }));
-							event.target.value = "";
-						}}
+						className="input number"
+						type="number"
+						min={1}
+						max={1_000}
+						value={seeds}
+						onChange={(event) => maker.edit({ seeds: Math.max(1, event.target.valueAsNumber || 1) })}
 					/>
-					{assignedLessons.length > 0 && <QuestionPoints lessons={assignedLessons} points={points} change={setPoints} />}
-					<label className="field">
-						<span>{labels.seeds}</span>
-						<input
-							className="input number"
-							type="number"
-							min={1}
-							max={1_000}
-							value={seeds}
-							onChange={(event) => setSeeds(Math.max(1, event.target.valueAsNumber || 1))}
-						/>
-						<small className="soft">{labels.seedsHint}</small>
-					</label>
-					<div className="dialog-foot">
-						{progress !== null && (
-							<p role="status">
-								<LoaderCircle className="turning" aria-hidden="true" /> {labels.progress(progress.done, progress.total)}
-							</p>
-						)}
-						<button type="submit" className="button primary" aria-disabled={!isReady}>
-							{labels.make}
-						</button>
-					</div>
-				</form>
-			)}
-		</Dialog>
+					<small className="soft">{labels.seedsHint}</small>
+				</label>
+			</fieldset>
+			<div className="dialog-foot">
+				{phase.kind === "making" && (
+					<p role="status">
+						<LoaderCircle className="turning" aria-hidden="true" /> {labels.progress(phase.done, phase.total)}
+					</p>
+				)}
+				<button type="submit" className="button primary" aria-disabled={!canMake(state)}>
+					{labels.make}
+				</button>
+			</div>
+		</form>
 	);
 }

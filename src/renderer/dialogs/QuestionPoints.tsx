@@ -5,12 +5,10 @@ import { defaultPoints } from "../../shared/assignment/points.ts";
 import { qualifiedQuestionId } from "../../shared/assignment/questions.ts";
 import type { CallReply, CallRequest } from "../../shared/contract/calls.ts";
 import { useApp } from "../parts/context.ts";
+import type { Points } from "../state/assignment-maker.ts";
 import { strings } from "../strings.ts";
 
 const labels = strings.making;
-
-/** By `lesson/question`; missing entries get the default. */
-export type Points = { readonly [name: string]: number };
 
 interface QuestionPointsProps {
 	readonly lessons: CallRequest<"assignments.questions">["lessons"];

@@ -7,6 +7,7 @@ import { type KeyboardEvent, type ReactElement, useRef } from "react";
 import { isBrief, type Notice, withoutDialogNotices } from "../state/notices.ts";
 import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
+import { AssignmentMakingRow } from "./AssignmentMakingRow.tsx";
 import { useApp } from "./context.ts";
 import { focusStage, isFocusLost } from "./focus.ts";
 import { Jobs } from "./Jobs.tsx";
@@ -55,6 +56,7 @@ export function NoticeRows(): ReactElement {
 				)}
 			</div>
 			<OwnLabRows />
+			<AssignmentMakingRow />
 			<Jobs />
 		</div>
 	);

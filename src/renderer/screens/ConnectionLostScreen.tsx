@@ -10,7 +10,7 @@ import "./connection-lost.css";
 
 const labels = strings.unsavedWork;
 
-const listUnsaved = (app: AppController): readonly UnsavedItem[] => [...listUnsavedWrites(), ...app.marking.listUnsaved()];
+const listUnsaved = (app: AppController): readonly UnsavedItem[] => [...listUnsavedWrites(), ...app.marking.listUnsaved(), ...app.assignmentMaker.listUnsaved()];
 
 export function ConnectionLostScreen({ app }: { readonly app: AppController }): ReactElement {
 	const [items] = useState(() => listUnsaved(app));

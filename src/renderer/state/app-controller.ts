@@ -9,6 +9,7 @@ import { strings } from "../strings.ts";
 import type { AppHost } from "./app-host.ts";
 import { AppScreens } from "./app-screens.ts";
 import { type AppState, type Dialog, initialAppState } from "./app-state.ts";
+import { AssignmentMaker } from "./assignment-maker.ts";
 import { Batches } from "./batch/batches.ts";
 import { ComparisonController } from "./comparison-controller.ts";
 import type { RunView } from "./contract-types.ts";
@@ -45,6 +46,7 @@ export class AppController implements AppHost {
 	readonly beside: ComparisonController;
 	/** Learner profiles and their progress. */
 	readonly learners: Learners;
+	readonly assignmentMaker: AssignmentMaker;
 	readonly marking: Marking;
 	readonly editors: Editors;
 	/** Sweeps and searches. */
@@ -58,6 +60,11 @@ export class AppController implements AppHost {
 		this.#initialStage = initialStage;
 		this.learners = new Learners({ client, fail: (error) => this.fail(error) });
 		this.marking = new Marking({ client, fail: (error) => this.fail(error) });
+		this.assignmentMaker = new AssignmentMaker({
+			client,
+			fail: (error) => this.fail(error, { isOfDialog: this.state.dialog?.kind === "makeAssignment" }),
+			save: (ticket) => this.save(ticket),
+		});
 		const theme = savedTheme();
 		applyTheme(theme);
 		this.store = new Store(initialAppState(theme));
@@ -136,6 +143,7 @@ export class AppController implements AppHost {
 	}
 
 	openDialog(dialog: Dialog | null): void {
+		this.assignmentMaker.clearIfSaved();
 		this.store.set({ dialog, notices: withoutDialogNotices(this.state.notices) });
 	}
 

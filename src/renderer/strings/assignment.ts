@@ -61,5 +61,11 @@ export const assignmentStrings = {
 		done: "Save both files. Give the first one to your students. Keep the key: you need it to mark.",
 		saveAssignment: "Save the assignment…",
 		saveKey: "Save the key…",
+		discard: "Discard the files",
+		inBackground: (title: string) => `Quorate is making the assignment “${title}”.`,
+		showProgress: "Show progress",
+		files: { assignment: "the students' file", key: "the key" },
+		notSaved: (title: string, files: readonly string[]) => `The assignment “${title}” is ready. You have not saved ${files.join(" and ")}.`,
+		saveFiles: "Save the files…",
 	},
 } as const;

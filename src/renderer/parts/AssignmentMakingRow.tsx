@@ -1,0 +1,36 @@
+/** A banner for an assignment that is being made or is not saved, while its dialog is closed. */
+import type { ReactElement } from "react";
+import { isUnfinished } from "../state/assignment-maker.ts";
+import { useStore } from "../state/store.ts";
+import { strings } from "../strings.ts";
+import { useApp } from "./context.ts";
+
+const labels = strings.making;
+
+export function AssignmentMakingRow(): ReactElement {
+	const app = useApp();
+	const state = useStore(app.assignmentMaker.store, (makerState) => makerState);
+	const isDialogOpen = useStore(app.store, ({ dialog }) => dialog?.kind === "makeAssignment");
+	const { form, phase } = state;
+	return (
+		<div role="status">
+			{isUnfinished(state) && !isDialogOpen && (
+				<div className={phase.kind === "made" ? "notice warning own-lab" : "notice work own-lab"}>
+					<div>
+						<p>
+							{phase.kind === "made"
+								? labels.notSaved(
+										form.title,
+										phase.unsaved.map((file) => labels.files[file]),
+									)
+								: labels.inBackground(form.title)}
+						</p>
+					</div>
+					<button type="button" className="button" onClick={() => app.openDialog({ kind: "makeAssignment" })}>
+						{phase.kind === "made" ? labels.saveFiles : labels.showProgress}
+					</button>
+				</div>
+			)}
+		</div>
+	);
+}
