@@ -1,6 +1,6 @@
 /** Tests how a student's code is stored: in the action log, across tabs, and in a copy for other editors. No program runs here. */
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { dirname } from "node:path";
+import { dirname, join } from "node:path";
 import { afterAll, afterEach, describe, expect, test } from "vitest";
 import { makeAssignment } from "../../src/main/assignment/new-assignment.ts";
 import { readLessonFile, readLessonText } from "../../src/main/run/lesson-catalog.ts";
@@ -8,7 +8,7 @@ import type { ExerciseSource } from "../../src/renderer/state/lesson/exercise-so
 import { type ProgramBlock, programBlocksOf } from "../../src/shared/lesson/exercise.ts";
 import { lessonLimits } from "../../src/shared/lesson/lesson.ts";
 import { trustingTester } from "../support/assignment.ts";
-import { counterCode, writeExercise } from "../support/exercise.ts";
+import { counterCode, exerciseFiles, writeExercise } from "../support/exercise.ts";
 import { testLab } from "../support/lab-window.ts";
 import { LessonTab } from "./lesson-tab.ts";
 
@@ -66,6 +66,46 @@ test("in practice, the block is done only while the code is the one that passed"
 	expect(await statusAfter("two", { isPassed: true })).toBe("done");
 	expect(await statusAfter("three")).toBe("open");
 	expect(await statusAfter("two")).toBe("done");
+});
+
+describe("a passed test", () => {
+	const oneStepPath = writeExercise(join(lab.folder, "one-step"), { "lesson.md": exerciseFiles["lesson.md"].split("## Afterwards")[0] ?? "" });
+	const isDone = (tab: LessonTab): boolean | undefined => tab.learners.progressOf(tab.lesson.id)?.isDone;
+
+	test("marks the exercise as done, and leaves the student at the code", async () => {
+		const tab = new LessonTab(lab);
+		tabs.push(tab);
+		await tab.practise(readLessonFile(oneStepPath).lesson, 1);
+		await save(tab, "wrong", { isPassed: false });
+		expect(isDone(tab)).toBe(false);
+		await save(tab, "right", { isPassed: true });
+		expect([isDone(tab), tab.lesson.state.isOnSummary]).toEqual([true, false]);
+		await tab.reload();
+		expect(tab.lesson.state.isOnSummary).toBe(false);
+		await tab.lesson.performMainAction();
+		expect(tab.lesson.state.isOnSummary).toBe(true);
+		await save(tab, "an experiment");
+		expect(isDone(tab)).toBe(true);
+	});
+
+	test("marks an assigned exercise as done, which an edit alone does not", async () => {
+		const lessons = [{ text: readLessonText(oneStepPath), isOpen: false, questions: [] }];
+		const key = await makeAssignment({ title: "Numbers", lessons, seeds: 1, points: {} }, trustingTester);
+		const tab = new LessonTab(lab);
+		tabs.push(tab);
+		await tab.openAssignment(key);
+		await save(tab, "untested");
+		expect((await tab.handInContent(key)).doneLessons.size).toBe(0);
+		await save(tab, "right", { isPassed: true });
+		expect((await tab.handInContent(key)).doneLessons.size).toBe(1);
+		expect((await tab.handIn(key)).questions).toMatchObject([{ answer: "right" }]);
+	});
+
+	test("does not finish a lesson that has further required steps", async () => {
+		const tab = await practise();
+		await save(tab, "right", { isPassed: true });
+		expect(isDone(tab)).toBe(false);
+	});
 });
 
 test("code that a stale tab or a reset replaces stays as an earlier version", async () => {

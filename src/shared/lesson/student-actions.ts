@@ -5,7 +5,9 @@
  * paused simulation until a goal is reached.
  */
 import type { ActionLog } from "./action-log.ts";
-import { type BlockProgress, isTaskBlock, type LessonCase, type StepProgress } from "./progress.ts";
+import { codeStatus, programBlocksOf } from "./exercise.ts";
+import type { LessonWork } from "./lesson-work.ts";
+import { type BlockProgress, findOpenBlock, isTaskBlock, type LessonCase, type LessonProgress, type StepProgress } from "./progress.ts";
 
 /**
  * Actions that issue the commands at the task's current simulation time, then advance that time by `clock.turnUs`. With no commands,
@@ -34,4 +36,18 @@ export function buildNextStepActions({ lesson, isAssigned }: LessonCase, { index
 	if (nextStep === undefined) return [{ kind: "finish" }];
 	if (isOptional || !nextStep.isOptional) return [goToNextStep];
 	return isAssigned ? [{ kind: "finish" }, goToNextStep] : [{ kind: "finish" }];
+}
+
+/**
+ * Actions that finish an exercise as soon as its programs pass the student's test, if the last required step has a program and nothing
+ * else is open there. The student stays at their step. Otherwise empty.
+ */
+export function buildPassedExerciseActions({ lesson }: LessonCase, work: LessonWork, progress: LessonProgress): ActionLog {
+	const lastIndex = lesson.steps.findLastIndex(({ isOptional }) => !isOptional);
+	const lastStep = progress.find(({ index }) => index === lastIndex);
+	if (work.isDone || lastStep === undefined || findOpenBlock(lastStep) !== undefined) return [];
+	if (!lastStep.blocks.some(({ block }) => block.kind === "program")) return [];
+	const isPassed = programBlocksOf(lesson.steps.slice(0, lastIndex + 1)).every((block) => codeStatus(lesson, block, work.blocks.get(block.id)) === "passing");
+	// `finish` alone would open the summary after a reload.
+	return isPassed ? [{ kind: "finish" }, { kind: "next", to: work.step }] : [];
 }

@@ -14,7 +14,7 @@ import { foldLog } from "../../../shared/lesson/lesson-work.ts";
 import { findCorrectSelection } from "../../../shared/lesson/marking.ts";
 import { type BlockProgress, findOpenBlock, isTaskBlock, type LessonCase, type LessonProgress, stepAt } from "../../../shared/lesson/progress.ts";
 import { formatSelected, parseSelected } from "../../../shared/lesson/selection.ts";
-import { buildCommandActions, buildNextStepActions, buildRestartActions } from "../../../shared/lesson/student-actions.ts";
+import { buildCommandActions, buildNextStepActions, buildPassedExerciseActions, buildRestartActions } from "../../../shared/lesson/student-actions.ts";
 import { strings } from "../../strings.ts";
 import type { RunView } from "../contract-types.ts";
 import { ignoreRejection } from "../ignore-rejection.ts";
@@ -326,6 +326,9 @@ export class LessonController {
 		const previousState = this.state;
 		this.#derivedActionCount = countProgressActions(this.#journal.log);
 		const progress = await this.#simulation.run(deriveProgress(previousState, previousState.work));
+		const finishing = buildPassedExerciseActions(previousState, this.state.work, progress);
+		this.#derivedActionCount += finishing.length;
+		if (finishing.length > 0) await this.#journal.append(finishing);
 		const navigation = actions.findLast((action) => action.kind === "next" || action.kind === "back");
 		const step = stepAt(progress, navigation?.to ?? previousState.step.index);
 		const isOnSummary = navigation === undefined && !previousState.isAssigned && (previousState.isOnSummary || actions.at(-1)?.kind === "finish");
