@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import type { RunHost } from "../../src/renderer/state/run-host.ts";
+import type { FinishedTest } from "../../src/renderer/state/workbench/code-test.ts";
 import { WorkbenchController } from "../../src/renderer/state/workbench/workbench-controller.ts";
 import { unattendedEventsMax } from "../../src/renderer/state/workbench/workbench-run.ts";
 import { searchSpecDefault } from "../../src/shared/batch/search-spec.ts";
@@ -82,16 +83,43 @@ test("a failed test opens its shrunk faults at the violation, Save keeps them, a
 	expect(readdirSync(lab.folder).filter((name) => name.endsWith(".quorate") || name === ".batches")).toEqual([]);
 });
 
-test("a reload keeps the seed and the faults, and leaving the workbench forgets them", async () => {
+test("a reload keeps the seed, the faults and the test result, and leaving the workbench forgets them", async () => {
 	const items = new Map<string, string>();
 	vi.stubGlobal("sessionStorage", { getItem: (key: string) => items.get(key) ?? null, setItem: items.set.bind(items), removeItem: items.delete.bind(items) });
 	const scenario = { seed: 3, faults: ["500ms cut greeter judge"] };
 	const first = await open(once);
+	await first.workbench.runTest();
 	await first.workbench.changeScenario(scenario);
 	const reloaded = await open(retrying);
 	expect(await reloaded.shown()).toMatchObject(scenario);
+	expect(reloaded.workbench.test.state).toEqual(first.workbench.test.state);
+	const { inputs, verdict } = reloaded.workbench.test.state as FinishedTest;
+	expect([verdict.status, reloaded.workbench.isCurrent(inputs)]).toEqual(["failed", false]);
+	reloaded.type(once);
+	expect(reloaded.workbench.isCurrent(inputs)).toBe(true);
 	reloaded.source.lifetime.abort();
-	expect(await (await open(once)).shown()).toMatchObject({ seed: 7, faults: [] });
+	const reopened = await open(once);
+	expect([await reopened.shown(), reopened.workbench.test.state]).toMatchObject([{ seed: 7, faults: [] }, { kind: "none" }]);
+});
+
+test.each([
+	["an endless loop", "while (true);"],
+	["too much memory", "for (const all = []; ; ) all.push(new ArrayBuffer(1e6));"],
+])("a test that %s stops opens its run at that line", async (_, statement) => {
+	const { workbench, shown, close } = await open(throwing.replace("node.missing();", statement));
+	await workbench.runTest();
+	expect(await shown()).toMatchObject({ seed: 1, violation: expect.anything() });
+	expect(workbench.state.problems).toMatchObject([{ kind: "run" }]);
+	await close();
+});
+
+test("a test that stops at the event limit opens the run of that seed", async () => {
+	const { source, workbench, shown, close } = await open(retrying);
+	source.store.set({ labText: source.store.get().labText.replace("seeds: 12", "seeds: 12\n  eventsMax: 20") });
+	await workbench.runTest();
+	expect(workbench.test.state).toMatchObject({ verdict: { status: "overLimit", seed: 1 } });
+	expect(await shown()).toMatchObject({ seed: 1 });
+	await close();
 });
 
 test("errors appear at their lines, and a file saved by another editor runs at once", async () => {

@@ -7,7 +7,7 @@ import { useApp } from "../parts/context.ts";
 import { NoWrapUnits } from "../parts/NoWrapUnits.tsx";
 import { Scroll } from "../parts/Scroll.tsx";
 import { useStore } from "../state/store.ts";
-import type { FinishedTest } from "../state/workbench/code-test.ts";
+import { type FinishedTest, failingScenario } from "../state/workbench/code-test.ts";
 import { asSentence, faultText } from "../state/workbench/fault-text.ts";
 import { strings } from "../strings.ts";
 import { useIsOutdated, useWorkbench } from "./context.ts";
@@ -73,7 +73,7 @@ function Result({ test }: { readonly test: FinishedTest }): ReactElement {
 				<h2 className={isOutdated ? "soft" : `tone-${tone}`}>
 					<Icon aria-hidden="true" /> {labels.headings[status]}
 				</h2>
-				{failure !== null && (
+				{failingScenario(test) !== null && (
 					<button type="button" className="button" onClick={() => void workbench.openFailure(test)}>
 						{isOutdated ? labels.retry : labels.open}
 					</button>

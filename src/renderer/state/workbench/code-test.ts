@@ -9,7 +9,7 @@ import type { Plan } from "../../../shared/plan.ts";
 import { ignoreRejection } from "../ignore-rejection.ts";
 import { Store } from "../store.ts";
 import type { CodeSource } from "./code-source.ts";
-import type { RunInputs, WorkbenchRun } from "./workbench-run.ts";
+import type { RunInputs, Scenario, WorkbenchRun } from "./workbench-run.ts";
 
 export interface FinishedTest {
 	readonly kind: "finished";
@@ -18,6 +18,12 @@ export interface FinishedTest {
 	readonly verdict: TestVerdict;
 	readonly result: NonNullable<SearchView["result"]>;
 	readonly failure: SearchFailure | null;
+}
+
+/** The seed and faults of the run that failed or was stopped at a limit; null if there is none. */
+export function failingScenario({ verdict: { status, seed, commands }, failure }: FinishedTest): Scenario | null {
+	if (status !== "failed" && status !== "overLimit") return null;
+	return { seed, faults: commands, invariants: failure?.isAddedInvariant === true ? [failure.check] : [] };
 }
 
 export type TestState =

@@ -11,9 +11,9 @@ import { Store } from "../store.ts";
 import { CodeFiles, isSameFiles } from "./code-files.ts";
 import { type CodeProblem, compileProblems, runProblems } from "./code-problems.ts";
 import type { CodeSource } from "./code-source.ts";
-import { CodeTest, type FinishedTest } from "./code-test.ts";
+import { CodeTest, type FinishedTest, failingScenario } from "./code-test.ts";
 import { type OpeningTime, RunSlot } from "./run-slot.ts";
-import { forgetScenario, readScenario, storeScenario } from "./stored-scenario.ts";
+import { forgetStored, readScenario, readTest, storeScenario, storeTest } from "./tab-storage.ts";
 import type { RunInputs, Scenario, WorkbenchRun } from "./workbench-run.ts";
 
 export const workbenchPanels = ["checks", "test", "states", "steps", "log", "inspect"] as const;
@@ -58,7 +58,9 @@ export class WorkbenchController {
 		this.#labText = source.store.get().labText;
 		this.#scenario = readScenario(this.#labText, source.setup) ?? { seed: source.setup.seed, faults: [], invariants: [] };
 		const [path = ""] = this.files.state.texts.keys();
-		this.store = new Store<WorkbenchState>({ path, problems: [], cursorRequest: null, side: "task", panel: "checks", note: "" });
+		const test = readTest(this.#labText, source.setup);
+		if (test !== null) this.test.store.set({ test });
+		this.store = new Store<WorkbenchState>({ path, problems: [], cursorRequest: null, side: "task", panel: test === null ? "checks" : "test", note: "" });
 		if (source.closed.aborted) return;
 		this.files.store.subscribe(() => this.#onEdit());
 		this.runs.store.subscribe(() => this.#findProblems());
@@ -67,7 +69,8 @@ export class WorkbenchController {
 			unsubscribe();
 			this.test.cancel();
 			this.runs.close();
-			forgetScenario();
+			forgetStored("scenario");
+			forgetStored("test");
 			clearTimeout(this.#checkTimer);
 		});
 		void this.#run("violation");
@@ -93,8 +96,10 @@ export class WorkbenchController {
 	/** Saves and tests the code. Opens a failure, unless the code was edited meanwhile. */
 	async runTest(): Promise<void> {
 		this.store.set({ side: "run", panel: "test" });
+		forgetStored("test");
 		const test = await this.test.run(async () => (await this.save()) ?? `${labels.test.notStarted} ${this.runs.state.startError}`);
 		if (test === null || this.source.closed.aborted) return;
+		storeTest(this.source.setup, test);
 		const { status, summary, explanation } = test.verdict;
 		if (status !== "incomplete") {
 			const reason = status === "passed" ? "" : `${summary} ${explanation}`.trim();
@@ -106,9 +111,10 @@ export class WorkbenchController {
 	}
 
 	/** Runs the current code with the failure's seed and faults. */
-	async openFailure({ failure }: FinishedTest): Promise<void> {
-		if (failure === null) return;
-		this.#scenario = { seed: failure.seed, faults: failure.commands, invariants: failure.isAddedInvariant ? [failure.check] : [] };
+	async openFailure(test: FinishedTest): Promise<void> {
+		const scenario = failingScenario(test);
+		if (scenario === null) return;
+		this.#scenario = scenario;
 		await this.#run("violation");
 	}
 
