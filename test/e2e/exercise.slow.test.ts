@@ -35,6 +35,7 @@ test("a student sees a broadcast without retries fail under a partition, fixes i
 	await driver.button("Make an assignment").click();
 	await page.getByLabel("Title").fill("Week 5");
 	await page.getByRole("dialog").getByLabel("Broadcast across partitions").check();
+	expect(await page.locator(".making-lessons").evaluate((list) => list.scrollTop)).toBeGreaterThan(0);
 	await page.getByLabel("Different runs").fill("1");
 	await driver.button("Make the assignment").click();
 	const assignmentPath = await lab.saveFile(() => driver.button("Save the assignment…").click());

@@ -57,6 +57,7 @@ function Form(): ReactElement {
 	const state = useStore(maker.store, (makerState) => makerState);
 	const { form, phase } = state;
 	const { title, selectedIds, picked, seeds, points } = form;
+	const isMaking = phase.kind === "making";
 	const fileInputRef = useRef<HTMLInputElement>(null);
 	const assignedLessons = assignedLessonsOf(form);
 	const addFiles = async (files: readonly File[]): Promise<void> => {
@@ -80,60 +81,59 @@ function Form(): ReactElement {
 				void maker.make();
 			}}
 		>
-			<fieldset className="learner-form making-fields" disabled={phase.kind === "making"}>
-				<label className="field">
-					<span>{labels.name}</span>
-					<input className="input" maxLength={200} value={title} onChange={(event) => maker.edit({ title: event.target.value })} />
-				</label>
-				<fieldset className="making-lessons">
-					<legend>{labels.select}</legend>
-					{picked.lessons.map(({ id, title: name, fileName, labFiles }) => (
-						<label key={id}>
-							<input type="checkbox" checked onChange={() => maker.edit({ picked: removePickedLesson(picked, id) })} /> {name || id}{" "}
-							<small className="soft">{[fileName, ...Object.keys(labFiles)].join(", ")}</small>
-						</label>
-					))}
-					{lessons.map(({ id, title: name, isOwn }) => (
-						<label key={id}>
-							<input
-								type="checkbox"
-								checked={selectedIds.includes(id)}
-								onChange={() => maker.edit({ selectedIds: selectedIds.includes(id) ? selectedIds.filter((other) => other !== id) : [...selectedIds, id] })}
-							/>{" "}
-							{name} {isOwn && <span className="chip">{strings.building.inLibrary}</span>}
-						</label>
-					))}
-				</fieldset>
-				{lessons.some(({ id, isOwn, isExercise }) => !isOwn && !isExercise && selectedIds.includes(id)) && <p className="soft">{labels.practiceOnly}</p>}
-				<button type="button" className="button" title={labels.ownFilesHint} onClick={() => fileInputRef.current?.click()}>
-					<FilePlus2 aria-hidden="true" /> {labels.addCustomLesson}
-				</button>
-				{picked.lessons.length > 0 && <small className="soft">{labels.ownFilesHint}</small>}
-				<input
-					ref={fileInputRef}
-					type="file"
-					accept=".md,.yaml,.yml,.js,.mjs,.cjs,.ts,.mts,.cts,.json"
-					multiple
-					hidden
-					onChange={(event) => {
-						addFiles([...(event.target.files ?? [])]).catch((error: unknown) => app.fail(error, { isOfDialog: true }));
-						event.target.value = "";
-					}}
-				/>
-				{assignedLessons.length > 0 && <QuestionPoints lessons={assignedLessons} points={points} change={(changed) => maker.edit({ points: changed })} />}
-				<label className="field">
-					<span>{labels.seeds}</span>
-					<input
-						className="input number"
-						type="number"
-						min={1}
-						max={1_000}
-						value={seeds}
-						onChange={(event) => maker.edit({ seeds: Math.max(1, event.target.valueAsNumber || 1) })}
-					/>
-					<small className="soft">{labels.seedsHint}</small>
-				</label>
+			<label className="field">
+				<span>{labels.name}</span>
+				<input className="input" maxLength={200} readOnly={isMaking} value={title} onChange={(event) => maker.edit({ title: event.target.value })} />
+			</label>
+			<fieldset className="making-lessons" disabled={isMaking}>
+				<legend>{labels.select}</legend>
+				{picked.lessons.map(({ id, title: name, fileName, labFiles }) => (
+					<label key={id}>
+						<input type="checkbox" checked onChange={() => maker.edit({ picked: removePickedLesson(picked, id) })} /> {name || id}{" "}
+						<small className="soft">{[fileName, ...Object.keys(labFiles)].join(", ")}</small>
+					</label>
+				))}
+				{lessons.map(({ id, title: name, isOwn, isExercise }) => (
+					<label key={id}>
+						<input
+							type="checkbox"
+							checked={selectedIds.includes(id)}
+							onChange={() => maker.edit({ selectedIds: selectedIds.includes(id) ? selectedIds.filter((other) => other !== id) : [...selectedIds, id] })}
+						/>{" "}
+						{name} {isExercise && <span className="chip">{labels.exercise}</span>} {isOwn && <span className="chip">{strings.building.inLibrary}</span>}
+					</label>
+				))}
 			</fieldset>
+			{lessons.some(({ id, isOwn, isExercise }) => !isOwn && !isExercise && selectedIds.includes(id)) && <p className="soft">{labels.practiceOnly}</p>}
+			<button type="button" className="button" title={labels.ownFilesHint} disabled={isMaking} onClick={() => fileInputRef.current?.click()}>
+				<FilePlus2 aria-hidden="true" /> {labels.addCustomLesson}
+			</button>
+			{picked.lessons.length > 0 && <small className="soft">{labels.ownFilesHint}</small>}
+			<input
+				ref={fileInputRef}
+				type="file"
+				accept=".md,.yaml,.yml,.js,.mjs,.cjs,.ts,.mts,.cts,.json"
+				multiple
+				hidden
+				onChange={(event) => {
+					addFiles([...(event.target.files ?? [])]).catch((error: unknown) => app.fail(error, { isOfDialog: true }));
+					event.target.value = "";
+				}}
+			/>
+			{assignedLessons.length > 0 && <QuestionPoints lessons={assignedLessons} points={points} change={(changed) => maker.edit({ points: changed })} />}
+			<label className="field">
+				<span>{labels.seeds}</span>
+				<input
+					className="input number"
+					type="number"
+					min={1}
+					max={1_000}
+					readOnly={isMaking}
+					value={seeds}
+					onChange={(event) => maker.edit({ seeds: Math.max(1, event.target.valueAsNumber || 1) })}
+				/>
+				<small className="soft">{labels.seedsHint}</small>
+			</label>
 			<div className="dialog-foot">
 				{phase.kind === "making" && (
 					<p role="status">

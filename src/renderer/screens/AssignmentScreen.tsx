@@ -3,7 +3,7 @@ import { CircleCheck, CircleDashed, Download, LoaderCircle } from "lucide-react"
 import { type ReactElement, useEffect, useState } from "react";
 import type { Assignment } from "../../shared/assignment/assignment.ts";
 import { assignCases } from "../../shared/assignment/student.ts";
-import { CodeText } from "../parts/CodeText.tsx";
+import { CodeListing } from "../parts/CodeText.tsx";
 import { useApp } from "../parts/context.ts";
 import { LearnerButton } from "../parts/LearnerButton.tsx";
 import { NoticeRows } from "../parts/Notices.tsx";
@@ -143,7 +143,7 @@ function HandInPreview({ assignment, work, content }: AssignmentWorkProps & { re
 							<dd>
 								<details>
 									<summary>{labels.program(answer.trimEnd().split("\n").length)}</summary>
-									<CodeText code={answer} />
+									<CodeListing code={answer} />
 								</details>
 							</dd>
 						)}

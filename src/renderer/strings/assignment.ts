@@ -46,6 +46,7 @@ export const assignmentStrings = {
 	making: {
 		title: "Make an assignment",
 		select: "Select lessons. Students get them without answers.",
+		exercise: "Programming exercise",
 		addCustomLesson: "Add your own lesson…",
 		tooLong: (file: string, charsMax: number) => `“${file}” is too long: the limit is ${formatCount(charsMax, "character")}.`,
 		ownFilesHint: "Add the lesson with its lab and program files, also those in subfolders.",

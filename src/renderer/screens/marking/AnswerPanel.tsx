@@ -4,7 +4,7 @@ import { type ReactElement, useEffect, useId, useRef } from "react";
 import type { Mark } from "../../../shared/marking/attempts.ts";
 import { studentLabel } from "../../../shared/marking/class-results.ts";
 import { type MarkValue, markingLimits } from "../../../shared/marking/records.ts";
-import { CodeText } from "../../parts/CodeText.tsx";
+import { CodeListing, CodeText } from "../../parts/CodeText.tsx";
 import { useApp } from "../../parts/context.ts";
 import { isFocusLost } from "../../parts/focus.ts";
 import { PlainText } from "../../parts/PlainText.tsx";
@@ -44,6 +44,8 @@ export function AnswerPanel({ marking, state }: AnswerPanelProps): ReactElement 
 	const mark = attempt?.marks[open.question];
 	const isReadable = attempt?.result != null && (attempt.result.isMarked || !attempt.result.flags.some(({ kind }) => kind === "incomplete"));
 	const partners = attempt?.group.flatMap((member) => (member.student.id === student.id ? [] : member.student.name)) ?? [];
+	// Not by the open question, so that the table does not move under the pointer.
+	const hasPrograms = results.questions.some(({ kind }) => kind === "program");
 	const hasFailingRun = mark?.test?.failure != null;
 	const openFailingRun = async (): Promise<void> => {
 		const session = attempt && mark && (await app.attempt(marking.importFailingRun(attempt, mark)));
@@ -61,7 +63,7 @@ export function AnswerPanel({ marking, state }: AnswerPanelProps): ReactElement 
 		if (run.atUs !== null) app.state.current?.seek(run.atUs);
 	};
 	return (
-		<section className="marking-one" aria-label={studentLabel(result)}>
+		<section className={hasPrograms ? "marking-one has-programs" : "marking-one"} aria-label={studentLabel(result)}>
 			<header>
 				<h2 id={studentElementId}>{studentLabel(result)}</h2>
 				{isReadable && (mark?.kind !== "program" || hasFailingRun) && (
@@ -162,7 +164,7 @@ function ProgramAnswer({ mark: { answer, test }, answerId }: Pick<AnswerProps, "
 				{faults.length > 0 && <CodeText code={faults.join("\n")} />}
 			</div>
 			<strong>{labels.program}</strong>
-			<CodeText code={answer} />
+			<CodeListing code={answer} />
 		</>
 	);
 }
