@@ -164,7 +164,7 @@ test("a verification shows progress and can be cancelled", async () => {
 	await driver.page.getByText("Verified: all events match.").waitFor();
 });
 
-test("the window reports that its server was killed, and a new server continues the interrupted run", async () => {
+test("the window reports that its server was killed and offers an unsaved note, and a new server continues the interrupted run", async () => {
 	const startServer = async (): Promise<{ readonly host: CliProcess; readonly driver: WindowDriver }> => {
 		const host = new CliProcess(["serve", "--no-open", "--library", fixture.library], { cwd: fixture.folder });
 		let stdout = "";
@@ -181,10 +181,15 @@ test("the window reports that its server was killed, and a new server continues 
 	await first.driver.waitForRowRate("web-1", /^[1-9]/);
 	await first.driver.command("crash web-3");
 	await first.driver.waitForRowState("web-3", "down");
+	await first.driver.keyboard.press("o");
+	await first.driver.page.getByRole("textbox", { name: "Add note" }).fill("Half a thought");
 	first.host.child.kill("SIGKILL");
 	await first.host.finished;
 	await first.driver.page.getByText("Connection lost").waitFor();
-	await first.driver.page.getByText("Your runs are saved.", { exact: false }).waitFor();
+	await first.driver.page.getByText("These last changes are not saved").waitFor();
+	expect(await first.driver.page.getByRole("textbox", { name: /your note$/ }).inputValue()).toBe("Half a thought");
+	const [download] = await Promise.all([first.driver.page.waitForEvent("download"), first.driver.button("Download file").click()]);
+	expect(readFileSync(await download.path(), "utf8")).toBe("Half a thought");
 	await first.driver.page.context().close();
 
 	const next = await startServer();

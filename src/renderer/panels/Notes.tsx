@@ -4,17 +4,28 @@ import { type ReactElement, useEffect } from "react";
 import { useRun, useRunState } from "../parts/context.ts";
 import { Scroll } from "../parts/Scroll.tsx";
 import type { NoteView } from "../state/contract-types.ts";
+import type { RunController } from "../state/run-controller.ts";
+import type { UnsavedItem } from "../state/unsaved-work.ts";
 import { strings } from "../strings.ts";
-import { useDraft } from "./use-draft.ts";
+import { draftOf, useDraft } from "./use-draft.ts";
 
 const labels = strings.notes;
 const editLabels = strings.noteChanges;
+const newNoteKey = "new note";
+const editKey = ({ id }: NoteView): string => `note ${id}`;
+
+/** The note that is being written, and the edits of others. */
+export function listUnsavedNotes(run: RunController): readonly UnsavedItem[] {
+	const edits = run.state.notes.map((note) => draftOf(run, editKey(note))).filter((draft, index) => draft !== run.state.notes[index]?.text);
+	const texts = [draftOf(run, newNoteKey), ...edits].filter((text) => text !== null && text.trim() !== "");
+	return texts.map((text) => ({ place: run.state.run.session, name: strings.unsavedWork.note, text }));
+}
 
 export function Notes(): ReactElement {
 	const run = useRun();
 	const notes = useRunState((state) => state.notes);
 	const selection = useRunState((state) => state.selection);
-	const [draft, setText] = useDraft("new note");
+	const [draft, setText] = useDraft(newNoteKey);
 	const text = draft ?? "";
 	const eventIndex = selection?.kind === "event" ? selection.index : -1;
 	useEffect(() => {
@@ -47,7 +58,7 @@ export function Notes(): ReactElement {
 function Note({ note }: { readonly note: NoteView }): ReactElement {
 	const run = useRun();
 	const { eventIndex, text } = note;
-	const [draft, setDraft] = useDraft(`note ${note.id}`);
+	const [draft, setDraft] = useDraft(editKey(note));
 	const save = async (): Promise<void> => {
 		const newText = draft?.trim() ?? "";
 		if (newText !== "" && (newText === text || (await run.notes.change(note, newText)))) setDraft(null);

@@ -1,6 +1,7 @@
 /** Says what is saved after the lab service has gone, and offers the rest. Must need neither the service nor a file loaded on demand. */
 import { Copy, Download } from "lucide-react";
 import { type ReactElement, useId, useRef, useState } from "react";
+import { listUnsavedNotes } from "../panels/Notes.tsx";
 import { Logo } from "../parts/Logo.tsx";
 import { useConfirmUnload } from "../parts/use-confirm-unload.ts";
 import type { AppController } from "../state/app-controller.ts";
@@ -10,7 +11,12 @@ import "./connection-lost.css";
 
 const labels = strings.unsavedWork;
 
-const listUnsaved = (app: AppController): readonly UnsavedItem[] => [...listUnsavedWrites(), ...app.marking.listUnsaved(), ...app.assignmentMaker.listUnsaved()];
+const listUnsaved = (app: AppController): readonly UnsavedItem[] => [
+	...listUnsavedWrites(),
+	...(app.state.current === null ? [] : listUnsavedNotes(app.state.current)),
+	...app.marking.listUnsaved(),
+	...app.assignmentMaker.listUnsaved(),
+];
 
 export function ConnectionLostScreen({ app }: { readonly app: AppController }): ReactElement {
 	const [items] = useState(() => listUnsaved(app));

@@ -7,6 +7,7 @@ export const unsavedWorkStrings = {
 		item: (place: string, name: string) => `${place}: ${name}`,
 		answer: (step: string) => `your answer in “${step}”`,
 		otherActions: "your last selections or steps",
+		note: "your note",
 		marks: "points and comments",
 		mark: (student: string, question: string, points: number | null, comment: string) =>
 			`${student}, ${question}: ${[points === null ? "" : `points ${points}`, comment].filter((part) => part !== "").join(", ") || "mark removed"}`,
