@@ -113,12 +113,24 @@ test.each([
 	await close();
 });
 
-test("a test that stops at the event limit opens the run of that seed", async () => {
-	const { source, workbench, shown, close } = await open(retrying);
-	source.store.set({ labText: source.store.get().labText.replace("seeds: 12", "seeds: 12\n  eventsMax: 20") });
+test("a test that stops at the event limit opens a run that floods too, although only a fault causes that", async () => {
+	const floodsAfterSilence = `export default function (node) {
+  let lastMs = node.now();
+  node.on("start", () => {
+    if (node.now() - lastMs > 600) for (let count = 0; count < 20; count++) node.every(20, () => node.log("again"));
+    lastMs = node.now();
+    node.send("judge", "hello");
+  });
+}`;
+	const { source, workbench, shown, close } = await open(floodsAfterSilence);
+	const eventsMax = 1_000;
+	expect((await shown()).run.state.run.events).toBeLessThan(eventsMax);
+	source.store.set({ labText: source.store.get().labText.replace("seeds: 12", `seeds: 12\n  eventsMax: ${eventsMax}`) });
 	await workbench.runTest();
-	expect(workbench.test.state).toMatchObject({ verdict: { status: "overLimit", seed: 1 } });
-	expect(await shown()).toMatchObject({ seed: 1 });
+	const { verdict } = workbench.test.state as FinishedTest;
+	const { seed, run } = await shown();
+	expect(verdict).toMatchObject({ status: "overLimit", seed });
+	expect(run.state.run.events).toBeGreaterThan(eventsMax);
 	await close();
 });
 

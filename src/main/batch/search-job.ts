@@ -52,7 +52,10 @@ export function replayFaults({ search, seed, candidates }: Replays, index: numbe
 	return executeHeadless(checkedRun(search, seed, replayOf(candidates[index] ?? [])));
 }
 
-export const overEventLimit = ({ limits }: SearchSetup): SeedResult => ({ status: "overLimit", reason: eventLimitReason(limits.eventsMax) });
+/** A test reports the faults, because a program may flood only after one of them. */
+export function overEventLimit({ limits, spec }: SearchSetup, faults: readonly Fault[] = []): SeedResult {
+	return { status: "overLimit", reason: eventLimitReason(limits.eventsMax), ...(isTest(spec) && faults.length > 0 && { faults: [...faults] }) };
+}
 
 export function* runSeed(setup: SearchSetup, seed: number): RunSequence<SeedResult> {
 	// A test does not require the invariants of parts that the lab never uses.
@@ -64,7 +67,7 @@ export function* runSeed(setup: SearchSetup, seed: number): RunSequence<SeedResu
 		let run = yield* checkedRun(setup, seed, planned);
 		// Only a failure that its recorded commands repeat is of use.
 		if (failedVerdicts(run).length > 0 && planned.faults().length > planned.given.length) run = yield* checkedRun(setup, seed, replayOf(planned.faults()));
-		if (run === null) return overEventLimit(setup);
+		if (run === null) return overEventLimit(setup, planned.faults());
 		const [failed] = failedVerdicts(run);
 		faults.push(...planned.faults());
 		undecidedByRun.push(run.verdicts.flatMap(({ id, result }) => (result === "undecided" && requiredIds.includes(id) ? [id] : [])));

@@ -67,8 +67,8 @@ export const seedResult = z.discriminatedUnion("status", [
 		undecided: checkIds,
 		failure: z.strictObject({ check: text(200), faults: list(fault, searchLimits.faults) }).nullable(),
 	}),
-	/** `error` is a bug in Quorate. */
-	z.strictObject({ status: z.enum(["overLimit", "error"]), reason: z.string() }),
+	/** `error` is a bug in Quorate. `faults`: in a test, those of the run that had too many events. */
+	z.strictObject({ status: z.enum(["overLimit", "error"]), reason: z.string(), faults: list(fault, searchLimits.faults).optional() }),
 ]);
 export type SeedResult = Infer<typeof seedResult>;
 
@@ -92,6 +92,8 @@ const searchTried = z.strictObject({
 	errors: count,
 	/** The first seed that went over a limit or hit a bug, with the reason; otherwise empty. */
 	firstProblem: text(100_000),
+	/** In a test that ended at the event limit: the faults of that run as scenario lines. They are not shrunk. */
+	overLimitCommands: list(text(100_000), searchLimits.faults).optional(),
 });
 export type SearchTried = Infer<typeof searchTried>;
 

@@ -1,6 +1,6 @@
 /** Adds up what a search has tried. Pure. */
 import { formatThousands } from "../units.ts";
-import { type FaultKind, faultKinds } from "./fault-kinds.ts";
+import { type FaultKind, faultKinds, scheduledFaultLine } from "./fault-kinds.ts";
 import type { SearchTried, SeedResult } from "./search-spec.ts";
 
 export const nothingTried: SearchTried = { seeds: 0, runs: 0, faults: [], undecidedRuns: 0, neverDecided: [], overLimit: 0, errors: 0, firstProblem: "" };
@@ -18,7 +18,8 @@ export function addSeed(tried: SearchTried, result: SeedResult, seed: number): S
 	const seeds = tried.seeds + 1;
 	if (result.status !== "finished") {
 		const counter = result.status === "error" ? "errors" : "overLimit";
-		return { ...tried, seeds, [counter]: tried[counter] + 1, firstProblem: tried.firstProblem || `seed ${seed}: ${result.reason}` };
+		const commands = result.faults && { overLimitCommands: result.faults.map(scheduledFaultLine) };
+		return { ...tried, ...commands, seeds, [counter]: tried[counter] + 1, firstProblem: tried.firstProblem || `seed ${seed}: ${result.reason}` };
 	}
 	return {
 		...tried,

@@ -21,8 +21,9 @@ export interface FinishedTest {
 }
 
 /** The seed and faults of the run that failed or was stopped at a limit; null if there is none. */
-export function failingScenario({ verdict: { status, seed, commands }, failure }: FinishedTest): Scenario | null {
-	if (status !== "failed" && status !== "overLimit") return null;
+export function failingScenario({ verdict: { status, seed, commands }, failure, result }: FinishedTest): Scenario | null {
+	if (status === "overLimit") return { seed, faults: result.tried.overLimitCommands ?? [], invariants: [] };
+	if (status !== "failed") return null;
 	return { seed, faults: commands, invariants: failure?.isAddedInvariant === true ? [failure.check] : [] };
 }
 
