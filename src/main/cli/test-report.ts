@@ -1,6 +1,6 @@
 /** The text that `quorate test` prints: the verdict, the errors of programs, the statistics of one run, and how to repeat it. */
 import type { CheckVerdict } from "../../core/checks/check-fold.ts";
-import { timeText } from "../../os/maelstrom/history.ts";
+import { timeText } from "../../os/common/time-text.ts";
 import type { Latencies } from "../../os/maelstrom/statistics.ts";
 import type { TestVerdict } from "../../shared/batch/test-verdict.ts";
 import { formatDurationText } from "../../shared/units.ts";

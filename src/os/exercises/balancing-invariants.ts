@@ -1,8 +1,9 @@
 /** Judges the exercise on load balancing from the visitor's answers, the backends' work, and the true times of their crashes. Pure. */
 import type { ClusterView, Fact, Invariant, InvariantFold, NodeEvent } from "../../core/node-api.ts";
 import { isFact } from "../../shared/fact.ts";
+import { timeText } from "../common/time-text.ts";
 import { visitEnded, workDone } from "./fact-names.ts";
-import { ms, timeText } from "./judging.ts";
+import { ms } from "./judging.ts";
 
 export const workUs = 40 * ms;
 export const answerUsMax = 1_000 * ms;

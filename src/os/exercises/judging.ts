@@ -1,7 +1,6 @@
 /** What the judges of the exercises have in common. Pure. */
 import type { NodeContext, Task } from "../../core/node-api.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
-import { formatDurationText } from "../../shared/units.ts";
 
 export const ms = 1_000;
 export const judgeTimer = "exercise.wait";
@@ -23,9 +22,6 @@ export const nodesSetting = {
 	isRequired: true,
 	isBasic: true,
 } as const satisfies Setting;
-
-/** A time or duration in an explanation, rounded to milliseconds. */
-export const timeText = (us: number): string => formatDurationText(Math.round(us / ms) * ms);
 
 /** A judge runs on an exact clock from the start of the run, so this is simulation time. */
 export function* sleepUntil(ctx: NodeContext, atUs: number): Task {

@@ -5,8 +5,9 @@
  */
 import type { ClusterView, Fact, Invariant, InvariantFold } from "../../core/node-api.ts";
 import { isFact } from "../../shared/fact.ts";
+import { timeText } from "../common/time-text.ts";
 import { eventStamped, type StampedEvent, stampMissed } from "./fact-names.ts";
-import { ms, timeText } from "./judging.ts";
+import { ms } from "./judging.ts";
 
 /** After a restart, a program has this long to read its disk. */
 const startupUs = 50 * ms;

@@ -4,8 +4,8 @@
  */
 import type { Invariant, InvariantFold } from "../../core/node-api.ts";
 import { isFact } from "../../shared/fact.ts";
+import { timeText } from "../common/time-text.ts";
 import { type LeaderClaim, leadershipClaimed, leadersPolled } from "./fact-names.ts";
-import { timeText } from "./judging.ts";
 
 export const pollsPerPhase = 2;
 

@@ -1,9 +1,9 @@
 /** Judges the exercise on at-most-once requests from the records of the customers and the bank. Pure. */
 import type { ClusterView, Fact, Invariant, InvariantFold } from "../../core/node-api.ts";
 import { isFact } from "../../shared/fact.ts";
+import { timeText } from "../common/time-text.ts";
 import { jsonText } from "../maelstrom/json.ts";
 import { type Payment, paymentAbandoned, paymentAnswered, paymentCharged, paymentOrdered } from "./fact-names.ts";
-import { timeText } from "./judging.ts";
 
 interface Order {
 	readonly payment: Payment;

@@ -7,10 +7,11 @@ import { isFact } from "../../shared/fact.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
 import type { Setting, SettingValues } from "../../shared/lab/settings.ts";
 import { readSettings } from "../common/config/read-settings.ts";
+import { timeText } from "../common/time-text.ts";
 import { excerpt, jsonText } from "../maelstrom/json.ts";
 import { RpcClient, rpcNames } from "../maelstrom/rpc.ts";
 import { minorityProbed } from "./fact-names.ts";
-import { drawToken, judgeTimer, ms, nodesSetting, sleepUntil, timeText } from "./judging.ts";
+import { drawToken, judgeTimer, ms, nodesSetting, sleepUntil } from "./judging.ts";
 
 const answerTimeoutUs = 500 * ms;
 const key = "probe";

@@ -1,6 +1,7 @@
 /** Checks the counter workloads: each final read is the sum of the acknowledged adds and of some adds with unknown outcome. Pure. */
 import { formatCount } from "../../shared/units.ts";
-import { type Checker, type Operation, timeText } from "./history.ts";
+import { timeText } from "../common/time-text.ts";
+import type { Checker, Operation } from "./history.ts";
 
 const sumOf = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0);
 

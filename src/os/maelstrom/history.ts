@@ -2,7 +2,7 @@
 import type { Fact } from "../../core/node-api.ts";
 import type { CallHistory } from "../../shared/check/call-history.ts";
 import { isFact } from "../../shared/fact.ts";
-import { formatDurationText } from "../../shared/units.ts";
+import { timeText } from "../common/time-text.ts";
 import { type Outcome, type Phase, type RequestBody, requestCompleted, requestInvoked } from "./fact-names.ts";
 import { errorCodes } from "./rpc.ts";
 
@@ -50,9 +50,6 @@ export function isAnswer({ request, outcome }: Pick<Operation, "request" | "outc
 		(request.type !== "write" && outcome.code === errorCodes.keyDoesNotExist) || (request.type === "cas" && outcome.code === errorCodes.preconditionFailed)
 	);
 }
-
-/** Rounded to milliseconds: `3.204 s`. */
-export const timeText = (atUs: number): string => formatDurationText(Math.round(atUs / 1_000) * 1_000);
 
 /** `the read request from c1 to n0 at 3.2 s got no reply` */
 export function problemText({ client, server, request, calledUs, outcome }: Operation): string {

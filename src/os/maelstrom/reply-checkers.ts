@@ -1,5 +1,6 @@
 /** Checks the workloads `echo` and `unique-ids`, whose replies can be judged as they arrive. Pure. */
-import { type Checker, type Operation, timeText } from "./history.ts";
+import { timeText } from "../common/time-text.ts";
+import type { Checker, Operation } from "./history.ts";
 import { excerpt, jsonText } from "./json.ts";
 
 const noReplyReason = "no request has succeeded";

@@ -3,8 +3,9 @@
  * element that was acknowledged or read before. Pure.
  */
 import { formatCount } from "../../shared/units.ts";
+import { timeText } from "../common/time-text.ts";
 import type { RequestBody } from "./fact-names.ts";
-import { type Checker, type Operation, problemText, timeText } from "./history.ts";
+import { type Checker, type Operation, problemText } from "./history.ts";
 
 export const elementOf = ({ message, element }: RequestBody): number | undefined => message ?? element;
 
