@@ -8,6 +8,8 @@ import { findPathProblem } from "./source-path.ts";
 /** Source text by path. Paths are relative to the lab's folder, with forward slashes and no leading `./`. */
 export type SourceFiles = ReadonlyMap<string, string>;
 
+export const isSameFiles = (a: SourceFiles, b: SourceFiles): boolean => a.size === b.size && [...a].every(([path, text]) => b.get(path) === text);
+
 /** For a lab's text together with its files, in which JSON escapes take up room. */
 export const attachedLabCharsMax = 2_500_000;
 

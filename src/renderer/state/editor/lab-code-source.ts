@@ -1,5 +1,5 @@
 /** Offers the programs of the lab that is being edited to the workbench. No rendering. */
-import { attachFiles, type SourceFiles } from "../../../shared/program/attached-files.ts";
+import { attachFiles, isSameFiles, type SourceFiles } from "../../../shared/program/attached-files.ts";
 import { programLimits } from "../../../shared/program/source-path.ts";
 import { Store } from "../store.ts";
 import type { CodeSource, CodeState } from "../workbench/code-source.ts";
@@ -14,8 +14,6 @@ export interface LabCodeHost extends Required<Pick<CodeSource, "title" | "change
 	/** Saves the lab with its programs. Never rejects. @returns why they were not saved, or null */
 	save(): Promise<string | null>;
 }
-
-const isSame = (a: SourceFiles, b: SourceFiles): boolean => a.size === b.size && [...a].every(([path, text]) => b.get(path) === text);
 
 export class LabCodeSource implements CodeSource {
 	readonly store: Store<CodeState>;
@@ -48,7 +46,7 @@ export class LabCodeSource implements CodeSource {
 		const previous = this.store.get().files;
 		const isOtherLab = text !== this.#text || files.size !== previous.size || [...files.keys()].some((path) => !previous.has(path));
 		this.#text = text;
-		this.store.set({ files: isSame(files, previous) ? previous : files, ...(isOtherLab && { labText: attachFiles(text, files) }) });
+		this.store.set({ files: isSameFiles(files, previous) ? previous : files, ...(isOtherLab && { labText: attachFiles(text, files) }) });
 	}
 
 	/** @param write resolves to the reason of its failure, or null */

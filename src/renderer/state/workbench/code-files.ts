@@ -2,7 +2,7 @@
  * The workbench's editable files: passes every edit to the code source, and takes changes from outside without losing typed text.
  * No DOM.
  */
-import type { SourceFiles } from "../../../shared/program/attached-files.ts";
+import { isSameFiles, type SourceFiles } from "../../../shared/program/attached-files.ts";
 import { EditorDocument } from "../editor/editor-document.ts";
 import { Store } from "../store.ts";
 import type { CodeSource } from "./code-source.ts";
@@ -26,8 +26,6 @@ interface OpenFile {
 
 /** Far more keystrokes than a source can lag behind. */
 const passedTextsMax = 200;
-
-export const isSameFiles = (a: SourceFiles, b: SourceFiles): boolean => a.size === b.size && [...a].every(([path, text]) => b.get(path) === text);
 
 export class CodeFiles {
 	readonly store = new Store<CodeFilesState>({ texts: new Map(), conflicts: new Map() });

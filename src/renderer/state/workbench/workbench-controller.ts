@@ -1,6 +1,6 @@
 /** Connects the workbench's files, run and test: Save repeats the run, and a failed test replaces its scenario. No rendering. */
 import { scenarioLine } from "../../../shared/command-grammar.ts";
-import { attachFiles, detachFiles } from "../../../shared/program/attached-files.ts";
+import { attachFiles, detachFiles, isSameFiles } from "../../../shared/program/attached-files.ts";
 import { initialSpeed } from "../../maths/speed-scale.ts";
 import { strings } from "../../strings.ts";
 import type { RunView } from "../contract-types.ts";
@@ -8,7 +8,7 @@ import { ignoreRejection } from "../ignore-rejection.ts";
 import type { RunHost } from "../run-host.ts";
 import { shownUs } from "../run-state.ts";
 import { Store } from "../store.ts";
-import { CodeFiles, isSameFiles } from "./code-files.ts";
+import { CodeFiles } from "./code-files.ts";
 import { type CodeProblem, compileProblems, runProblems } from "./code-problems.ts";
 import type { CodeSource } from "./code-source.ts";
 import { CodeTest, type FinishedTest, failingScenario } from "./code-test.ts";
