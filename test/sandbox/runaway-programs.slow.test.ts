@@ -67,7 +67,8 @@ test("programs that make the host retain or parse much stop alike under every ex
 	const line = `"[".repeat(1e3).repeat(1200) + "]".repeat(1e3).repeat(1200)`;
 	writeFileSync(join(lab, "parsed.js"), `process.stdin.on("data", () => process.stdout.write(${line} + "\\n"));`);
 	const args = [lab, "--until", "6s", "--at", "0s slow disk values 100000x"];
-	const inline = await run(...args, "--executor", "inline");
+	const session = folder.file("backlogs.quorate");
+	const inline = await run(...args, "--executor", "inline", "--save", session);
 	expect(inline.nodes.map(({ lastError }) => lastError)).toEqual([
 		"",
 		expect.stringContaining("too many disk operations"),
@@ -75,6 +76,7 @@ test("programs that make the host retain or parse much stop alike under every ex
 		expect.stringContaining("a message on stdout must be an object"),
 	]);
 	for (const executor of ["threads", "groups"]) expect((await run(...args, "--executor", executor)).digest).toBe(inline.digest);
+	expect(await quorate(["verify", session, "--executor", "threads"])).toMatchObject({ code: 0 });
 });
 
 test("a session verifies, replays and branches after its program files are deleted", async () => {

@@ -116,7 +116,7 @@ function buildProgram(terminal: Terminal, finish: (code: ExitCode) => void): Com
 		.option("--again <file>", "run the lab, seed and commands of a saved run with this version")
 		.option("--branch <n>", "branch to continue or run again (default: 0, the main branch)")
 		.option("--watchdog <duration>", "stop a node whose program does not respond for this time (default: 5s)")
-		.option("--heap-mb <n>", "memory of each node with --executor threads (default: 64), or of each thread that nodes share (default: 512)")
+		.option("--heap-mb <n>", "memory of each node with --executor threads (default: 64, with programs 512), or of each thread that nodes share (default: 512)")
 		.option("--ring-bytes <n>", "size of the buffers between threads, a power of two; only changes the speed")
 		.option(...libraryOption)
 		.action(async (lab: string | undefined, flags: RunFlags) => finish(await runCommand(lab, flags, terminal)));

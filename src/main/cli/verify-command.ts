@@ -1,7 +1,7 @@
 /** `quorate verify`: runs sessions again and compares all events. */
 import { registry } from "../../os/registry.ts";
 import { branchLabel } from "../../shared/common-labels.ts";
-import { executorOptionsFor } from "../run/options.ts";
+import { executorDefaultsFor, executorOptionsFor } from "../run/options.ts";
 import { type ChangedPart, changedParts } from "../run/parts.ts";
 import { type BranchVerification, obstacleMessages, overallResult, type VerifyResult, verifyBranch } from "../run/verify-session.ts";
 import type { Session } from "../session-store/reader.ts";
@@ -24,8 +24,9 @@ const exitCodeByResult: { readonly [result in VerifyResult]: ExitCode } = {
 };
 
 export async function verifyCommand(paths: readonly string[], flags: VerifyFlags, terminal: Terminal): Promise<ExitCode> {
-	const executor = executorOptionsFor(parseChoice("executor", flags.executor, executorNames));
+	const executorName = parseChoice("executor", flags.executor, executorNames);
 	return forEachSession(paths, { json: flags.json === true }, terminal, async (session, batchItem) => {
+		const executor = executorOptionsFor(executorName, executorDefaultsFor(Object.keys(session.header.serviceVersions)));
 		const verdicts: BranchVerification[] = [];
 		for (const { branch } of session.branches) verdicts.push(await verifyBranch(session, branch, { registry, executor }));
 		const result = overallResult(verdicts);

@@ -39,7 +39,7 @@ export function executorOptionsFor(name: ExecutorName, overrides: ExecutorOverri
  * Users' programs must stop at their counted limits, never at the heap limit of one executor. Parsing their JSON, and the messages of one
  * time window, can briefly take more than a node thread's usual heap, so it gets that of a shared thread. This reserves no memory.
  */
-function executorDefaultsFor(services: readonly string[]): ExecutorOverrides {
+export function executorDefaultsFor(services: readonly string[]): ExecutorOverrides {
 	return services.includes(programService) || services.includes(processService) ? { heapMb: heapMbDefault.inline } : {};
 }
 
