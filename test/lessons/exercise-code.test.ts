@@ -153,6 +153,15 @@ describe("the copy for other editors", () => {
 		expect(tab.notices).toEqual([expect.stringContaining("Earlier versions")]);
 	});
 
+	test("keeps the text of the tab that goes on typing after a conflict", async () => {
+		const { tab, path } = await link();
+		writeFileSync(path, "changed there");
+		await save(tab, "changed here");
+		await sourceOf(tab).pollCopy();
+		await save(tab, "typed afterwards");
+		expect(versionsOf(tab)).toEqual(["changed there", "changed here"]);
+	});
+
 	test("is not overwritten by a stale tab, nor when it is too long", async () => {
 		const { tab, path } = await link();
 		const stale = await tab.duplicate();
