@@ -41,7 +41,7 @@ export class LiveState {
 	 * @param paceRatio simulated seconds per wall second
 	 * @param isSampled lists only a sample of the messages that are too fast to follow
 	 */
-	renderState(paceRatio: number, { isSampled }: { readonly isSampled: boolean }): RenderState {
+	renderState(paceRatio: number, { isSampled = false }: { readonly isSampled?: boolean } = {}): RenderState {
 		const { nowUs, plan } = this.#kernel;
 		const lost = this.#losses.pruneAndList(nowUs - lossVisibleMs * 1_000 * paceRatio, this.#flights);
 		this.#flights = this.#kernel.inFlight(reportedFlightsMax);
