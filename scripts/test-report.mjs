@@ -33,7 +33,8 @@ const reasonLengthMax = 200;
  */
 function describeFailure(stack, path) {
 	const [headline = "", ...frames] = stripVTControlCharacters(stack).split("\n");
-	const line = frames.map((frame) => frame.replaceAll("\\", "/").split(`${path}:`)[1]?.split(":")[0]).find((found) => found !== undefined);
+	const frame = frames.find((candidate) => candidate.replaceAll("\\", "/").includes(path));
+	const line = /:(\d+):\d+\)?$/.exec(frame ?? "")?.[1];
 	return `${line === undefined ? "" : `line ${line}: `}${headline.slice(0, reasonLengthMax)}`;
 }
 

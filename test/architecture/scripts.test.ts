@@ -105,7 +105,7 @@ describe("the summary of a test run", () => {
 	});
 
 	test("gives the line and the error of each failure", () => {
-		const stack = `\u001b[31mTimeoutError: too late\u001b[39m\nCall log:\n    at wait (/x/driver.ts:7:3)\n    at ${join(rootDirectory, "a.ts")}:139:51`;
+		const stack = `\u001b[31mTimeoutError: too late\u001b[39m\nCall log:\n    at wait (/x/driver.ts:7:3)\n    at ${join(rootDirectory, "a.ts")}?vitest=1:139:51`;
 		const tests = [{ ...result("one", "failed"), failureMessages: [stack] }];
 		expect(summarize([file("a.ts", "failed", tests), { ...file("b.ts", "failed", []), message: "no such module" }]).slice(-5, -1)).toEqual([
 			"FAILED  a.ts > suite > one",
