@@ -6,7 +6,7 @@ import { type Part, parsePart } from "../../shared/batch/part.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { type RunLimits, runLimitsDefault } from "../batch/headless-run.ts";
 import type { WorkLimits } from "../batch/task-pool.ts";
-import { Interrupts } from "./interrupts.ts";
+import { withInterruptSignal } from "./interrupts.ts";
 import { requireNoOverwrite } from "./output-file.ts";
 import { Progress } from "./progress.ts";
 import { parsePositiveDuration, parseWholeNumber } from "./run-flags.ts";
@@ -93,17 +93,10 @@ export async function withBatchControls<Result>(
 	work: (controls: BatchControls) => Promise<Result>,
 ): Promise<Result> {
 	const progress = new Progress(terminal, label);
-	const abortController = new AbortController();
-	const interrupts = new Interrupts(
-		terminal,
-		() => abortController.abort(),
-		(text) => terminal.note(`\n${text}`),
-	);
 	try {
-		return await work({ signal: abortController.signal, progress });
+		return await withInterruptSignal(terminal, (signal) => work({ signal, progress }));
 	} finally {
 		progress.end();
-		interrupts.release();
 		await pool.close();
 	}
 }

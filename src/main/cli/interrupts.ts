@@ -38,3 +38,18 @@ export class Interrupts {
 		for (const signal of signals) process.off(signal, this.#handle);
 	}
 }
+
+/** Runs `work` with an abort signal that the first interrupt triggers. */
+export async function withInterruptSignal<Result>(terminal: Terminal, work: (signal: AbortSignal) => Promise<Result>): Promise<Result> {
+	const abortController = new AbortController();
+	const interrupts = new Interrupts(
+		terminal,
+		() => abortController.abort(),
+		(text) => terminal.note(`\n${text}`),
+	);
+	try {
+		return await work(abortController.signal);
+	} finally {
+		interrupts.release();
+	}
+}

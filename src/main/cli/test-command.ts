@@ -20,7 +20,7 @@ import { requireNewSessionPath } from "../run/session-file.ts";
 import { parseWorkLimits, withBatchControls } from "./batch-flags.ts";
 import { type ExitCode, exitCodeOfChecks, exitCodes } from "./exit-codes.ts";
 import { pluralise, printable, printableJson } from "./format.ts";
-import { Interrupts } from "./interrupts.ts";
+import { withInterruptSignal } from "./interrupts.ts";
 import { libraryOf } from "./library-flag.ts";
 import { ownCommand } from "./own-command.ts";
 import { Progress } from "./progress.ts";
@@ -177,17 +177,7 @@ async function testCommand(args: readonly string[], flags: TestFlags, terminal: 
 	if (!json) terminal.line(printable(`${test.title}, ${pluralise(setup.spec.seeds, "seed")}.`));
 	if (test.record === undefined) return reportOutcome(test, await execute(test, flags, terminal), flags, terminal);
 	// A run of real processes cannot be repeated, so the first signal must let it be saved.
-	const abortController = new AbortController();
-	const interrupts = new Interrupts(
-		terminal,
-		() => abortController.abort(),
-		(text) => terminal.note(`\n${text}`),
-	);
-	try {
-		return await reportOutcome(test, await execute(test, flags, terminal, abortController.signal), flags, terminal);
-	} finally {
-		interrupts.release();
-	}
+	return withInterruptSignal(terminal, async (signal) => reportOutcome(test, await execute(test, flags, terminal, signal), flags, terminal));
 }
 
 async function reportOutcome(test: Test, { result, run }: TestOutcome, flags: TestFlags, terminal: Terminal): Promise<ExitCode> {
