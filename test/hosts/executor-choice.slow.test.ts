@@ -7,7 +7,7 @@ afterAll(() => lab.close());
 test.each([
 	[2, "threads", undefined],
 	[129, "inline", true],
-])("the window is told that a paced run of %i nodes uses %s, and whether that is a fallback", async (count, executor, isFallback) => {
+])("a paced run of %i nodes reports the executor %s and its fallback flag", async (count, executor, isFallback) => {
 	const services = [{ service: "echo" }];
 	const nodes = [
 		{ name: "hub", services },
