@@ -7,9 +7,11 @@ export type RunMark = "fault" | "repair";
 const unmarkedKindPattern = /^(command|asked$|answered$|nodeBooted$)/;
 const repairKindPattern = /Restarting|Healed|Resumed/;
 
+const marksByKind: ReadonlyMap<string, RunMark> = new Map(
+	eventKinds
+		.filter((kind) => eventSchema[kind].class === "control" && !unmarkedKindPattern.test(kind))
+		.map((kind) => [kind, repairKindPattern.test(kind) ? "repair" : "fault"]),
+);
+
 /** Returns null for event kinds that are not marked. */
-export function runMarkOf(kind: string): RunMark | null {
-	const eventKind = eventKinds.find((candidate) => candidate === kind);
-	if (eventKind === undefined || eventSchema[eventKind].class !== "control" || unmarkedKindPattern.test(kind)) return null;
-	return repairKindPattern.test(kind) ? "repair" : "fault";
-}
+export const runMarkOf = (kind: string): RunMark | null => marksByKind.get(kind) ?? null;
