@@ -33,9 +33,10 @@ interface Point {
 	readonly y: number;
 }
 
-/** Formats a time in the first minute as the prefix of the clock's text. @param time whole seconds or milliseconds: `2s`, `300ms` */
+/** Formats a time as the prefix of the clock's text. @param time whole days, or a time in the first minute: `3d`, `2s`, `300ms` */
 function formatClockPrefix(time: string): string {
-	const [, number, unit] = /^(\d+)(ms|s)$/.exec(time) ?? [];
+	const [, number, unit] = /^(\d+)(ms|s|d)$/.exec(time) ?? [];
+	if (unit === "d") return `${number} d 00:00:00`;
 	const ms = unit === "s" ? Number(number) * 1_000 : Number(number);
 	if (!(ms < 60_000)) throw new Error(`${time} is not a time in the first minute`);
 	return `00:${(ms / 1_000).toFixed(3).padStart(6, "0")}`;

@@ -4,13 +4,13 @@ import { clockText, shortDuration } from "../../shared/drawing/time-scale.ts";
 import { formatTime } from "../../shared/projection/event-text.ts";
 import { usPerSecond } from "../../shared/units.ts";
 import { chartEndUs, countCompletePoints } from "../maths/chart-span.ts";
-import { useApp, useRun, useRunState } from "../parts/context.ts";
-import { drawLineChart, type LineChart } from "../parts/line-chart.ts";
+import { useRun, useRunState } from "../parts/context.ts";
+import { LinePlot } from "../parts/LinePlot.tsx";
+import type { LineChart } from "../parts/line-chart.ts";
 import { Scroll } from "../parts/Scroll.tsx";
 import type { SeriesView } from "../state/contract-types.ts";
 import { LatestRequest } from "../state/latest-request.ts";
 import { canAdvance } from "../state/run-commands.ts";
-import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
 import { CurveLegend } from "../views/parts/MiniChart.tsx";
 
@@ -113,6 +113,7 @@ export function Charts(): ReactElement {
 				title={labels.load}
 				text={(value) => `${Math.round(value * 100)}%`}
 				limit={0.8}
+				yMax={1}
 				curves={[
 					{ name: labels.busiest, values: alignToPoints(trimUnknownLoad(peakUtilisation(series).slice(0, points), hasEnded)), colour: "good", isFilled: true },
 				]}
@@ -130,27 +131,13 @@ export function Charts(): ReactElement {
 	);
 }
 
-interface ChartProps extends Pick<LineChart, "curves" | "text" | "limit" | "markX" | "xRange"> {
+interface ChartProps extends Pick<LineChart, "curves" | "text" | "limit" | "yMax" | "markX" | "xRange"> {
 	readonly title: string;
 	readonly seconds: readonly number[];
 }
 
-function Chart(props: ChartProps): ReactElement {
-	const app = useApp();
-	const { title, seconds, curves, text } = props;
-	const theme = useStore(app.store, (state) => state.theme);
-	const containerRef = useRef<HTMLDivElement>(null);
-	useEffect(() => {
-		const container = containerRef.current;
-		if (container === null || !theme) return;
-		return drawLineChart(container, {
-			...props,
-			xs: seconds,
-			xText: (second) => `${second} s`,
-			heightPx: chartHeightPx,
-			...(props.limit === undefined ? {} : { yMax: 1 }),
-		});
-	}, [props, seconds, theme]);
+function Chart({ title, seconds, ...chart }: ChartProps): ReactElement {
+	const { curves, text } = chart;
 	const step = Math.max(1, Math.ceil(seconds.length / tableRowsMax));
 	return (
 		<article className="chart">
@@ -158,7 +145,7 @@ function Chart(props: ChartProps): ReactElement {
 				{title}
 				<CurveLegend curves={curves} />
 			</h3>
-			<div ref={containerRef} aria-hidden="true" />
+			<LinePlot {...chart} xs={seconds} xText={(second) => `${second} s`} heightPx={chartHeightPx} />
 			<details>
 				<summary>{labels.table}</summary>
 				<Scroll className="scroll-table" label={title}>

@@ -2,7 +2,8 @@
 import "./language.ts";
 import uPlot from "uplot";
 import "uplot/dist/uPlot.min.css";
-import { type ColourName, readPalette, withOpacity } from "../state/theme.ts";
+import type { Drawing } from "../drawing/frame-scheduler.ts";
+import { type ColourName, type Palette, readPalette, withOpacity } from "../state/theme.ts";
 
 export interface Curve {
 	readonly name: string;
@@ -33,8 +34,12 @@ export interface LineChart {
 	readonly axisPx?: number;
 }
 
-function plotOptions({ curves, text, xText, heightPx, limit, yMax, markX, xRange, axisPx }: LineChart, width: number): uPlot.Options {
-	const palette = readPalette();
+/** Everything that uPlot cannot change without a new plot. */
+const styleKeyOf = ({ curves, axisPx }: LineChart): string => JSON.stringify([curves.map(({ values: _, ...style }) => style), axisPx]);
+
+/** @param current read at each draw, so that one plot can show changing data */
+function plotOptions(current: () => LineChart, palette: Palette): Omit<uPlot.Options, "width" | "height"> {
+	const { curves, axisPx } = current();
 	const axis = {
 		stroke: palette.soft,
 		grid: { stroke: withOpacity(palette.line, 0.7), width: 1 },
@@ -42,6 +47,7 @@ function plotOptions({ curves, text, xText, heightPx, limit, yMax, markX, xRange
 		font: "12px system-ui, sans-serif",
 	};
 	const drawLimit = (chart: uPlot): void => {
+		const { limit } = current();
 		if (limit === undefined) return;
 		const y = chart.valToPos(limit, "y", true);
 		const { ctx, bbox } = chart;
@@ -56,6 +62,7 @@ function plotOptions({ curves, text, xText, heightPx, limit, yMax, markX, xRange
 	};
 	const drawMark = (chart: uPlot): void => {
 		const { ctx, bbox } = chart;
+		const { markX } = current();
 		const x = markX === undefined ? Number.NaN : chart.valToPos(markX, "x", true);
 		if (!(x >= bbox.left - 1 && x <= bbox.left + bbox.width + 1)) return;
 		const ratio = window.devicePixelRatio;
@@ -74,19 +81,19 @@ function plotOptions({ curves, text, xText, heightPx, limit, yMax, markX, xRange
 		ctx.stroke();
 		ctx.restore();
 	};
-	const yRangeMin = Math.max(yMax ?? 1e-6, limit === undefined ? 0 : limit * 1.25);
-	const xScale: uPlot.Scale = { time: false };
-	if (xRange !== undefined) xScale.range = [xRange[0], xRange[1]];
+	const xRange: uPlot.Range.Function = (_chart, dataMin, dataMax) => [...(current().xRange ?? [dataMin, dataMax])];
+	const yRange: uPlot.Range.Function = (_chart, _dataMin, dataMax) => {
+		const { yMax = 1e-6, limit = 0 } = current();
+		return [0, Math.max(yMax, limit * 1.25, (dataMax ?? 0) * 1.1)];
+	};
 	return {
-		width,
-		height: heightPx,
 		legend: { show: false },
 		cursor: { show: false },
 		hooks: { draw: [drawLimit, drawMark] },
-		scales: { x: xScale, y: { range: (_chart, _min, dataMax) => [0, Math.max(yRangeMin, (dataMax ?? 0) * 1.1)] } },
+		scales: { x: { time: false, range: xRange }, y: { range: yRange } },
 		axes: [
-			{ ...axis, size: 32, values: (_chart, splits) => splits.map(xText) },
-			{ ...axis, size: axisPx ?? 68, values: (_chart, splits) => splits.map(text) },
+			{ ...axis, size: 32, values: (_chart, splits) => splits.map(current().xText) },
+			{ ...axis, size: axisPx ?? 68, values: (_chart, splits) => splits.map(current().text) },
 		],
 		series: [{}, ...curves.map((curve) => toPlotSeries(curve, palette[curve.colour]))],
 	};
@@ -101,14 +108,73 @@ function toPlotSeries({ name, dash, isFilled, isStepped }: Curve, stroke: string
 	return line;
 }
 
-/** Draws the chart at the container's width. @returns a function that destroys it */
-export function drawLineChart(container: HTMLElement, chart: LineChart): () => void {
-	const data = [[...chart.xs], ...chart.curves.map(({ values }) => [...values])] as unknown as uPlot.AlignedData;
-	const plot = new uPlot(plotOptions(chart, container.clientWidth), data, container);
-	const resizeObserver = new ResizeObserver(() => plot.setSize({ width: container.clientWidth, height: chart.heightPx }));
-	resizeObserver.observe(container);
-	return () => {
-		resizeObserver.disconnect();
-		plot.destroy();
-	};
+const emptyChart: LineChart = { xs: [], curves: [], text: String, xText: String, heightPx: 0 };
+
+/** Draws a chart at its container's width. Reuses the plot for new data, and defers repaints while it is scrolled out of view. */
+export class LineChartPainter implements Drawing {
+	readonly #container: HTMLElement;
+	readonly #observers: readonly (ResizeObserver | IntersectionObserver)[];
+	#chart = emptyChart;
+	/** Serialised on demand, because views pass equal content in new objects. */
+	#contentKey: string | null = null;
+	#widthPx = 0;
+	#isVisible = true;
+	#painted: { readonly plot: uPlot; readonly palette: Palette; readonly styleKey: string; readonly contentKey: string } | null = null;
+
+	constructor(container: HTMLElement) {
+		this.#container = container;
+		this.#observers = [
+			new ResizeObserver(() => {
+				this.#widthPx = container.clientWidth;
+			}),
+			new IntersectionObserver((entries) => {
+				this.#isVisible = entries.at(-1)?.isIntersecting ?? true;
+			}),
+		];
+		for (const observer of this.#observers) observer.observe(container);
+	}
+
+	setChart(chart: LineChart): void {
+		this.#chart = chart;
+		this.#contentKey = null;
+	}
+
+	update(): boolean {
+		return false;
+	}
+
+	repaintUrgency(): "now" | "soon" | false {
+		const painted = this.#painted;
+		if (this.#widthPx === 0) return false;
+		if (painted === null) return "soon";
+		if (painted.plot.width !== this.#widthPx || painted.palette !== readPalette()) return "now";
+		return this.#isVisible && painted.contentKey !== this.#readContentKey() && "soon";
+	}
+
+	paint(): void {
+		const { xs, curves, heightPx } = this.#chart;
+		const data = [[...xs], ...curves.map(({ values }) => [...values])] as unknown as uPlot.AlignedData;
+		const size = { width: this.#widthPx, height: heightPx };
+		const palette = readPalette();
+		const styleKey = styleKeyOf(this.#chart);
+		let plot = this.#painted?.plot;
+		if (plot === undefined || this.#painted?.palette !== palette || this.#painted.styleKey !== styleKey) {
+			plot?.destroy();
+			plot = new uPlot({ ...plotOptions(() => this.#chart, palette), ...size }, data, this.#container);
+		} else {
+			if (plot.width !== size.width || plot.height !== size.height) plot.setSize(size);
+			plot.setData(data);
+		}
+		this.#painted = { plot, palette, styleKey, contentKey: this.#readContentKey() };
+	}
+
+	destroy(): void {
+		for (const observer of this.#observers) observer.disconnect();
+		this.#painted?.plot.destroy();
+	}
+
+	#readContentKey(): string {
+		this.#contentKey ??= JSON.stringify(this.#chart);
+		return this.#contentKey;
+	}
 }

@@ -1,0 +1,22 @@
+/** The canvas of a line chart. It is hidden from screen readers, so the caller supplies a summary or a table. */
+import { type ReactElement, useEffect, useRef } from "react";
+import { frameScheduler } from "../drawing/page-frames.ts";
+import { type LineChart, LineChartPainter } from "./line-chart.ts";
+
+export function LinePlot(chart: LineChart): ReactElement {
+	const containerRef = useRef<HTMLDivElement>(null);
+	const painterRef = useRef<LineChartPainter | null>(null);
+	useEffect(() => {
+		if (containerRef.current === null) return;
+		const painter = new LineChartPainter(containerRef.current);
+		painterRef.current = painter;
+		const unregister = frameScheduler.register(painter);
+		return () => {
+			unregister();
+			painter.destroy();
+		};
+	}, []);
+	useEffect(() => painterRef.current?.setChart(chart), [chart]);
+	// The height is reserved before the first paint, so that the content below does not move.
+	return <div ref={containerRef} style={{ height: chart.heightPx }} aria-hidden="true" />;
+}
