@@ -199,6 +199,7 @@ export const bundledPackages = new Set([
 	"mdast-util-from-markdown",
 	"micromark-extension-directive",
 	"msgpackr",
+	"p-limit",
 	"react",
 	"react-dom",
 	"sucrase",

@@ -23,8 +23,10 @@ const memoryHeavyLesson = createLesson("12s", "{ ratePerSecond: 1000000, servers
 test.each([
 	["time", endlessLesson, { timeMs: 8_000 }, "It takes longer than 8 s"],
 	["memory", memoryHeavyLesson, { heapMb: 40 }, "It needs more than 40 MB of memory"],
-])("a task that exceeds the %s limit is terminated, and the next task still runs", async (_, heavyLesson, limit, message) => {
+])("a task that exceeds the %s limit is terminated, and the queued task still runs", async (_, heavyLesson, limit, message) => {
 	const pool = createPool({ threads: 1, ...limit });
-	await expect(pool.run("testSeed", { lesson: heavyLesson, seed: 1 })).rejects.toMatchObject({ code: "too-busy", message });
-	expect(await pool.run("testSeed", { lesson: createLesson("10ms"), seed: 1 })).toEqual([]);
+	const heavy = pool.run("testSeed", { lesson: heavyLesson, seed: 1 });
+	const queued = pool.run("testSeed", { lesson: createLesson("10ms"), seed: 1 });
+	await expect(heavy).rejects.toMatchObject({ code: "too-busy", message });
+	expect(await queued).toEqual([]);
 });

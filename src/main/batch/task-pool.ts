@@ -4,6 +4,7 @@
  */
 import { availableParallelism } from "node:os";
 import { fileURLToPath } from "node:url";
+import pLimit, { type LimitFunction } from "p-limit";
 import workerpool from "workerpool";
 import { deserialiseError, QuorateError } from "../../shared/errors.ts";
 import { formatDurationText } from "../../shared/units.ts";
@@ -28,12 +29,15 @@ export class TaskPool<Tasks extends TaskTable> {
 	readonly threads: number;
 	readonly #limits: { readonly heapMb: number; readonly timeMs: number };
 	readonly #pool: ReturnType<typeof workerpool.pool>;
+	/** Tasks wait here, because workerpool's own queue stalls after a thread has run out of memory. */
+	readonly #enqueue: LimitFunction;
 	#closed: Promise<unknown> | null = null;
 
 	/** @param entry a thread entry that calls `serveTasks` with `Tasks` */
 	constructor(entry: URL, { threads = availableParallelism(), heapMb = defaultLimits.heapMb, timeMs = defaultLimits.timeMs }: WorkLimits = {}) {
 		this.threads = threads;
 		this.#limits = { heapMb, timeMs };
+		this.#enqueue = pLimit(threads);
 		this.#pool = workerpool.pool(fileURLToPath(entry), {
 			workerType: "thread",
 			maxWorkers: threads,
@@ -41,9 +45,15 @@ export class TaskPool<Tasks extends TaskTable> {
 		});
 	}
 
+	/** Starts up to `countMax` threads ahead of the first task. A thread that fails to start is replaced, and the task reports the cause. */
+	startThreads(countMax: number): void {
+		// `methods` is workerpool's built-in task that does no work.
+		for (let thread = 0; thread < Math.min(countMax, this.threads); thread++) this.#enqueue(() => this.#execute("methods", null)).catch(() => undefined);
+	}
+
 	/** @throws QuorateError from the task, `too-busy` if it exceeds a limit, or `cancelled` if the pool is closed */
 	async run<Task extends keyof Tasks & string>(task: Task, input: Parameters<Tasks[Task]>[0]): Promise<Awaited<ReturnType<Tasks[Task]>>> {
-		const result = (await this.#execute(task, input)) as TaskResult<Awaited<ReturnType<Tasks[Task]>>>;
+		const result = (await this.#enqueue(() => this.#execute(task, input))) as TaskResult<Awaited<ReturnType<Tasks[Task]>>>;
 		if ("error" in result) throw deserialiseError(result.error);
 		return result.output;
 	}
