@@ -2,7 +2,7 @@
  * Draws a distribution as a strip plot: a column for each combination, a point for each run in the order of its seeds, and a box for
  * the median and the quartiles. uPlot provides the canvas, scales and axes.
  */
-import "../../parts/language.ts";
+import "../../drawing/language.ts";
 import uPlot from "uplot";
 import "uplot/dist/uPlot.min.css";
 import type { RowResult } from "../../../shared/batch/sweep-row.ts";

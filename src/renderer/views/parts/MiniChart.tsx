@@ -1,7 +1,7 @@
 /** A small uPlot line chart with a text summary for screen readers. */
 import type { ReactElement } from "react";
-import { LinePlot } from "../../parts/LinePlot.tsx";
-import type { Curve, LineChart } from "../../parts/line-chart.ts";
+import { LinePlot } from "../../drawing/LinePlot.tsx";
+import type { Curve, LineChart } from "../../drawing/line-chart.ts";
 
 export interface MiniChartProps extends Omit<LineChart, "heightPx" | "xText"> {
 	readonly label: string;

@@ -2,8 +2,8 @@
 import "./language.ts";
 import uPlot from "uplot";
 import "uplot/dist/uPlot.min.css";
-import type { Drawing } from "../drawing/frame-scheduler.ts";
 import { type ColourName, type Palette, readPalette, withOpacity } from "../state/theme.ts";
+import type { Drawing } from "./frame-scheduler.ts";
 
 export interface Curve {
 	readonly name: string;

@@ -1,7 +1,7 @@
 /** The canvas of a line chart. It is hidden from screen readers, so the caller supplies a summary or a table. */
 import { type ReactElement, useEffect, useRef } from "react";
-import { frameScheduler } from "../drawing/page-frames.ts";
 import { type LineChart, LineChartPainter } from "./line-chart.ts";
+import { frameScheduler } from "./page-frames.ts";
 
 export function LinePlot(chart: LineChart): ReactElement {
 	const containerRef = useRef<HTMLDivElement>(null);
