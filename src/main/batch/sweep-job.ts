@@ -20,8 +20,8 @@ export interface SweepSetup {
 	readonly spec: SweepSpec;
 	readonly layout: SweepLayout;
 	readonly limits: RunLimits;
-	/** Those of the first combination. */
-	readonly warnings: readonly string[];
+	/** The first combination. A sweep over seeds has no other, so its threads need not run the compiler. */
+	readonly first: CompiledCombination;
 }
 
 export interface CompiledCombination {
@@ -61,7 +61,7 @@ const compiled = new LRUCache<string, CompiledCombination>({ max: 16 });
 
 function cachedCombination(setup: SweepSetup, combination: number): CompiledCombination {
 	const key = `${setup.id} ${combination}`;
-	const entry = compiled.get(key) ?? compileCombination(setup, setup.layout.grid, combination);
+	const entry = compiled.get(key) ?? (combination === 0 ? setup.first : compileCombination(setup, setup.layout.grid, combination));
 	compiled.set(key, entry);
 	return entry;
 }

@@ -19,14 +19,15 @@ import { compileCombination, type SweepSetup } from "./sweep-job.ts";
 export function prepareSweep(lab: LabText, spec: SweepSpec, limits: RunLimits = runLimitsDefault): SweepSetup {
 	if (spec.measures.length > sweepLimits.measures) throw new QuorateError("usage", `A sweep can have at most ${sweepLimits.measures} measures`);
 	const grid = resolveGrid(spec, describeLab(lab.text, lab.fileName).parameters);
-	const { plan, measures, warnings } = compileCombination({ lab, spec }, grid, 0);
+	const first = compileCombination({ lab, spec }, grid, 0);
+	const { plan, measures } = first;
 	const layout: SweepLayout = {
 		grid,
 		parameters: Object.entries(plan.parameters).map(([name, value]) => ({ name, value: String(value) })),
 		checks: [...plan.checks, builtInCheck(plan)].flatMap((check) => check?.id ?? []),
 		measures: measures.map(({ unit, comparison }, position) => ({ expression: spec.measures[position] as string, unit: comparison === null ? unit : "count" })),
 	};
-	return { id: hashJson([lab.text, spec]), lab: { ...lab, guide: "" }, spec, layout, limits, warnings };
+	return { id: hashJson([lab.text, spec]), lab: { ...lab, guide: "" }, spec, layout, limits, first };
 }
 
 interface PoolOptions extends Pick<Batch<unknown>, "signal" | "onProgress"> {
@@ -41,7 +42,7 @@ const warningsMax = 5;
  * @throws the error of the first invalid combination, as `prepareSweep` does
  */
 export async function validateSweep(setup: SweepSetup, { pool, ...options }: PoolOptions): Promise<readonly string[]> {
-	const warnings = new Set(setup.warnings);
+	const warnings = new Set(setup.first.warnings);
 	await runBatch({
 		...options,
 		count: combinationCount(setup.layout.grid),
