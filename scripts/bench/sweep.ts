@@ -17,6 +17,7 @@ const loopRunCount = 10;
 
 interface SweepCost {
 	readonly seconds: number;
+	readonly cpuMs: number;
 	readonly peakBytes: number;
 	readonly table: string;
 }
@@ -24,10 +25,10 @@ interface SweepCost {
 async function timeSweep(out: string, { runs, cores }: { readonly runs: number; readonly cores: 1 | 2 }): Promise<SweepCost> {
 	const startMs = performance.now();
 	const args = ["sweep", lab, "--seeds", String(runs), "--threads", String(cores), "--out", out, "--force"];
-	const { code, lastLine, peakBytes } = await runProgram(cli, args, { isOnOneCore: cores === 1 });
+	const { code, lastLine, peakBytes, cpuMs } = await runProgram(cli, args, { isOnOneCore: cores === 1 });
 	const seconds = (performance.now() - startMs) / 1_000;
 	if (code !== 0) throw new Error(`the sweep ended with ${code}: ${lastLine}`);
-	return { seconds, peakBytes, table: readFileSync(out, "utf8") };
+	return { seconds, cpuMs, peakBytes, table: readFileSync(out, "utf8") };
 }
 
 /** Calls the built CLI directly, without npm or the launcher, which is the fastest loop that a user can write. */
@@ -50,6 +51,7 @@ export function benchSweep(): Promise<BenchResult> {
 		const metrics = {
 			speedOverShellLoop: rounded(loopSeconds / twoCores.seconds),
 			speedOverOneCore: rounded(oneCore.seconds / twoCores.seconds),
+			busyCores: rounded(twoCores.cpuMs / 1_000 / twoCores.seconds),
 			seconds: rounded(twoCores.seconds),
 		};
 		return {
