@@ -1,6 +1,16 @@
 /** Entry point of the CLI. Thread: main. */
-import { runCommandLine } from "./cli/program.ts";
-import { installSandbox } from "./threads/install-sandbox.ts";
+import { expectedWorkLimits, StandbyPool } from "./cli/standby-pool.ts";
 
-installSandbox();
-void runCommandLine(process.argv.slice(2));
+async function main(args: readonly string[]): Promise<void> {
+	const standbyPool = new StandbyPool(expectedWorkLimits(args));
+	try {
+		// Static imports would be loaded before the pool's threads start.
+		const [{ runCommandLine }, { installSandbox }] = await Promise.all([import("./cli/program.ts"), import("./threads/install-sandbox.ts")]);
+		installSandbox();
+		await runCommandLine(args, standbyPool);
+	} finally {
+		await standbyPool.close();
+	}
+}
+
+void main(process.argv.slice(2));

@@ -139,6 +139,7 @@ const restrictedImports: readonly RestrictedImport[] = [
 const forbiddenPackages: readonly { readonly entry: string; readonly name: string; readonly reason: string }[] = [
 	{ entry: "src/main/cli.ts", name: "electron", reason: "the CLI must run without Electron installed" },
 	{ entry: "src/main/threads/nodes/group-thread.ts", name: "better-sqlite3", reason: "hundreds of node threads start at once, and none opens a database" },
+	{ entry: "src/main/cli/standby-pool.ts", name: "msgpackr", reason: "the pool's threads must start before the simulator is loaded" },
 	{ entry: "src/main/web.ts", name: "electron", reason: "the web host must run without Electron installed" },
 	{
 		entry: "src/main/simulation/cluster-thread.ts",

@@ -81,3 +81,8 @@ test.skipIf(process.platform === "win32")("the Slurm script adds the task's part
 	const env = { ...process.env, SLURM_ARRAY_TASK_ID: "3", SLURM_CPUS_PER_TASK: "4" };
 	expect(execFileSync("sh", [script, "16", "printf", "%s|", "p99 of *"], { env, encoding: "utf8" })).toBe("p99 of *|--part|3/16|--threads|4|");
 });
+
+test("a heap that is too small to start a thread is refused", async () => {
+	const { code, err } = await sweep("ping", "--memory-mb", "1");
+	expect({ code, err }).toEqual({ code: 2, err: expect.stringContaining("--memory-mb must be a whole number from 16") });
+});

@@ -3,11 +3,12 @@ import type { Command } from "commander";
 import { gradebookNames } from "../../shared/marking/gradebooks.ts";
 import { requireAnswersOn } from "../run/answer-policy.ts";
 import { type NewAssignmentFlags, newAssignmentCommand, type WorkFlags, workCommand } from "./assignment-command.ts";
-import { addPoolOptions, collect } from "./batch-flags.ts";
+import { collect } from "./batch-flags.ts";
 import { type CorrectFlags, correctCommand } from "./correct-command.ts";
 import type { ExitCode } from "./exit-codes.ts";
 import { libraryOption } from "./library-flag.ts";
 import { type MarkFlags, markCommand } from "./mark-command.ts";
+import { addPoolOptions } from "./pool-flags.ts";
 import type { Terminal } from "./terminal.ts";
 
 export function addAssignmentCommands(program: Command, terminal: Terminal, finish: (code: ExitCode) => void): void {

@@ -5,20 +5,13 @@ import type { Command } from "commander";
 import { type Part, parsePart } from "../../shared/batch/part.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { type RunLimits, runLimitsDefault } from "../batch/headless-run.ts";
-import type { WorkLimits } from "../batch/task-pool.ts";
 import { withInterruptSignal } from "./interrupts.ts";
 import { requireNoOverwrite } from "./output-file.ts";
+import { type PoolFlags, parseMilliseconds } from "./pool-flags.ts";
 import { Progress } from "./progress.ts";
-import { parsePositiveDuration, parseWholeNumber } from "./run-flags.ts";
+import { parseWholeNumber } from "./run-flags.ts";
+import type { StandbyPool } from "./standby-pool.ts";
 import type { Terminal } from "./terminal.ts";
-
-export interface PoolFlags {
-	readonly part?: string;
-	readonly merge?: boolean;
-	readonly threads?: string;
-	readonly timeLimit: string;
-	readonly memoryMb: string;
-}
 
 export interface RunLimitFlags {
 	readonly maxEvents: string;
@@ -30,30 +23,10 @@ export function collect(value: string, previous: readonly string[]): readonly st
 	return [...previous, value];
 }
 
-/** @param job what the command does many of, such as `run` */
-export function addPoolOptions(command: Command, job: string): Command {
-	return command
-		.option("--part <n/of>", `do only a part of the ${job}s, such as 3/16`)
-		.option("--merge", "join the parts that were made with the same --out")
-		.option("--threads <n>", `${job}s at once (default: one for each core)`)
-		.option("--time-limit <duration>", `time for each ${job}`, "5min")
-		.option("--memory-mb <n>", `memory for each ${job}`, "1024");
-}
-
 export function addRunLimitOptions(command: Command): Command {
 	return command
 		.option("--max-events <n>", "events for each run", String(runLimitsDefault.eventsMax))
 		.option("--watchdog <duration>", "in labs with faulty programs, stop a node that does not respond for this time (default: 5s)");
-}
-
-const parseMilliseconds = (option: string, text: string): number => Math.max(1, Math.round(parsePositiveDuration(option, text) / 1_000));
-
-export function parseWorkLimits({ threads, timeLimit, memoryMb }: PoolFlags): WorkLimits {
-	return {
-		threads: threads === undefined ? undefined : parseWholeNumber("--threads", threads, { min: 1 }),
-		heapMb: parseWholeNumber("--memory-mb", memoryMb, { min: 1, max: 9_999_999 }),
-		timeMs: parseMilliseconds("--time-limit", timeLimit),
-	};
 }
 
 export function parseRunLimits({ maxEvents, watchdog }: RunLimitFlags): RunLimits {
@@ -79,6 +52,11 @@ export function requireWritableOut(
 		throw new QuorateError("usage", `--out needs the name of a file, such as ${example}`);
 	if (!existsSync(dirname(out))) throw new QuorateError("usage", `${out} cannot be written: folder not found`);
 	if (part === undefined) requireNoOverwrite(out, force === true);
+}
+
+export interface BatchContext {
+	readonly terminal: Terminal;
+	readonly standbyPool: StandbyPool;
 }
 
 export interface BatchControls {

@@ -14,10 +14,11 @@ import { exportGradebook } from "../marking/gradebook-export.ts";
 import { readKeyFile } from "../marking/key-file.ts";
 import { locateDatabase, writeOutputs } from "../marking/output-files.ts";
 import { readTable } from "../marking/tables.ts";
-import { type PoolFlags, parseWorkLimits, withBatchControls } from "./batch-flags.ts";
+import { withBatchControls } from "./batch-flags.ts";
 import { reportCrash } from "./crash-report.ts";
 import { type ExitCode, exitCodes } from "./exit-codes.ts";
 import { applyDecisions } from "./mark-decisions.ts";
+import { type PoolFlags, parseWorkLimits } from "./pool-flags.ts";
 import { parseChoice } from "./run-flags.ts";
 import type { Terminal } from "./terminal.ts";
 

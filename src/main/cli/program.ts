@@ -24,6 +24,7 @@ import type { RunFlags } from "./run-flags.ts";
 import { addSearchCommand } from "./search-command.ts";
 import { type ServeFlags, serveCommand } from "./serve-command.ts";
 import type { FilterFlags, ReadFlags } from "./sessions.ts";
+import type { StandbyPool } from "./standby-pool.ts";
 import { addSweepCommand } from "./sweep-command.ts";
 import { Terminal } from "./terminal.ts";
 import { addTestCommand } from "./test-command.ts";
@@ -51,7 +52,7 @@ Exit codes: 0 done and every check passed, 1 a check failed, 2 invalid arguments
 6 verify could not run everything again, 70 internal error.
 Set NO_COLOR=1 for output without colours.`;
 
-function buildProgram(terminal: Terminal, finish: (code: ExitCode) => void): Command {
+function buildProgram(terminal: Terminal, standbyPool: StandbyPool, finish: (code: ExitCode) => void): Command {
 	const program = new Command("quorate");
 	program
 		.description(about)
@@ -121,8 +122,8 @@ function buildProgram(terminal: Terminal, finish: (code: ExitCode) => void): Com
 		.option(...libraryOption)
 		.action(async (lab: string | undefined, flags: RunFlags) => finish(await runCommand(lab, flags, terminal)));
 
-	addSweepCommand(program, terminal, finish);
-	addSearchCommand(program, terminal, finish);
+	addSweepCommand(program, { terminal, standbyPool }, finish);
+	addSearchCommand(program, { terminal, standbyPool }, finish);
 	addTestCommand(program, terminal, finish);
 	addExerciseCommand(program, terminal, finish);
 
@@ -205,12 +206,12 @@ function buildProgram(terminal: Terminal, finish: (code: ExitCode) => void): Com
 }
 
 /** Runs the command and sets `process.exitCode`. */
-export async function runCommandLine(args: readonly string[]): Promise<void> {
+export async function runCommandLine(args: readonly string[], standbyPool: StandbyPool): Promise<void> {
 	const terminal = new Terminal();
 	const finish = (code: ExitCode): void => {
 		process.exitCode = code;
 	};
-	const program = buildProgram(terminal, finish);
+	const program = buildProgram(terminal, standbyPool, finish);
 	process.on("uncaughtException", (error) => process.exit(printRunError(error, {}, terminal)));
 	try {
 		if (args.length === 0) program.outputHelp();

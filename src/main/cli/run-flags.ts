@@ -62,7 +62,8 @@ export function parseSettings(texts: readonly string[]): { readonly [name: strin
 
 const ringBytesMin = 1_024;
 const ringBytesMax = 67_108_864;
-const heapMbRange = { min: 16, max: 65_536 };
+/** V8 aborts the whole process if a thread's heap is too small for its start. */
+export const heapMbRange = { min: 16, max: 65_536 };
 
 /** The executor options given explicitly; the lab and the speed determine the rest. */
 export function parseExecutorOptions({ executor, ringBytes, watchdog, heapMb }: RunFlags): ExecutorOverrides {

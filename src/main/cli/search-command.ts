@@ -9,7 +9,6 @@ import { labSearchSpec } from "../../shared/batch/test-spec.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { describeLab } from "../../shared/lab/compile.ts";
 import { joinShellWords } from "../../shared/shell-words.ts";
-import { BatchPool } from "../batch/batch-pool.ts";
 import { type BatchIdentity, identifyBatch, identityDifference } from "../batch/identity.ts";
 import { JournalWriter, readJournal } from "../batch/journal.ts";
 import { findParts, journalPath, mergeParts } from "../batch/merge.ts";
@@ -23,13 +22,11 @@ import { runArguments } from "../run/run-arguments.ts";
 import { requireNewSessionPath } from "../run/session-file.ts";
 import { checkedPath } from "../session-store/path.ts";
 import {
-	addPoolOptions,
 	addRunLimitOptions,
+	type BatchContext,
 	collect,
-	type PoolFlags,
 	parsePartFlags,
 	parseRunLimits,
-	parseWorkLimits,
 	type RunLimitFlags,
 	requireWritableOut,
 	withBatchControls,
@@ -39,10 +36,10 @@ import { pluralise } from "./format.ts";
 import { type LibraryFlag, libraryOf, libraryOption } from "./library-flag.ts";
 import { requireNoOverwrite } from "./output-file.ts";
 import { ownCommand } from "./own-command.ts";
+import { addPoolOptions, type PoolFlags, parseWorkLimits } from "./pool-flags.ts";
 import { Progress } from "./progress.ts";
 import { parsePositiveDuration, parseSettings, parseWholeNumber, type RunFlags } from "./run-flags.ts";
 import { type SearchReport, searchReportJson, searchReportLines, searchTitle } from "./search-report.ts";
-import type { Terminal } from "./terminal.ts";
 
 type SharedRunFlags = Pick<RunFlags, "variant" | "seed" | "until" | "set" | "at" | "scenario" | "exploreRaces" | "save" | "force" | "json">;
 
@@ -56,7 +53,7 @@ interface SearchFlags extends PoolFlags, LibraryFlag, RunLimitFlags, SharedRunFl
 	readonly out?: string;
 }
 
-export function addSearchCommand(program: Command, terminal: Terminal, finish: (code: ExitCode) => void): void {
+export function addSearchCommand(program: Command, context: BatchContext, finish: (code: ExitCode) => void): void {
 	const command = program
 		.command("search")
 		.argument("<lab>", "name of a lab, or path of your own lab file")
@@ -79,7 +76,7 @@ export function addSearchCommand(program: Command, terminal: Terminal, finish: (
 		.option("--force", "replace existing files")
 		.option("--json", "print the result as JSON")
 		.option(...libraryOption);
-	addRunLimitOptions(addPoolOptions(command, "seed")).action(async (lab: string, flags: SearchFlags) => finish(await searchCommand(lab, flags, terminal)));
+	addRunLimitOptions(addPoolOptions(command, "seed")).action(async (lab: string, flags: SearchFlags) => finish(await searchCommand(lab, flags, context)));
 }
 
 /** @param defaults from the lab's `search` section */
@@ -111,7 +108,8 @@ interface Search {
 	readonly flags: SearchFlags;
 }
 
-async function searchCommand(labName: string, flags: SearchFlags, terminal: Terminal): Promise<ExitCode> {
+async function searchCommand(labName: string, flags: SearchFlags, context: BatchContext): Promise<ExitCode> {
+	const { terminal } = context;
 	const { out, save, force = false } = flags;
 	const part = parsePartFlags(flags);
 	if (out !== undefined) requireWritableOut(out, { ...flags, example: "result.json" });
@@ -127,7 +125,7 @@ async function searchCommand(labName: string, flags: SearchFlags, terminal: Term
 	for (const warning of [...takenLabNameWarnings(labName, libraryOf(flags)), ...setup.warnings]) terminal.note(`Note: ${warning}`);
 	if (flags.json !== true && flags.merge !== true) terminal.line(searchTitle({ ...space, seeds: spec.seeds }));
 
-	const result = await execute({ setup, workLimits, identity, part, flags }, terminal);
+	const result = await execute({ setup, workLimits, identity, part, flags }, context);
 	if (result.status === "cancelled") {
 		const advice = out === undefined ? "With --out FILE, a stopped search can continue." : "To continue, give the same command again.";
 		terminal.note(`Stopped after ${pluralise(result.tried.seeds, "seed")}. ${advice}`);
@@ -166,7 +164,7 @@ function mergedSeeds({ identity }: Search, out: string): Iterable<SeedResult> {
 	});
 }
 
-function execute(search: Search, terminal: Terminal): Promise<SearchResult> {
+function execute(search: Search, { terminal, standbyPool }: BatchContext): Promise<SearchResult> {
 	const { setup, identity, part, flags } = search;
 	const { out } = flags;
 	let journal: JournalWriter<SeedResult> | undefined;
@@ -179,7 +177,7 @@ function execute(search: Search, terminal: Terminal): Promise<SearchResult> {
 		if (journal.resumed.saved > 0) terminal.note(`Continuing after ${pluralise(journal.resumed.saved, "saved seed")}.`);
 		return { saved: readJournal(path, seedResult), append: (result) => journal?.append(result) };
 	};
-	const pool = new BatchPool(search.workLimits);
+	const pool = standbyPool.take(search.workLimits);
 	const shrinking = new Progress(terminal, "faults removed");
 	return withBatchControls({ terminal, label: "seeds", pool }, ({ signal, progress }) => {
 		signal.addEventListener("abort", () => void pool.close());

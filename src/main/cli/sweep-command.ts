@@ -6,7 +6,6 @@ import { type SweepRow, sweepRow } from "../../shared/batch/sweep-row.ts";
 import { combinationCount, runCount, type SweepSpec } from "../../shared/batch/sweep-spec.ts";
 import { SweepSummary } from "../../shared/batch/sweep-summary.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { BatchPool } from "../batch/batch-pool.ts";
 import { type BatchIdentity, identifyBatch, identityDifference } from "../batch/identity.ts";
 import { type JournalHeader, JournalWriter, readJournal } from "../batch/journal.ts";
 import { findParts, journalPath, mergeParts } from "../batch/merge.ts";
@@ -17,13 +16,11 @@ import type { WorkLimits } from "../batch/task-pool.ts";
 import { readLab, resolveLabName, takenLabNameWarnings } from "../run/lab-catalog.ts";
 import { seedDefault } from "../run/options.ts";
 import {
-	addPoolOptions,
 	addRunLimitOptions,
+	type BatchContext,
 	collect,
-	type PoolFlags,
 	parsePartFlags,
 	parseRunLimits,
-	parseWorkLimits,
 	type RunLimitFlags,
 	requireWritableOut,
 	withBatchControls,
@@ -32,6 +29,7 @@ import { type ExitCode, exitCodes } from "./exit-codes.ts";
 import { formatCount, pluralise } from "./format.ts";
 import { type LibraryFlag, libraryOf } from "./library-flag.ts";
 import { requireNoOverwrite } from "./output-file.ts";
+import { addPoolOptions, type PoolFlags, parseWorkLimits } from "./pool-flags.ts";
 import { parsePositiveDuration, parseSettings, parseWholeNumber, type RunFlags } from "./run-flags.ts";
 import { type SweepDetails, sweepDetails, sweepReportLines } from "./sweep-report.ts";
 import type { Terminal } from "./terminal.ts";
@@ -44,7 +42,7 @@ interface SweepFlags extends PoolFlags, LibraryFlag, RunLimitFlags, Pick<RunFlag
 
 const seedsDefault = 100;
 
-export function addSweepCommand(program: Command, terminal: Terminal, finish: (code: ExitCode) => void): void {
+export function addSweepCommand(program: Command, context: BatchContext, finish: (code: ExitCode) => void): void {
 	const command = program
 		.command("sweep")
 		.argument("[lab]", "name of a lab, or path of your own lab file")
@@ -61,7 +59,7 @@ export function addSweepCommand(program: Command, terminal: Terminal, finish: (c
 		.option("--out <file>", "CSV file with one row for each run")
 		.option("--force", "replace an existing file");
 	addRunLimitOptions(addPoolOptions(command, "run")).action(async (lab: string | undefined, flags: SweepFlags) =>
-		finish(await sweepCommand(lab, flags, terminal)),
+		finish(await sweepCommand(lab, flags, context)),
 	);
 }
 
@@ -98,7 +96,8 @@ function readSweep(labName: string, flags: SweepFlags): Sweep {
 	};
 }
 
-async function sweepCommand(labName: string | undefined, flags: SweepFlags, terminal: Terminal): Promise<ExitCode> {
+async function sweepCommand(labName: string | undefined, flags: SweepFlags, context: BatchContext): Promise<ExitCode> {
+	const { terminal } = context;
 	const { out } = flags;
 	const part = parsePartFlags(flags);
 	if (out !== undefined) requireWritableOut(out, { ...flags, example: "runs.csv" });
@@ -109,13 +108,13 @@ async function sweepCommand(labName: string | undefined, flags: SweepFlags, term
 	for (const warning of takenLabNameWarnings(labName, libraryOf(flags))) terminal.note(`Note: ${warning}`);
 	if (out === undefined) {
 		const summary = new SweepSummary(layout);
-		const isComplete = await execute(sweep, { part, terminal, openSink: () => ({ append: (row, index) => summary.add(row, index) }) });
+		const isComplete = await execute(sweep, { ...context, part, openSink: () => ({ append: (row, index) => summary.add(row, index) }) });
 		return isComplete ? report(summary, sweep.details, terminal) : exitCodes.interrupted;
 	}
 	const path = journalPath(out, part);
 	const header: JournalHeader = { format: 1, identity: sweep.identity, ...(part ?? wholeBatch), total: runCount(layout.grid), details: sweep.details };
 	const openSink = (): RowSink => new JournalWriter(path, header, { schema: sweepRow, canReplace: flags.force === true });
-	if (!(await execute(sweep, { part, terminal, openSink }))) return exitCodes.interrupted;
+	if (!(await execute(sweep, { ...context, part, openSink }))) return exitCodes.interrupted;
 	if (part !== null) {
 		terminal.line(`Part ${part.part} of ${part.parts} is saved in ${path}. When all parts are done, give the same command with --merge instead of --part.`);
 		return exitCodes.ok;
@@ -132,18 +131,17 @@ interface RowSink {
 	close?(): void;
 }
 
-interface Execution {
+interface Execution extends BatchContext {
 	readonly part: Part | null;
-	readonly terminal: Terminal;
 	/** Called once the sweep is known to be valid, so that a refused sweep leaves no file. */
 	openSink(): RowSink;
 }
 
 /** @returns false if interrupted */
-function execute({ setup, workLimits }: Sweep, { part, terminal, openSink }: Execution): Promise<boolean> {
+function execute({ setup, workLimits }: Sweep, { part, terminal, standbyPool, openSink }: Execution): Promise<boolean> {
 	const { grid } = setup.layout;
 	const total = partSize(runCount(grid), part ?? wholeBatch);
-	const pool = new BatchPool(workLimits);
+	const pool = standbyPool.take(workLimits);
 	return withBatchControls({ terminal, label: "runs", pool }, async ({ signal, progress }) => {
 		signal.addEventListener("abort", () => void pool.close());
 		const size = `${pluralise(runCount(grid), "run")}: ${pluralise(combinationCount(grid), "combination")} with ${pluralise(grid.seeds, "seed")}`;
