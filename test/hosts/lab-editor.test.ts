@@ -187,6 +187,13 @@ describe("checks and runs", () => {
 		expect(await read({ kind: "run", run })).toEqual(newLabDocument(labText, "# Mine\n"));
 	});
 
+	test("commands added at the start, as by a search, become scenario lines, except hidden faults", async () => {
+		const labText = `${ping}story:\n  - 1s pause server-1\n`;
+		const story = ["2s cut client-1 server-1", "100ms to 200ms crash one of server-*"];
+		const { run } = (await client.call("runs.start", startRequest("mine", { labText, story, startPaused: true }))).run;
+		expect((await client.call("editor.scenario", { run })).lines).toEqual(["2s cut client-1 server-1"]);
+	});
+
 	test("the lab of a lesson's run cannot be opened", async () => {
 		const { run } = (await client.call("runs.start", startRequest("ping", { scratch: true, startPaused: true }))).run;
 		await expect(read({ kind: "run", run })).rejects.toMatchObject({ code: "usage" });

@@ -93,7 +93,10 @@ export class LabEditor {
 			"editor.locateProgram": async ({ place, path }) => ({ path: await this.#labs.locateProgram(place, path) }),
 			"editor.trash": async ({ lab }) => ({ trashed: await this.#labs.trash(lab).finally(onChange) }),
 			"editor.restore": async ({ trashed }) => ({ lab: await this.#labs.restore(trashed).finally(onChange) }),
-			"editor.scenario": async ({ run }, _, signal) => reader.query("scenario", { location: await runs.locateLog(run) }, { signal }),
+			"editor.scenario": async ({ run }, _, signal) => {
+				const { plan, labText } = runs.get(run);
+				return reader.query("scenario", { location: await runs.locateLog(run), plan, labText }, { signal });
+			},
 
 			"drafts.list": async () => ({ drafts: await this.#drafts.list().catch(rejectAsUserError) }),
 			"drafts.read": async ({ draft }) => ({ found: await this.#drafts.read(draft).catch(rejectAsUserError) }),

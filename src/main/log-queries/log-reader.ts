@@ -19,7 +19,7 @@ import { FileSummaries } from "../run/file-summaries.ts";
 import { resolveLabName } from "../run/lab-catalog.ts";
 import { listLessons, readLesson } from "../run/lesson-catalog.ts";
 import { defaultTask, prepareLab } from "../run/options.ts";
-import { recoverOverrides } from "../run/recover-overrides.ts";
+import { addedCommandLines, recoverOverrides } from "../run/recover-overrides.ts";
 import { prepareFork, requireReproducible } from "../run/session-fork.ts";
 import { prepareRerun } from "../run/session-rerun.ts";
 import { copySession } from "../session-store/copy.ts";
@@ -161,7 +161,9 @@ export class LogReader {
 		lab: (params) => describeLabFully(params),
 		ownLab: (params) => readUserLab(params, this.#registry),
 		checkLab: (request) => checkEditedLab(request, this.#registry.values()),
-		scenario: async ({ location }, hooks) => ({ lines: await manualCommandLines(this.#scanContext(location, hooks)) }),
+		scenario: async ({ location, plan, labText }, hooks) => ({
+			lines: [...addedCommandLines(plan, labText), ...(await manualCommandLines(this.#scanContext(location, hooks)))],
+		}),
 		lessons: ({ language, library }) => listLessons(language, { library, summaries: this.#summaries }),
 		lesson: ({ lesson, language, library }) => ({ lesson: readLesson(lesson, language, { library }).lesson }),
 		lessonExport: ({ lesson, language, format, library }) => ({ bytes: exportLessons([readLesson(lesson, language, { library })], format) }),

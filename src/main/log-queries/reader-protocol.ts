@@ -64,7 +64,10 @@ interface OtherQueries {
 	/** Reads and compiles a user's own lab file. */
 	readonly ownLab: { readonly params: { readonly path: string; readonly fileName: string }; readonly result: UserLabResult };
 	readonly checkLab: { readonly params: EditorCheck; readonly result: CallReply<"editor.check"> };
-	readonly scenario: { readonly params: { readonly location: LogLocation }; readonly result: CallReply<"editor.scenario"> };
+	readonly scenario: {
+		readonly params: { readonly location: LogLocation; readonly plan: Plan; readonly labText: string };
+		readonly result: CallReply<"editor.scenario">;
+	};
 	readonly lessons: { readonly params: InLibrary & CallRequest<"lessons.list">; readonly result: CallReply<"lessons.list"> };
 	readonly lesson: { readonly params: InLibrary & CallRequest<"lessons.read">; readonly result: CallReply<"lessons.read"> };
 	readonly lessonExport: { readonly params: InLibrary & CallRequest<"lessons.export">; readonly result: { readonly bytes: Uint8Array } };

@@ -11,6 +11,12 @@ export function compileLabText(labText: string, overrides: LabOverrides): Plan {
 	return compileLab({ text: labText, fileName: "lab.yaml", services: registry.values(), overrides, isSaved: true }).plan;
 }
 
+/** The commands that were added to the lab's scenario at the start, as by `--at` or a search. Hidden faults stay hidden. */
+export function addedCommandLines(plan: Plan, labText: string): readonly string[] {
+	const hidden = new Set(plan.hiddenFaults?.map(formatHiddenFault));
+	return (recoverOverrides(plan, labText).story ?? []).filter((line) => !hidden.has(line));
+}
+
 /**
  * The overrides that turn the lab into `plan`, in the form a user would enter them.
  * @param labText the lab that the plan was compiled from
