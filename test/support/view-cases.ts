@@ -95,7 +95,7 @@ export const viewCases: readonly ViewCase[] = [
 		tab: "Gossip",
 		lab: "gossip",
 		until: "3s",
-		expectedText: [/All 32 nodes have the news since round \d/],
+		expectedText: [/All 32 nodes received the news by round \d/],
 		expectedElements: [".gossip-cell", 32],
 	},
 	{

@@ -13,7 +13,7 @@ export const drivesStrings = {
 	layout: (units: number, needed: number, sets: number) =>
 		`${needed === 1 ? plural(units, "replica") : `${plural(units, "unit")}, any ${needed} restore the data`}, ${sets === 0 ? "on random drives" : `in ${plural(sets, "set")} of drives`}`,
 	drives: "Drives",
-	failedDrives: "Failed now",
+	failedDrives: "Failed so far",
 	replaced: "Replaced",
 	pause: "Pause on this day",
 	resume: "Continue to the end",
@@ -21,7 +21,7 @@ export const drivesStrings = {
 	stripes: "Stripes",
 	repairTraffic: "Total repair traffic",
 	terabytes: (gigabytes: number) => `${(gigabytes / 1_000).toFixed(1)} TB`,
-	failedChart: "Failed drives",
+	failedChart: "Drives failed so far",
 	incompleteChart: "Incomplete stripes",
 	lostChart: "Lost stripes",
 	repairChart: "Repair traffic, TB per day",

@@ -5,7 +5,7 @@ export const gossipStrings = {
 	title: "Gossip",
 	description: "Each square is a node, with the round in which it received the news.",
 	modes: { push: "push", pull: "pull", "push-pull": "push and pull" } as { readonly [mode: string]: string },
-	allInformed: (count: number, round: number) => `${count === 1 ? "1 node has" : `All ${count} nodes have`} the news since round ${round}`,
+	allInformed: (count: number, round: number) => `${count === 1 ? "1 node" : `All ${count} nodes`} received the news by round ${round}`,
 	someInformed: (count: number, total: number) => `${count} of ${plural(total, "node")} have the news`,
 	round: (round: number) => `round ${round}`,
 	membersTitle: "Nodes that have the news",
