@@ -74,7 +74,7 @@ const hourUs = 60 * minuteUs;
 const dayUs = 24 * hourUs;
 
 /** Round tick steps: decimal below a second, clock units above. */
-const stepsUs: readonly number[] = [
+export const tickStepsUs: readonly number[] = [
 	...[1, 10, 100, 1_000, 10_000, 100_000].flatMap((decade) => [decade, 2 * decade, 5 * decade]),
 	...[1, 2, 5, 10, 15, 30].map((count) => count * secondUs),
 	...[1, 2, 5, 10, 15, 30].map((count) => count * minuteUs),
@@ -91,7 +91,7 @@ export interface Tick {
 /** The smallest step whose ticks are at least `gapPxMin` apart. */
 function tickStepUs(scale: TimeScale, gapPxMin: number): number {
 	const stepUsMin = usPerPx(scale) * gapPxMin;
-	return stepsUs.find((step) => step >= stepUsMin) ?? (stepsUs.at(-1) as number);
+	return tickStepsUs.find((step) => step >= stepUsMin) ?? (tickStepsUs.at(-1) as number);
 }
 
 export function computeTicks(scale: TimeScale, gapPxMin = 90): readonly Tick[] {

@@ -8,7 +8,7 @@ import "uplot/dist/uPlot.min.css";
 import type { RowResult } from "../../../shared/batch/sweep-row.ts";
 import { combinationAt } from "../../../shared/batch/sweep-spec.ts";
 import { formatShare } from "../../../shared/batch/sweep-summary.ts";
-import { type Distribution, measureText } from "../../state/batch/sweep-distribution.ts";
+import { type Distribution, measureTickSteps, measureTickText } from "../../state/batch/sweep-distribution.ts";
 import type { Point } from "../../state/run-state.ts";
 import { readPalette, withOpacity } from "../../state/theme.ts";
 import { strings } from "../../strings.ts";
@@ -105,8 +105,8 @@ export class StripPlot {
 		const labelPx = charPx * Math.max(shareCharsMax, ...lines.flat().map(({ length }) => length));
 		const axis = { stroke: palette.soft, ticks: { stroke: palette.line, width: 1 }, font: `${fontPx}px system-ui, sans-serif` };
 		const lowest = (): number => Math.min(...this.#distribution.columns.map(({ spread }) => spread?.min ?? Number.POSITIVE_INFINITY));
-		// The padding below the points must not suggest negative counts, and counts have no fractions.
-		const isTick = (value: number): boolean => value >= Math.min(0, lowest()) && (this.#distribution.unit !== "count" || Number.isInteger(value));
+		// The padding below the points must not suggest negative counts.
+		const isTick = (value: number): boolean => value >= Math.min(0, lowest());
 		return {
 			legend: { show: false },
 			cursor: { show: false },
@@ -133,7 +133,9 @@ export class StripPlot {
 					...axis,
 					grid: { stroke: withOpacity(palette.line, 0.7), width: 1 },
 					size: 76,
-					values: (_, splits) => splits.map((value) => (isTick(value) ? measureText(value, this.#distribution.unit) : "")),
+					incrs: () => measureTickSteps(this.#distribution.unit),
+					values: (_, splits, _axis, _space, step) =>
+						splits.map((value) => (isTick(value) ? measureTickText(value, { step, unit: this.#distribution.unit }) : "")),
 				},
 			],
 		};

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { SweepLayout, SweepRow } from "../../../shared/batch/sweep-row.ts";
-import { distributionOf, measureText, nextFailedRun, runAfterKey } from "./sweep-distribution.ts";
+import { distributionOf, measureText, measureTickSteps, measureTickText, nextFailedRun, runAfterKey } from "./sweep-distribution.ts";
 
 const layout: SweepLayout = {
 	grid: { axes: [{ name: "servers", values: ["1", "2", "3"] }], firstSeed: 1, seeds: 4 },
@@ -36,4 +36,11 @@ test("keys move between runs by order, by value and by combination, and stop at 
 
 test("a median keeps its fraction", () => {
 	expect([measureText(1_234.5, "count"), measureText(0.125, "ratio")]).toEqual(["1,234.5", "12.5%"]);
+});
+
+test.each(["us", "count", "ratio", "number"] as const)("neighbouring ticks of a measure in %s have different labels", (unit) => {
+	for (const step of measureTickSteps(unit).filter((candidate) => candidate < 1e12)) {
+		const labels = [549, 550, 551, 552].map((multiple) => measureTickText(multiple * step, { step, unit }));
+		expect(new Set(labels).size, labels.join(", ")).toBe(labels.length);
+	}
 });

@@ -1,8 +1,11 @@
 /** The distribution of one value over the runs of a sweep, for the plot and the table. Pure. */
+
 import { type RowResult, rowResult, type SweepLayout, type SweepRow } from "../../../shared/batch/sweep-row.ts";
 import { combinationCount } from "../../../shared/batch/sweep-spec.ts";
 import type { Unit } from "../../../shared/check/check.ts";
 import { valueText } from "../../../shared/check/value-text.ts";
+import { tickLabel, tickStepsUs } from "../../../shared/drawing/time-scale.ts";
+import { decimalSteps } from "../../maths/tick-steps.ts";
 
 export interface Spread {
 	readonly min: number;
@@ -53,10 +56,21 @@ export function distributionOf(layout: SweepLayout, rows: readonly SweepRow[], m
 	return { layout, unit: unit ?? "count", values, results, columns };
 }
 
-/** Keeps the fractions that medians and axis ticks have. */
+/** Keeps the fractions that medians have. */
 export function measureText(value: number, unit: Unit): string {
 	if (unit === "us") return valueText(Math.round(value), unit);
 	return value.toLocaleString("en", { maximumFractionDigits: 2, style: unit === "ratio" ? "percent" : "decimal" });
+}
+
+const tickDecimalsMax = 6;
+
+/** The allowed distances between the ticks of a measure's axis. */
+export const measureTickSteps = (unit: Unit): number[] => (unit === "us" ? [...tickStepsUs] : decimalSteps(unit === "count" ? 0 : -tickDecimalsMax));
+
+/** Has enough digits to distinguish ticks that are `step` apart. */
+export function measureTickText(value: number, { step, unit }: { readonly step: number; readonly unit: Unit }): string {
+	if (unit === "us") return tickLabel(value, step);
+	return value.toLocaleString("en", { maximumFractionDigits: tickDecimalsMax, style: unit === "ratio" ? "percent" : "decimal" });
 }
 
 /** The run that an arrow or page key leads to. Up and down follow the values within a combination. Undefined for another key. */
