@@ -3,8 +3,9 @@ import type { Locator } from "playwright-core";
 import { beforeEach, expect, test } from "vitest";
 import { eventually } from "../e2e/window-driver.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";
+import { lastCanvasFrame } from "../support/canvas-recorder.ts";
 
-const { driver } = setUpWindow();
+const { driver } = setUpWindow({ recordsCanvas: true });
 const charts = (): Locator => driver.page.locator(".drives-curves canvas");
 const pixelsOf = (canvas: Locator): Promise<string> => canvas.evaluate((element) => (element as unknown as { toDataURL(): string }).toDataURL());
 
@@ -53,4 +54,25 @@ test("a chart follows the system's colour scheme and the window's width", async 
 	await driver.page.setViewportSize({ width: (driver.page.viewportSize()?.width ?? 0) - 40, height: 720 });
 	await expect.poll(() => readWidth(charts().first()), eventually).toBeLessThan(widthBefore);
 	expect(await readWidth(charts().first())).toBe(await readWidth(driver.page.locator(".drives-curves figure").first()));
+});
+
+const axisLabelsOf = async (selector: string, index: number): Promise<readonly string[]> =>
+	(await lastCanvasFrame(driver.page, selector, index)).words.map(({ text }) => text);
+
+test("an axis of counts has only whole ticks", async () => {
+	const lostStripes = 2;
+	await settledPixelsOf(charts().nth(lostStripes));
+	expect((await axisLabelsOf(".drives-curves canvas", lostStripes)).filter((label) => !label.endsWith(" d"))).toEqual(["0", "1"]);
+});
+
+test("the charts of a long run count days, say when they have no data, and mark the time shown", async () => {
+	await runUntilDay(30);
+	await driver.button("Charts").click();
+	await driver.page.locator(".chart", { hasText: "Duration of finished requests" }).getByText("No data yet").waitFor();
+	const canvas = driver.page.locator(".chart canvas").first();
+	await canvas.waitFor();
+	await expect.poll(() => axisLabelsOf(".chart canvas", 0), eventually).toContain("20 d");
+	const atPresent = await settledPixelsOf(canvas);
+	await driver.keyboard.press("Home");
+	await expect.poll(() => pixelsOf(canvas), eventually).not.toBe(atPresent);
 });

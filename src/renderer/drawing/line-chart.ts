@@ -2,6 +2,7 @@
 import "./language.ts";
 import uPlot from "uplot";
 import "uplot/dist/uPlot.min.css";
+import { decimalSteps } from "../maths/tick-steps.ts";
 import { type ColourName, type Palette, readPalette, withOpacity } from "../state/theme.ts";
 import type { Drawing } from "./frame-scheduler.ts";
 
@@ -22,11 +23,16 @@ export interface LineChart {
 	readonly curves: readonly Curve[];
 	/** Formats a y-axis value. */
 	readonly text: (value: number) => string;
-	readonly xText: (x: number) => string;
+	/** Decimals that `text` shows of a value; ticks have no more. Default: 0. */
+	readonly decimals?: number;
+	/** @param step the distance between ticks */
+	readonly xText: (x: number, step: number) => string;
+	/** Allowed distances between x ticks, ascending. Default: whole numbers. */
+	readonly xSteps?: readonly number[];
 	readonly heightPx: number;
 	/** A horizontal dashed threshold line, always within the y range. */
 	readonly limit?: number;
-	/** The y axis extends at least to this value. */
+	/** The y axis extends at least to this value. Default: 1. */
 	readonly yMax?: number;
 	/** A vertical marker with a dot, e.g. for the selected time. */
 	readonly markX?: number;
@@ -35,11 +41,12 @@ export interface LineChart {
 }
 
 /** Everything that uPlot cannot change without a new plot. */
-const styleKeyOf = ({ curves, axisPx }: LineChart): string => JSON.stringify([curves.map(({ values: _, ...style }) => style), axisPx]);
+const styleKeyOf = ({ curves, axisPx, decimals, xSteps }: LineChart): string =>
+	JSON.stringify([curves.map(({ values: _, ...style }) => style), axisPx, decimals, xSteps]);
 
 /** @param current read at each draw, so that one plot can show changing data */
 function plotOptions(current: () => LineChart, palette: Palette): Omit<uPlot.Options, "width" | "height"> {
-	const { curves, axisPx } = current();
+	const { curves, axisPx, decimals = 0, xSteps = decimalSteps(0) } = current();
 	const axis = {
 		stroke: palette.soft,
 		grid: { stroke: withOpacity(palette.line, 0.7), width: 1 },
@@ -83,7 +90,7 @@ function plotOptions(current: () => LineChart, palette: Palette): Omit<uPlot.Opt
 	};
 	const xRange: uPlot.Range.Function = (_chart, dataMin, dataMax) => [...(current().xRange ?? [dataMin, dataMax])];
 	const yRange: uPlot.Range.Function = (_chart, _dataMin, dataMax) => {
-		const { yMax = 1e-6, limit = 0 } = current();
+		const { yMax = 1, limit = 0 } = current();
 		return [0, Math.max(yMax, limit * 1.25, (dataMax ?? 0) * 1.1)];
 	};
 	return {
@@ -92,8 +99,8 @@ function plotOptions(current: () => LineChart, palette: Palette): Omit<uPlot.Opt
 		hooks: { draw: [drawLimit, drawMark] },
 		scales: { x: { time: false, range: xRange }, y: { range: yRange } },
 		axes: [
-			{ ...axis, size: 32, values: (_chart, splits) => splits.map(current().xText) },
-			{ ...axis, size: axisPx ?? 68, values: (_chart, splits) => splits.map(current().text) },
+			{ ...axis, size: 32, incrs: [...xSteps], values: (_chart, splits, _axis, _space, step) => splits.map((x) => current().xText(x, step)) },
+			{ ...axis, size: axisPx ?? 68, incrs: decimalSteps(-decimals), values: (_chart, splits) => splits.map(current().text) },
 		],
 		series: [{}, ...curves.map((curve) => toPlotSeries(curve, palette[curve.colour]))],
 	};

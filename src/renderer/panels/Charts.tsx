@@ -1,6 +1,6 @@
 /** Charts of request duration, load and message rate over the run. Each is drawn by uPlot and has a table alternative. */
 import { type ReactElement, useEffect, useRef, useState } from "react";
-import { clockText, shortDuration } from "../../shared/drawing/time-scale.ts";
+import { clockText, shortDuration, tickLabel, tickStepsUs } from "../../shared/drawing/time-scale.ts";
 import { formatTime } from "../../shared/projection/event-text.ts";
 import { usPerSecond } from "../../shared/units.ts";
 import { LinePlot } from "../drawing/LinePlot.tsx";
@@ -74,20 +74,22 @@ interface LoadedSeries extends SeriesRequest {
 
 export function Charts(): ReactElement {
 	const selectedUs = useRunState((state) => state.detail?.event.atUs ?? -1);
+	const cursorUs = useRunState((state) => (state.cursorUs === null ? null : state.listed?.view.virtualUs));
+	const markUs = selectedUs >= 0 ? selectedUs : (cursorUs ?? null);
 	const loaded = useSeries();
 	if (loaded === null) return <p className="empty">{labels.empty}</p>;
 	const { series, toUs, isCommitted, hasEnded } = loaded;
 	const { fromUs, stepUs } = series;
 	const points = countCompletePoints(series, isCommitted ? Math.max(toUs, series.reachUs) : series.reachUs);
 	if (points === 0) return <p className="empty">{labels.empty}</p>;
-	const seconds = Array.from({ length: points }, (_, i) => (fromUs + (i + 0.5) * stepUs) / usPerSecond);
-	const alignToPoints = (values: readonly (number | null)[]): readonly (number | null)[] => seconds.map((_, i) => values[i] ?? null);
+	const timesUs = Array.from({ length: points }, (_, i) => fromUs + (i + 0.5) * stepUs);
+	const alignToPoints = (values: readonly (number | null)[]): readonly (number | null)[] => timesUs.map((_, i) => values[i] ?? null);
 	const perSecond = (counts: Uint8Array): readonly (number | null)[] =>
 		alignToPoints(decodeFloats(counts)).map((count) => (count === null ? null : (count * usPerSecond) / stepUs));
 	const commonProps = {
-		seconds,
-		xRange: [fromUs / usPerSecond, Math.max(toUs, fromUs + 1) / usPerSecond],
-		...(selectedUs < 0 ? {} : { markX: selectedUs / usPerSecond }),
+		timesUs,
+		xRange: [fromUs, Math.max(toUs, fromUs + 1)],
+		...(markUs === null ? {} : { markX: markUs }),
 	} as const;
 	return (
 		<section className="charts" aria-label={labels.label}>
@@ -113,7 +115,7 @@ export function Charts(): ReactElement {
 				title={labels.load}
 				text={(value) => `${Math.round(value * 100)}%`}
 				limit={0.8}
-				yMax={1}
+				decimals={2}
 				curves={[
 					{ name: labels.busiest, values: alignToPoints(trimUnknownLoad(peakUtilisation(series).slice(0, points), hasEnded)), colour: "good", isFilled: true },
 				]}
@@ -131,21 +133,26 @@ export function Charts(): ReactElement {
 	);
 }
 
-interface ChartProps extends Pick<LineChart, "curves" | "text" | "limit" | "yMax" | "markX" | "xRange"> {
+interface ChartProps extends Pick<LineChart, "curves" | "text" | "limit" | "decimals" | "markX" | "xRange"> {
 	readonly title: string;
-	readonly seconds: readonly number[];
+	readonly timesUs: readonly number[];
 }
 
-function Chart({ title, seconds, ...chart }: ChartProps): ReactElement {
+function Chart({ title, timesUs, ...chart }: ChartProps): ReactElement {
 	const { curves, text } = chart;
-	const step = Math.max(1, Math.ceil(seconds.length / tableRowsMax));
+	const hasValues = curves.some(({ values }) => values.some((value) => value !== null));
+	const step = Math.max(1, Math.ceil(timesUs.length / tableRowsMax));
 	return (
 		<article className="chart">
 			<h3>
 				{title}
 				<CurveLegend curves={curves} />
 			</h3>
-			<LinePlot {...chart} xs={seconds} xText={(second) => `${second} s`} heightPx={chartHeightPx} />
+			{hasValues ? (
+				<LinePlot {...chart} xs={timesUs} xText={tickLabel} xSteps={tickStepsUs} heightPx={chartHeightPx} />
+			) : (
+				<p className="soft">{labels.empty}</p>
+			)}
 			<details>
 				<summary>{labels.table}</summary>
 				<Scroll className="scroll-table" label={title}>
@@ -161,10 +168,10 @@ function Chart({ title, seconds, ...chart }: ChartProps): ReactElement {
 							</tr>
 						</thead>
 						<tbody>
-							{seconds.map((second, i) =>
+							{timesUs.map((atUs, i) =>
 								i % step === 0 ? (
-									<tr key={second}>
-										<td className="number">{clockText(second * usPerSecond).main}</td>
+									<tr key={atUs}>
+										<td className="number">{clockText(atUs).main}</td>
 										{curves.map(({ name, values }) => (
 											<td key={name} className="right number">
 												{values[i] === null || values[i] === undefined ? "–" : text(values[i])}

@@ -106,7 +106,6 @@ function Curves({ year, days }: { readonly year: DriveYear; readonly days: numbe
 						xText={labels.dayTick}
 						{...(selectedUs === undefined ? {} : { markX: selectedUs / dayUs })}
 						xRange={[0, days]}
-						yMax={1}
 						heightPx={118}
 						hasLegend={false}
 					/>
