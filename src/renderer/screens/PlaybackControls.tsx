@@ -13,6 +13,7 @@ import { strings } from "../strings.ts";
 import { Scrubber } from "../timeline/Scrubber.tsx";
 
 const labels = strings.transport;
+const dayUs = 86_400_000_000;
 
 export function PlaybackControls(): ReactElement {
 	const run = useRun();
@@ -66,7 +67,7 @@ function Clock(): ReactElement {
 	const { main, fine } = clockText(us);
 	return (
 		<>
-			<span className="clock" role="timer" aria-live="off">
+			<span className={untilUs >= dayUs ? "clock has-days" : "clock"} role="timer" aria-live="off">
 				{main}
 				<small>{fine}</small>
 			</span>
