@@ -9,7 +9,8 @@ import type { FactEntry } from "../../shared/projection/latest-facts.ts";
 import { useApp, useRun, useRunState } from "../parts/context.ts";
 import { isSameRequest, LatestFactsFeed, type LatestFactsRequest } from "../state/latest-facts-feed.ts";
 import type { RunController } from "../state/run-controller.ts";
-import { type RunState, shownUs } from "../state/run-state.ts";
+import { isPlaying, type RunState, shownUs } from "../state/run-state.ts";
+import { busyDelayMs } from "../state/snapshot-feed.ts";
 import { useStore } from "../state/store.ts";
 import { Throttle } from "../state/throttle.ts";
 import { strings } from "../strings.ts";
@@ -93,6 +94,8 @@ export function ServiceViewHost({ view }: { readonly view: ServiceView }): React
 	const { plan } = run;
 	const { state, facts, answeredRequest } = useViewData(run, view);
 	const isStale = useRunState((runState) => answeredRequest === null || !isSameRequest(buildFactsRequest(runState), answeredRequest));
+	const isAtRest = useRunState((runState) => !isPlaying(runState) && runState.run.mode !== "failed");
+	useBusyIndicator(run, isStale && isAtRest && answeredRequest !== null);
 	const nodes = state.shown?.view.nodes;
 	const causality = useRunState(({ causality: value }) => value);
 	const { Component } = view;
@@ -109,6 +112,18 @@ export function ServiceViewHost({ view }: { readonly view: ServiceView }): React
 			</div>
 		</SelectionContext>
 	);
+}
+
+/** Shows the run's busy indicator once `isWaiting` has lasted a moment, so that outdated figures are not taken for final ones. */
+function useBusyIndicator({ store }: RunController, isWaiting: boolean): void {
+	useEffect(() => {
+		if (!isWaiting) return;
+		const timer = setTimeout(() => store.set({ busy: store.get().busy ?? "reading" }), busyDelayMs);
+		return () => {
+			clearTimeout(timer);
+			if (store.get().busy === "reading") store.set({ busy: null });
+		};
+	}, [store, isWaiting]);
 }
 
 /** The request for the facts at the time that a run state displays. */

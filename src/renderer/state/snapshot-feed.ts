@@ -12,7 +12,7 @@ import type { Store } from "./store.ts";
 import { Throttle } from "./throttle.ts";
 
 /** A request that takes longer shows the busy indicator. */
-const busyDelayMs = 350;
+export const busyDelayMs = 350;
 /** Nobody reads numbers faster, and rendering rows is the page's largest cost. Canvases are not throttled. Lists change together with a snapshot where possible, which saves a layout. */
 const listIntervalMs = 125;
 

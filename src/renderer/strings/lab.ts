@@ -18,7 +18,7 @@ export const labStrings = {
 		undo: "Undo",
 		undoHint: "Undo your last command in a new branch",
 		forking: "Creating branch…",
-		reading: "Reading events…",
+		reading: "Reading…",
 		opening: "Opening…",
 		end: "End run",
 		continue: "Continue",

@@ -1,0 +1,42 @@
+/** The window during a run of many days, whose clock is wide and whose facts are slow to read. */
+import { expect, onTestFinished, test } from "vitest";
+import { setUpWindow } from "../e2e/window-fixture.ts";
+
+const fixture = setUpWindow();
+const { driver } = fixture;
+
+test("the speed control ends before the branch button at 1024x768", async () => {
+	await driver.page.setViewportSize({ width: 1024, height: 768 });
+	await driver.start("ten-thousand-drives", "Start paused");
+	await driver.runUntil("12d");
+	const [speed, button] = [await driver.page.locator(".speed-value").boundingBox(), await driver.button(/^New branch here/).boundingBox()];
+	expect((speed?.x ?? Number.NaN) + (speed?.width ?? Number.NaN)).toBeLessThanOrEqual(button?.x ?? Number.NaN);
+});
+
+test("the busy indicator is shown while a paused run's view has outdated facts", async () => {
+	let isHolding = false;
+	const heldRequests: (() => void)[] = [];
+	await driver.page.routeWebSocket(/./, (pageSocket) => {
+		const serverSocket = pageSocket.connectToServer();
+		pageSocket.onMessage((frame) => {
+			if (isHolding && frame.includes("log.board")) heldRequests.push(() => serverSocket.send(frame));
+			else serverSocket.send(frame);
+		});
+	});
+	const release = (): void => {
+		isHolding = false;
+		for (const send of heldRequests.splice(0)) send();
+	};
+	onTestFinished(release);
+	await fixture.lab.reload();
+	await driver.start("ten-thousand-drives", "Start paused");
+	await driver.runUntil("2d");
+	await driver.page.locator(".view-body[aria-busy=false] .drives-curves").waitFor();
+	isHolding = true;
+	await driver.runUntil("3d");
+	const indicator = driver.page.getByRole("status").filter({ hasText: "Reading…" });
+	await indicator.waitFor();
+	release();
+	await indicator.waitFor({ state: "detached" });
+	expect(await driver.page.locator(".view-body").getAttribute("aria-busy")).toBe("false");
+});
