@@ -2,7 +2,7 @@
 import { expect, onTestFinished, test } from "vitest";
 import { setUpWindow } from "../e2e/window-fixture.ts";
 
-const fixture = setUpWindow();
+const fixture = setUpWindow({ perTest: "folder" });
 const { driver } = fixture;
 
 test("the speed control ends before the branch button at 1024x768", async () => {
