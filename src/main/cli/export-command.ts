@@ -8,8 +8,9 @@ import { type ExportFormat, exportFormatInfo, exportFormats } from "../../shared
 import type { Plan } from "../../shared/plan.ts";
 import { isSearchError, parseSearch } from "../../shared/search-query.ts";
 import { parseDurationUs } from "../../shared/units.ts";
+import type { ByteSink } from "../export/atomic-file.ts";
 import { writeFileAtomically } from "../export/atomic-file.ts";
-import { type DrawingOptions, type ExportSink, type ExportSource, exportSession } from "../export/export.ts";
+import { type DrawingOptions, type ExportSource, exportSession } from "../export/export.ts";
 import { progressSource } from "../export/progress-source.ts";
 import type { ExportFilter } from "../export/source.ts";
 import type { Session } from "../session-store/reader.ts";
@@ -45,7 +46,7 @@ export async function exportCommand(paths: readonly string[], flags: ExportFlags
 	return forEachSession(paths, flags, terminal, async (session, batchItem) => {
 		const branch = parseBranch(session, flags.branch);
 		const filter: ExportFilter = { ...parseFilterFlags(flags, session.plan), ...parseSearchFlag(flags.search, session.plan), branch };
-		const write = (sink: ExportSink, source: ExportSource = session): Promise<void> => exportSession(source, format, sink, { filter, drawing });
+		const write = (sink: ByteSink, source: ExportSource = session): Promise<void> => exportSession(source, format, sink, { filter, drawing });
 		const fileOptions = { force: flags.force === true, session, branch, format, terminal, write };
 		if (batchItem !== null) {
 			const out = uniqueOutputPath(flags.out, `${batchItem.name}.${exportFormatInfo[format].extension}`, usedPaths);
@@ -89,9 +90,9 @@ function parseSearchFlag(line: string | undefined, plan: Plan): Pick<ExportFilte
 	return { search, searchLine: line.trim() };
 }
 
-async function exportToStdout(format: ExportFormat, terminal: Terminal, write: (sink: ExportSink) => Promise<void>): Promise<ExitCode> {
+async function exportToStdout(format: ExportFormat, terminal: Terminal, write: (sink: ByteSink) => Promise<void>): Promise<ExitCode> {
 	if (exportFormatInfo[format].isBinary) rejectBinaryOnTerminal(format, terminal);
-	const sink: ExportSink = {
+	const sink: ByteSink = {
 		async write(bytes) {
 			terminal.write(bytes);
 			await terminal.drained();
@@ -112,7 +113,7 @@ interface ExportFileOptions {
 	readonly branch: number;
 	readonly format: ExportFormat;
 	readonly terminal: Terminal;
-	readonly write: (sink: ExportSink, source: ExportSource) => Promise<void>;
+	readonly write: (sink: ByteSink, source: ExportSource) => Promise<void>;
 	readonly onSaved: () => void;
 }
 

@@ -2,7 +2,13 @@
 import { closeSync, fsyncSync, openSync, renameSync, rmSync, writeSync } from "node:fs";
 import { QuorateError } from "../../shared/errors.ts";
 import { translateFileSystemError } from "../session-store/file-errors.ts";
-import type { ExportSink } from "./export.ts";
+
+export interface ByteSink {
+	/** A returned promise is awaited before the next write (backpressure). */
+	write(bytes: Uint8Array): void | Promise<void>;
+	/** Called periodically, even when there is no output. Throw to abort the export. */
+	onYield?(): void | Promise<void>;
+}
 
 /** Writes bytes starting at `offset` and returns the number written, like `writeSync`. */
 export type PartialWrite = (bytes: Uint8Array, offset: number) => number;
@@ -34,7 +40,7 @@ export interface FileOptions {
 /** @throws QuorateError `disk-full`, `usage` (missing folder or no write permission), or any error of `write` */
 export async function writeFileAtomically(
 	path: string,
-	write: (sink: ExportSink) => Promise<void>,
+	write: (sink: ByteSink) => Promise<void>,
 	{ onYield, mode = 0o666 }: FileOptions = {},
 ): Promise<number> {
 	const partial = partialPathOf(path);

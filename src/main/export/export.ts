@@ -2,7 +2,9 @@
  * Exports a session in the formats of other tools. Event formats are streamed in constant memory. Drawings and the report are built
  * in memory from a bounded part of the log.
  */
+
 import type { ExportFormat } from "../../shared/export-formats.ts";
+import type { ByteSink } from "./atomic-file.ts";
 import { csvText, excelBytes } from "./csv.ts";
 import { type DrawingOptions, timelineFile, topologyFile } from "./drawings.ts";
 import { jsonlText } from "./jsonl.ts";
@@ -17,13 +19,6 @@ import { wellFormedSource } from "./well-formed.ts";
 export { type ExportFormat, exportFormats } from "../../shared/export-formats.ts";
 export type { DrawingOptions } from "./drawings.ts";
 export type { ExportFilter, ExportSource } from "./source.ts";
-
-export interface ExportSink {
-	/** A returned promise is awaited before the next write (backpressure). */
-	write(bytes: Uint8Array): void | Promise<void>;
-	/** Called periodically, even when there is no output. Throw to abort the export. */
-	onYield?(): void | Promise<void>;
-}
 
 type FormatWriter = (source: ExportSource, filter: ExportFilter, drawing: DrawingOptions) => Iterable<Piece> | AsyncIterable<Piece>;
 
@@ -85,7 +80,7 @@ export interface ExportOptions {
 }
 
 /** @throws QuorateError `session-damaged` if the log is unreadable; output that was already written remains */
-export async function exportSession(rawSource: ExportSource, format: ExportFormat, sink: ExportSink, options: ExportOptions = {}): Promise<void> {
+export async function exportSession(rawSource: ExportSource, format: ExportFormat, sink: ByteSink, options: ExportOptions = {}): Promise<void> {
 	const { filter = {}, drawing = {} } = options;
 	const source = wellFormedSource(rawSource);
 	const chunks = new ChunkBuffer();

@@ -8,6 +8,9 @@ import Sqlite from "better-sqlite3";
 import { QuorateError } from "../../shared/errors.ts";
 import { diskFullError, isDiskFull, translateFileSystemError } from "./file-errors.ts";
 
+/** The page size of the databases that Quorate creates. */
+export const pageBytes = 4_096;
+
 export type SqlValue = null | number | string | Uint8Array;
 /** An untrusted row. Validate each column before use. */
 export type Row = { readonly [column: string]: unknown };

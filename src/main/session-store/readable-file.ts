@@ -9,9 +9,8 @@ import { closeSync, copyFileSync, existsSync, mkdtempSync, openSync, readFileSyn
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { QuorateError } from "../../shared/errors.ts";
-import { Database, isCorruptionError, needsCopy } from "./database.ts";
+import { Database, isCorruptionError, needsCopy, pageBytes } from "./database.ts";
 import { fileSizeOf, readFileIdentity } from "./identity.ts";
-import { pageBytes } from "./schema.ts";
 
 /** Describes the missing part of a file and how to recover it. */
 export interface MissingData {

@@ -7,7 +7,6 @@
 export const applicationId = 0x51_75_6f_72;
 /** `user_version` of the file; equals sessionFormatVersion. */
 export const schemaVersion = 2;
-export const pageBytes = 4_096;
 
 type Tables = readonly (readonly [name: string, sql: string])[];
 

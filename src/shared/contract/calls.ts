@@ -3,6 +3,7 @@
  * `contractVersion` for a change that an older peer would misread. Pure.
  */
 
+import { kind } from "../event-kind.ts";
 import { exportFormats } from "../export-formats.ts";
 import { attachedLabCharsMax } from "../program/attached-files.ts";
 import { assignmentCalls } from "./assignment-calls.ts";
@@ -33,7 +34,7 @@ import {
 	uploadId,
 	z,
 } from "./schema.ts";
-import { detail, kind, messageShapes, messageType, plan, runView, speed } from "./views.ts";
+import { detail, messageShapes, messageType, plan, runView, speed } from "./views.ts";
 
 export const contractVersion = 4;
 

@@ -4,7 +4,8 @@ import { type MessageShapes, shapeDepthMax } from "../body-shape.ts";
 import { historyCallsMax } from "../check/call-history.ts";
 import { checkResults } from "../check/result.ts";
 import { errorCodes } from "../errors.ts";
-import { dropReasons, type EventKind, eventKinds } from "../event-schema.ts";
+import { kind } from "../event-kind.ts";
+import { dropReasons } from "../event-schema.ts";
 import type { Plan } from "../plan.ts";
 import type { FactEntry } from "../projection/latest-facts.ts";
 import { messageTypeCharsMax } from "../projection/program-messages.ts";
@@ -16,7 +17,6 @@ export const nodesMax = 1_024;
 /** Maximum size of the records in one event page. */
 export const pageBytesMax = 8_388_608;
 
-export const kind = z.enum(eventKinds as readonly [EventKind, ...EventKind[]]);
 export const speed = z.union([z.number().min(0.01).max(100), z.literal("max")]);
 export const messageType = text(messageTypeCharsMax);
 export const detail = z.enum(sessionDetails);

@@ -8,7 +8,7 @@
  * - a link to `#6s` seeks to that time: `[6 s](#6s) web-3 crashes.`
  */
 import { type Infer, list, text, timeUs, z } from "../contract/schema.ts";
-import { kind } from "../contract/views.ts";
+import { kind } from "../event-kind.ts";
 
 export const lessonLimits = {
 	fileChars: 65_536,
