@@ -7,7 +7,7 @@ import { availableParallelism } from "node:os";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { replayOf } from "../src/core/fault-search/seed-runs.ts";
-import type { Fault } from "../src/shared/batch/fault-kinds.ts";
+import type { Fault } from "../src/shared/search/fault-kinds.ts";
 import { tryParseDurationUs } from "../src/shared/units.ts";
 import type { ServiceUnderTest } from "../test/faults/cluster.ts";
 import { runUnderFaults } from "../test/faults/run.ts";

@@ -1,7 +1,7 @@
 /** Generates docs/events.md from the event schema. A test compares the file with `eventDocs`. */
 import { writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { headerWords, layoutOf } from "../src/shared/event-record.ts";
+import { headerWords, layoutOf } from "../src/shared/events/event-record.ts";
 import {
 	type EventClass,
 	type EventKind,
@@ -10,8 +10,8 @@ import {
 	eventSchema,
 	eventSchemaVersion,
 	type FieldType,
-} from "../src/shared/event-schema.ts";
-import { type SessionDetail, sessionDetails, storedKinds } from "../src/shared/session.ts";
+} from "../src/shared/events/event-schema.ts";
+import { type SessionDetail, sessionDetails, storedKinds } from "../src/shared/session/session.ts";
 
 export const eventDocsPath = fileURLToPath(new URL("../docs/events.md", import.meta.url));
 
@@ -61,13 +61,13 @@ function classText(name: EventClass): string {
 const introduction = `# Events
 
 A run is recorded as a log of events. This page lists all kinds of events. It is generated from
-\`src/shared/event-schema.ts\`: run \`node scripts/generate-event-docs.ts\` after a change. The schema
+\`src/shared/events/event-schema.ts\`: run \`node scripts/generate-event-docs.ts\` after a change. The schema
 version is ${eventSchemaVersion}. Ids are never reused, and a kind whose meaning changes gets a new version.
 
 ## Format of an event
 
 An event consists of 32-bit words, little-endian. The format is the same in memory, in the digest and in a session
-file (\`src/shared/event-record.ts\`):
+file (\`src/shared/events/event-record.ts\`):
 
 | word | content |
 | --- | --- |

@@ -5,7 +5,7 @@
 import { InlineExecutor } from "../../src/core/inline-executor.ts";
 import { Kernel } from "../../src/core/kernel.ts";
 import { registry } from "../../src/os/registry.ts";
-import { kindId, offsetOf, readUs, recordAtWord } from "../../src/shared/event-record.ts";
+import { kindId, offsetOf, readUs, recordAtWord } from "../../src/shared/events/event-record.ts";
 import { compileLab } from "../../src/shared/lab/compile.ts";
 import { type BenchResult, rounded } from "./result.ts";
 

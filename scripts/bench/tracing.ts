@@ -8,7 +8,7 @@ import { ProgramContext } from "../../src/core/node/context.ts";
 import type { Span } from "../../src/core/node-api.ts";
 import { registry } from "../../src/os/registry.ts";
 import { compileLab } from "../../src/shared/lab/compile.ts";
-import type { Plan } from "../../src/shared/plan.ts";
+import type { Plan } from "../../src/shared/plan/plan.ts";
 import { labText } from "../../test/support/lab-run.ts";
 import { type BenchResult, rounded } from "./result.ts";
 

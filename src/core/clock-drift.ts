@@ -5,7 +5,7 @@
  * Independent of wall clocks and boots. Runs on the node's thread.
  */
 import { assert } from "../shared/errors.ts";
-import type { ClockModel } from "../shared/plan.ts";
+import type { ClockModel } from "../shared/plan/plan.ts";
 import { usMax } from "../shared/units.ts";
 import { type Philox, purposes, wordToIntBelow } from "./random.ts";
 

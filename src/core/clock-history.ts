@@ -3,11 +3,11 @@
  * the `clock` and `drift` commands.
  */
 
-import type { Command } from "../shared/command.ts";
-import { parseRule, plainCommand } from "../shared/command-rule.ts";
-import type { Infer } from "../shared/contract/schema.ts";
+import type { Command } from "../shared/command/command.ts";
+import { parseRule, plainCommand } from "../shared/command/command-rule.ts";
 import type { clockView } from "../shared/contract/views.ts";
-import type { Plan } from "../shared/plan.ts";
+import type { Infer } from "../shared/encoding/schema.ts";
+import type { Plan } from "../shared/plan/plan.ts";
 import { NodeClock } from "./clock.ts";
 import { Philox } from "./random.ts";
 

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import type { ClockModel } from "../shared/plan.ts";
+import type { ClockModel } from "../shared/plan/plan.ts";
 import { usMax } from "../shared/units.ts";
 import { NodeClock } from "./clock.ts";
 import { Philox } from "./random.ts";

@@ -10,7 +10,7 @@
  * one per node to supply the state for a reboot.
  */
 import { assert } from "../shared/errors.ts";
-import type { ClockModel } from "../shared/plan.ts";
+import type { ClockModel } from "../shared/plan/plan.ts";
 import { type LocalUs, usMax } from "../shared/units.ts";
 import { DriftCursor, type DriftSegment } from "./clock-drift.ts";
 import type { Philox } from "./random.ts";

@@ -1,6 +1,6 @@
 /** Follows boots, crashes, wipes and clock commands in the event log, so that invariants can compare facts with the true state. */
-import { kindId, offsetOf, readUs, recordAtWord, recordNodeWord } from "../shared/event-record.ts";
-import type { Plan } from "../shared/plan.ts";
+import { kindId, offsetOf, readUs, recordAtWord, recordNodeWord } from "../shared/events/event-record.ts";
+import type { Plan } from "../shared/plan/plan.ts";
 import { NodeClock } from "./clock.ts";
 import type { ClusterView, NodeEvent } from "./node-api.ts";
 import { Philox } from "./random.ts";

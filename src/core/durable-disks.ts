@@ -2,12 +2,13 @@
  * The kernel's mirror of every drive, rebuilt from disk events. A crash destroys the node's own copy, so this module decides what
  * survives: all synced writes, plus a random outcome for each unsynced one. The inspector reads disk contents from here too.
  */
-import { fullRange } from "../shared/byte-range.ts";
+
 import { decodeRange, type PlainValue } from "../shared/codec.ts";
+import { fullRange } from "../shared/encoding/byte-range.ts";
 import { assert } from "../shared/errors.ts";
-import { bodyOf, offsetOf } from "../shared/event-record.ts";
-import { diskOperations } from "../shared/event-schema.ts";
-import type { Plan } from "../shared/plan.ts";
+import { bodyOf, offsetOf } from "../shared/events/event-record.ts";
+import { diskOperations } from "../shared/events/event-schema.ts";
+import type { Plan } from "../shared/plan/plan.ts";
 import type { DriveImage } from "./executor.ts";
 import { type DiskOperation, DriveFiles, tornRecord } from "./node/drive-files.ts";
 import { type Philox, purposes, wordToRatio } from "./random.ts";

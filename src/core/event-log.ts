@@ -3,10 +3,10 @@
  * block is retained, so memory does not grow with the length of the run.
  */
 
-import { fullRange } from "../shared/byte-range.ts";
+import { fullRange } from "../shared/encoding/byte-range.ts";
 import { assert, fail } from "../shared/errors.ts";
-import { type KindLayout, RecordBuffer, readUs, recordAtWord, recordKindWord } from "../shared/event-record.ts";
-import { eventKindById } from "../shared/event-schema.ts";
+import { type KindLayout, RecordBuffer, readUs, recordAtWord, recordKindWord } from "../shared/events/event-record.ts";
+import { eventKindById } from "../shared/events/event-schema.ts";
 import { DigestChain, type Sha256, toHex } from "./digest.ts";
 import { blockEvents, type EventObserver, type LogSink } from "./log-sink.ts";
 

@@ -6,10 +6,10 @@
  * the next window.
  */
 
-import type { ByteRange } from "../shared/byte-range.ts";
-import type { RecordBuffer } from "../shared/event-record.ts";
-import type { NodeFaults } from "../shared/node-faults.ts";
-import type { NodePlan, Plan } from "../shared/plan.ts";
+import type { ByteRange } from "../shared/encoding/byte-range.ts";
+import type { RecordBuffer } from "../shared/events/event-record.ts";
+import type { NodeFaults } from "../shared/events/node-faults.ts";
+import type { NodePlan, Plan } from "../shared/plan/plan.ts";
 import type { ClockState } from "./clock.ts";
 import type { Inspection } from "./node-api.ts";
 

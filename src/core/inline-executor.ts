@@ -1,7 +1,7 @@
 /** Runs all nodes sequentially on the kernel's thread, with the same runtime, records and codec as the threaded executors. */
 import { assert, fail } from "../shared/errors.ts";
-import type { RecordBuffer } from "../shared/event-record.ts";
-import type { Plan } from "../shared/plan.ts";
+import type { RecordBuffer } from "../shared/events/event-record.ts";
+import type { Plan } from "../shared/plan/plan.ts";
 import type { BootInput, Delivery, Executor, NodeControl, NodeInspection, WindowResult } from "./executor.ts";
 import type { ServiceRegistry } from "./node-api.ts";
 import { NodeRuntime } from "./node-runtime.ts";

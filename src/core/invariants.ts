@@ -4,8 +4,8 @@
  */
 import type { CallHistory } from "../shared/check/call-history.ts";
 import { decode } from "../shared/codec.ts";
-import { bodyOf, kindId, offsetOf, readUs, recordAtWord, recordNodeWord } from "../shared/event-record.ts";
-import type { Plan } from "../shared/plan.ts";
+import { bodyOf, kindId, offsetOf, readUs, recordAtWord, recordNodeWord } from "../shared/events/event-record.ts";
+import type { Plan } from "../shared/plan/plan.ts";
 import { formatDurationUs } from "../shared/units.ts";
 import { ClusterTracker, nodeEventKindIds } from "./cluster-tracker.ts";
 import type { EventObserver } from "./log-sink.ts";

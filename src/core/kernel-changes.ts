@@ -3,8 +3,8 @@
  * verified and continued. A second list has the changes to how checks are judged. Add an entry whenever `engineVersion` is incremented.
  */
 import type { Check } from "../shared/check/check.ts";
-import type { Plan } from "../shared/plan.ts";
-import { tryParseFactorMilli } from "../shared/quantities.ts";
+import type { Plan } from "../shared/plan/plan.ts";
+import { tryParseFactorMilli } from "../shared/text/quantities.ts";
 import { engineVersion } from "./event-log.ts";
 import { overloadFactorMilli } from "./node/cpu.ts";
 

@@ -8,12 +8,13 @@
  *
  * @source Nicol: The Cost of Conservative Synchronization in Parallel Discrete Event Simulations (JACM 1993), YAWNS
  */
-import { ByteArena, lengthOf } from "../shared/byte-range.ts";
-import { canonicalLine } from "../shared/command-grammar.ts";
+
+import { canonicalLine } from "../shared/command/command-grammar.ts";
+import { ByteArena, lengthOf } from "../shared/encoding/byte-range.ts";
 import { assert } from "../shared/errors.ts";
-import { kindId, offsetOf, type RecordBuffer, recordKindWord, recordLengthWord, recordNodeWord } from "../shared/event-record.ts";
-import type { CommandOrigin } from "../shared/event-schema.ts";
-import type { Plan, ScheduledCommand } from "../shared/plan.ts";
+import { kindId, offsetOf, type RecordBuffer, recordKindWord, recordLengthWord, recordNodeWord } from "../shared/events/event-record.ts";
+import type { CommandOrigin } from "../shared/events/event-schema.ts";
+import type { Plan, ScheduledCommand } from "../shared/plan/plan.ts";
 import type { Sha256 } from "./digest.ts";
 import { DurableDisks } from "./durable-disks.ts";
 import { digestHeader, EventLog } from "./event-log.ts";

@@ -8,11 +8,12 @@
  * Handlers run to completion and take no simulation time (use `compute` to model CPU cost). Multi-step work is a generator `Task`,
  * never a promise, so microtask order cannot affect a run. If a handler throws, its effects are discarded and the node crashes.
  */
-import type { MessageShapes } from "../shared/body-shape.ts";
+
 import type { CallHistory } from "../shared/check/call-history.ts";
 import type { PlainValue } from "../shared/codec.ts";
 import type { FactValue } from "../shared/fact.ts";
 import type { Setting } from "../shared/lab/settings.ts";
+import type { MessageShapes } from "../shared/plan/body-shape.ts";
 import type { Program } from "../shared/program/program.ts";
 import type { LocalUs } from "../shared/units.ts";
 import type { Sandbox, SandboxScript } from "./sandbox/sandbox-api.ts";

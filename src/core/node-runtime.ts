@@ -11,8 +11,8 @@
  */
 
 import { assert } from "../shared/errors.ts";
-import type { RecordBuffer } from "../shared/event-record.ts";
-import type { ProgramPlan } from "../shared/plan.ts";
+import type { RecordBuffer } from "../shared/events/event-record.ts";
+import type { ProgramPlan } from "../shared/plan/plan.ts";
 import { programMessageName } from "../shared/program/message.ts";
 import { usMax } from "../shared/units.ts";
 import { DeliveryQueue, waitingProgramMessagesMax } from "./delivery-queue.ts";

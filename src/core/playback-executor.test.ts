@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { registryOf, service, tinyPlan } from "../../test/support/tiny-plan.ts";
-import { kindId, offsetOf, readUs, recordAtWord, recordKindWord, recordLengthWord, recordNodeWord } from "../shared/event-record.ts";
+import { kindId, offsetOf, readUs, recordAtWord, recordKindWord, recordLengthWord, recordNodeWord } from "../shared/events/event-record.ts";
 import { digestHeader, EventLog } from "./event-log.ts";
 import { InlineExecutor } from "./inline-executor.ts";
 import { Kernel } from "./kernel.ts";

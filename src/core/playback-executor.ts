@@ -18,9 +18,9 @@ import {
 	recordLengthWord,
 	recordNodeWord,
 	writeUs,
-} from "../shared/event-record.ts";
-import { crashReasons, eventKindById, eventSchema } from "../shared/event-schema.ts";
-import type { Plan } from "../shared/plan.ts";
+} from "../shared/events/event-record.ts";
+import { crashReasons, eventKindById, eventSchema } from "../shared/events/event-schema.ts";
+import type { Plan } from "../shared/plan/plan.ts";
 import type { BootInput, Delivery, Executor, NodeControl, NodeFailure, NodeInspection, WindowResult } from "./executor.ts";
 
 export interface PlaybackRecording {

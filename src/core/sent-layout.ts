@@ -1,5 +1,5 @@
 /** Field offsets of a `messageSent` record, shared by the node that writes it and the kernel that reads it. */
-import { layoutOf, offsetOf } from "../shared/event-record.ts";
+import { layoutOf, offsetOf } from "../shared/events/event-record.ts";
 
 export const sentLayout = layoutOf("messageSent");
 export const sentOffsets = {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { registryOf, service, tinyPlan } from "../../test/support/tiny-plan.ts";
-import { readUs, recordAtWord, recordLengthWord } from "../shared/event-record.ts";
-import type { Plan } from "../shared/plan.ts";
+import { readUs, recordAtWord, recordLengthWord } from "../shared/events/event-record.ts";
+import type { Plan } from "../shared/plan/plan.ts";
 import { InlineExecutor } from "./inline-executor.ts";
 import { Kernel, type RecordedCommand } from "./kernel.ts";
 import { blockEvents } from "./log-sink.ts";

@@ -5,7 +5,7 @@
  * Runs in slices of a given number of windows, on the executor's thread.
  */
 import { assert } from "../shared/errors.ts";
-import type { Plan } from "../shared/plan.ts";
+import type { Plan } from "../shared/plan/plan.ts";
 import type { CheckVerdict } from "./checks/check-fold.ts";
 import { CheckSet } from "./checks/check-set.ts";
 import { type Sha256, toHex } from "./digest.ts";

@@ -1,5 +1,5 @@
 /** The faults under which an invariant is not promised, from "Guarantees" in docs/os. A search draws them only on request. */
-import type { FaultKind } from "../shared/batch/fault-kinds.ts";
+import type { FaultKind } from "../shared/search/fault-kinds.ts";
 
 const crashes: readonly FaultKind[] = ["crash", "powerCut", "wipe", "fullDisk"];
 const losses: readonly FaultKind[] = ["partition", "isolate", "cut", "oneWay", "loss", "drop", "failRequests"];

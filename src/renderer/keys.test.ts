@@ -1,8 +1,8 @@
 /** Presses every key and checks that the keys with an effect are exactly the listed shortcuts. */
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { tinyPlan } from "../../test/support/tiny-plan.ts";
+import { listKeys, windowActions } from "../shared/contract/window-actions.ts";
 import type { LinkView, NodeView } from "../shared/projection/snapshot.ts";
-import { listKeys, windowActions } from "../shared/window-actions.ts";
 
 const idleNode = { services: [] };
 const plan = tinyPlan({ nodes: { a: idleNode, b: idleNode }, links: [{ a: "a", b: "b" }] }, new Map());

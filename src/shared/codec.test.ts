@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { ByteArena, fullRange } from "./byte-range.ts";
 import { decode, decodeAny, decodeRange, encode, encodeAny, encodeTransient, type PlainValue } from "./codec.ts";
+import { ByteArena, fullRange } from "./encoding/byte-range.ts";
+import { decodeSmall, encodeSmall } from "./encoding/small-values.ts";
 import { QuorateError } from "./errors.ts";
-import { decodeSmall, encodeSmall } from "./small-values.ts";
 
 const plainValue = fc.letrec<{ value: PlainValue }>((tie) => ({
 	value: fc.oneof(

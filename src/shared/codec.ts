@@ -6,13 +6,13 @@
  */
 import { Packr, RESET_BUFFER_MODE, REUSE_BUFFER_MODE } from "msgpackr/pack";
 import { Unpackr } from "msgpackr/unpack";
-import { type ByteRange, copyBytes, fullRange } from "./byte-range.ts";
-import { hasNonPlainData } from "./codec-check.ts";
+import { type ByteRange, copyBytes, fullRange } from "./encoding/byte-range.ts";
+import { hasNonPlainData } from "./encoding/codec-check.ts";
+import type { PlainValue } from "./encoding/plain-value.ts";
+import { decodeSmall, encodeSmall } from "./encoding/small-values.ts";
 import { QuorateError } from "./errors.ts";
-import type { PlainValue } from "./plain-value.ts";
-import { decodeSmall, encodeSmall } from "./small-values.ts";
 
-export type { PlainValue } from "./plain-value.ts";
+export type { PlainValue } from "./encoding/plain-value.ts";
 
 const options = {
 	useRecords: false,

@@ -3,7 +3,7 @@
  * per second, parts per million. Text is English and locale-independent.
  */
 import { QuorateError } from "./errors.ts";
-import { normaliseNumber, normaliseQuantity, typoHint } from "./typed-text.ts";
+import { normaliseNumber, normaliseQuantity, typoHint } from "./text/typed-text.ts";
 
 declare const brand: unique symbol;
 /** Microseconds on a node's local clock. An unbranded number is simulation time, which programs cannot read. */

@@ -9,8 +9,8 @@ import { linkActions } from "../../src/renderer/actions/link-actions.ts";
 import { messageActions } from "../../src/renderer/actions/message-actions.ts";
 import { nodeActions } from "../../src/renderer/actions/node-actions.ts";
 import { strings } from "../../src/renderer/strings.ts";
+import { listKeys, windowActions } from "../../src/shared/contract/window-actions.ts";
 import type { LinkView, NodeView } from "../../src/shared/projection/snapshot.ts";
-import { listKeys, windowActions } from "../../src/shared/window-actions.ts";
 import { tinyPlan } from "../support/tiny-plan.ts";
 import { isTestFile, readTree, rootDirectory } from "./files.ts";
 

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { openSession } from "../../src/main/session-store/reader.ts";
 import { SessionWriter } from "../../src/main/session-store/writer.ts";
-import { personField } from "../../src/shared/session.ts";
+import { personField } from "../../src/shared/session/session.ts";
 import { quorate, TempFolder } from "../support/command-line.ts";
 import { withChangedEchoService } from "../support/other-version.ts";
 import { recordPing } from "../support/ping-session.ts";

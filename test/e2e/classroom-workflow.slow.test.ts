@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import type { ExportFormat } from "../../src/shared/export-formats.ts";
+import type { ExportFormat } from "../../src/shared/session/export-formats.ts";
 import { openBrowser } from "../support/browser.ts";
 import { type LabWindow, targets } from "./targets.ts";
 import { WindowDriver } from "./window-driver.ts";

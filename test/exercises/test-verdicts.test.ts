@@ -6,10 +6,10 @@ import { testInline } from "../../src/main/batch/inline-test.ts";
 import { findFailure, type SearchOptions } from "../../src/main/batch/search.ts";
 import { prepareSearch } from "../../src/main/batch/search-setup.ts";
 import { type LabText, readLab } from "../../src/main/run/lab-catalog.ts";
-import type { SearchSpec } from "../../src/shared/batch/search-spec.ts";
 import { labSearchSpec, testSpec } from "../../src/shared/batch/test-spec.ts";
 import { type TestVerdict, testVerdict } from "../../src/shared/batch/test-verdict.ts";
 import { describeLab } from "../../src/shared/lab/compile.ts";
+import type { SearchSpec } from "../../src/shared/search/search-spec.ts";
 import { exerciseLab, mistakeOf, solutionOf } from "./exercise-cases.ts";
 
 const pool = { threads: 2, run: (task: keyof typeof batchTasks, input: never) => batchTasks[task](input) } as SearchOptions["pool"];

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { messagePort } from "../../src/main/export/pcapng.ts";
-import { exportFormatInfo, exportFormats } from "../../src/shared/export-formats.ts";
+import { exportFormatInfo, exportFormats } from "../../src/shared/session/export-formats.ts";
 import { rootDirectory } from "../architecture/files.ts";
 import { quorate } from "../support/command-line.ts";
 

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { Point } from "../../src/shared/drawing/message-path.ts";
 import { palettes } from "../../src/shared/drawing/palette.ts";
 import { messagePaths } from "../../src/shared/drawing/topology/small-symbols.ts";
-import { eventKinds } from "../../src/shared/event-schema.ts";
+import { eventKinds } from "../../src/shared/events/event-schema.ts";
 import { rootDirectory } from "../architecture/files.ts";
 import { openBrowser } from "../support/browser.ts";
 import { TempFolder } from "../support/command-line.ts";

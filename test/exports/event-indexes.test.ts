@@ -1,7 +1,7 @@
 /** Snapshots refer to events by their index in the run, even if the session stores only some of them. */
 import { afterAll, expect, test } from "vitest";
 import { snapshotAt } from "../../src/main/export/cluster-snapshots.ts";
-import { kindId } from "../../src/shared/event-record.ts";
+import { kindId } from "../../src/shared/events/event-record.ts";
 import { quorate, TempFolder } from "../support/command-line.ts";
 import { withSession } from "../support/export-helpers.ts";
 

@@ -12,7 +12,7 @@ import { HtmlValidate } from "html-validate";
 import { afterAll, describe, expect, test } from "vitest";
 import { closeBidiControls } from "../../src/main/export/well-formed.ts";
 import { decode, encode } from "../../src/shared/codec.ts";
-import type { Plan } from "../../src/shared/plan.ts";
+import type { Plan } from "../../src/shared/plan/plan.ts";
 import { TempFolder } from "../support/command-line.ts";
 import { exportBytes, exportText, type JsonlEvent } from "../support/export-helpers.ts";
 import { MemorySource } from "../support/memory-source.ts";

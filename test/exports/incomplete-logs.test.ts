@@ -3,7 +3,7 @@ import { DOMParser } from "@xmldom/xmldom";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { ExportFilter } from "../../src/main/export/export.ts";
-import { type EventKind, eventKinds, eventSchema } from "../../src/shared/event-schema.ts";
+import { type EventKind, eventKinds, eventSchema } from "../../src/shared/events/event-schema.ts";
 import { exportBytes, exportText } from "../support/export-helpers.ts";
 import { MemorySource } from "../support/memory-source.ts";
 import { parsePcapng } from "../support/pcapng-parser.ts";

@@ -1,7 +1,7 @@
 /** OTLP exports, checked with OpenTelemetry's generated protobuf types. */
 import otlp from "@opentelemetry/otlp-transformer/build/src/generated/root.js";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { eventKinds } from "../../src/shared/event-schema.ts";
+import { eventKinds } from "../../src/shared/events/event-schema.ts";
 import { TempFolder } from "../support/command-line.ts";
 import { exportEvents, exportText, type JsonlEvent, recordFaultySession, withSession } from "../support/export-helpers.ts";
 import { MemorySource } from "../support/memory-source.ts";

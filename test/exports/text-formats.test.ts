@@ -1,6 +1,6 @@
 import { parse } from "csv-parse/sync";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { eventKinds, eventSchema } from "../../src/shared/event-schema.ts";
+import { eventKinds, eventSchema } from "../../src/shared/events/event-schema.ts";
 import { TempFolder } from "../support/command-line.ts";
 import { exportEvents, exportText, type JsonlEvent, recordFaultySession, withSession } from "../support/export-helpers.ts";
 import { asPasted, checkShivizLog, happenedBefore } from "../support/shiviz-validator.ts";

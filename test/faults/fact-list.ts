@@ -1,10 +1,10 @@
 /** Collects the published facts, the `ask` requests with their answers, and the program failures of a run. */
 import type { EventObserver } from "../../src/core/log-sink.ts";
 import { decode } from "../../src/shared/codec.ts";
-import { bodyOf, kindId, offsetOf, readUs, recordAtWord, recordNodeWord } from "../../src/shared/event-record.ts";
-import { crashReasons } from "../../src/shared/event-schema.ts";
+import { bodyOf, kindId, offsetOf, readUs, recordAtWord, recordNodeWord } from "../../src/shared/events/event-record.ts";
+import { crashReasons } from "../../src/shared/events/event-schema.ts";
 import type { FactValue } from "../../src/shared/fact.ts";
-import type { Plan } from "../../src/shared/plan.ts";
+import type { Plan } from "../../src/shared/plan/plan.ts";
 
 export interface PublishedFact<Name extends string = string> {
 	readonly node: string;

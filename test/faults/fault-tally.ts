@@ -1,7 +1,7 @@
 /** Counts the faults that took effect. Commands without effect, such as pausing a crashed node, are not counted. */
 import type { EventObserver } from "../../src/core/log-sink.ts";
-import { kindId, offsetOf } from "../../src/shared/event-record.ts";
-import { crashReasons, diskFailures, dropReasons, type EventKind } from "../../src/shared/event-schema.ts";
+import { kindId, offsetOf } from "../../src/shared/events/event-record.ts";
+import { crashReasons, diskFailures, dropReasons, type EventKind } from "../../src/shared/events/event-schema.ts";
 
 const faultNames = [
 	...["crash", "pause", "slow processor", "clock set", "clock drift"],

@@ -6,8 +6,8 @@ import { collectInvariants, InvariantMonitor, type InvariantResult } from "../..
 import { Kernel } from "../../src/core/kernel.ts";
 import type { EventObserver } from "../../src/core/log-sink.ts";
 import type { Inspection } from "../../src/core/node-api.ts";
-import { faultLine } from "../../src/shared/batch/fault-kinds.ts";
-import type { Plan } from "../../src/shared/plan.ts";
+import type { Plan } from "../../src/shared/plan/plan.ts";
+import { faultLine } from "../../src/shared/search/fault-kinds.ts";
 import type { ClusterUnderTest } from "./cluster.ts";
 import { FactList } from "./fact-list.ts";
 

@@ -3,10 +3,10 @@ import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { openSession } from "../../src/main/session-store/reader.ts";
-import { searchSpecDefault } from "../../src/shared/batch/search-spec.ts";
 import type { SweepSpec } from "../../src/shared/batch/sweep-spec.ts";
 import type { CallRequest } from "../../src/shared/contract/calls.ts";
 import type { LabClient } from "../../src/shared/contract/client.ts";
+import { searchSpecDefault } from "../../src/shared/search/search-spec.ts";
 import { quorate } from "../support/command-line.ts";
 import { nextPush, startRequest, type TestLab, testLab } from "../support/lab-window.ts";
 

@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, test } from "vitest";
 import { openSession, type Session } from "../../src/main/session-store/reader.ts";
 import { uploadPartBytesMax } from "../../src/shared/contract/calls.ts";
 import type { LabClient } from "../../src/shared/contract/client.ts";
-import { recordLengthWord } from "../../src/shared/event-record.ts";
+import { recordLengthWord } from "../../src/shared/events/event-record.ts";
 import { nextPush, startRequest, type TestLab, testLab } from "../support/lab-window.ts";
 
 let lab: TestLab;

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import type { LabClient } from "../../src/shared/contract/client.ts";
 import { readEventPage } from "../../src/shared/contract/event-page.ts";
 import type { Push } from "../../src/shared/contract/pushes.ts";
-import { decodeOrNull } from "../../src/shared/projection/preview.ts";
+import { decodeOrNull } from "../../src/shared/events/preview.ts";
 import { nextPush, startRequest, type TestLab, testLab } from "../support/lab-window.ts";
 import { readAllEvents, runToEnd } from "../support/run-to-end.ts";
 

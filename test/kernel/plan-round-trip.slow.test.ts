@@ -1,7 +1,7 @@
 /** A plan survives serialisation: the start of every lab's run is identical, although canonical JSON reorders the keys. */
 import { expect, test } from "vitest";
-import { canonicalJson } from "../../src/shared/canonical-json.ts";
-import type { Plan } from "../../src/shared/plan.ts";
+import { canonicalJson } from "../../src/shared/encoding/canonical-json.ts";
+import type { Plan } from "../../src/shared/plan/plan.ts";
 import { labIds, labPlan, reducedParameters, runPlan } from "../support/lab-run.ts";
 
 /** Its programs hang and exhaust memory. */

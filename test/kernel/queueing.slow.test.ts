@@ -8,8 +8,8 @@ import { InlineExecutor } from "../../src/core/inline-executor.ts";
 import { Kernel } from "../../src/core/kernel.ts";
 import type { EventObserver } from "../../src/core/log-sink.ts";
 import { registry } from "../../src/os/registry.ts";
-import { kindId, offsetOf, readUs, recordAtWord, recordKindWord } from "../../src/shared/event-record.ts";
-import type { Plan } from "../../src/shared/plan.ts";
+import { kindId, offsetOf, readUs, recordAtWord, recordKindWord } from "../../src/shared/events/event-record.ts";
+import type { Plan } from "../../src/shared/plan/plan.ts";
 import { type TinyNode, tinyPlan } from "../support/tiny-plan.ts";
 
 const second = 1_000_000;

@@ -13,7 +13,7 @@ import { fieldGroups } from "../../src/shared/lab-editor/fields.ts";
 import type { LabEdit, Outline } from "../../src/shared/lab-editor/model.ts";
 import { outlinePlan } from "../../src/shared/lab-editor/outline-plan.ts";
 import { paletteParts, paletteServices } from "../../src/shared/lab-editor/palette.ts";
-import type { Plan } from "../../src/shared/plan.ts";
+import type { Plan } from "../../src/shared/plan/plan.ts";
 import { labIds, labPlan, labText } from "../support/lab-run.ts";
 import { catalogue, edit, linksOf, outlineOf } from "./editing.ts";
 

@@ -7,7 +7,7 @@ import { edgeLines, placeLinkLabels } from "../../src/shared/drawing/topology/li
 import { layOutTopology, type TopologyLayout } from "../../src/shared/drawing/topology/topology-layout.ts";
 import { namedNodesMax } from "../../src/shared/drawing/topology/topology-model.ts";
 import { layOutForExport } from "../../src/shared/drawing/topology/topology-svg.ts";
-import type { Plan } from "../../src/shared/plan.ts";
+import type { Plan } from "../../src/shared/plan/plan.ts";
 import { labIds, labPlan } from "../support/lab-run.ts";
 import { layoutProblems, runsThrough } from "../support/topology-geometry.ts";
 

@@ -1,7 +1,7 @@
 /** Properties of individual labs beyond their own checks, which all-labs.test.ts covers. */
 import { describe, expect, test } from "vitest";
 import { CheckSet } from "../../src/core/checks/check-set.ts";
-import { RecordBuffer, recordLengthWord } from "../../src/shared/event-record.ts";
+import { RecordBuffer, recordLengthWord } from "../../src/shared/events/event-record.ts";
 import { EventList } from "../support/event-list.ts";
 import { labPlan, labText, reducedParameters, runAndListFailures, runPlan } from "../support/lab-run.ts";
 

@@ -4,7 +4,7 @@ import { InlineExecutor } from "../../src/core/inline-executor.ts";
 import { Kernel } from "../../src/core/kernel.ts";
 import { ThreadsExecutor } from "../../src/main/threads/nodes/threads-executor.ts";
 import { registry } from "../../src/os/registry.ts";
-import type { Plan } from "../../src/shared/plan.ts";
+import type { Plan } from "../../src/shared/plan/plan.ts";
 import { builtThreads } from "../support/built-threads.ts";
 import { runPlan } from "../support/lab-run.ts";
 

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { type RecordOptions, recordProcesses } from "../../src/main/processes/record-processes.ts";
 import { LabRun } from "../../src/main/run/lab-run.ts";
 import { defaultTask, newSession } from "../../src/main/run/options.ts";
-import type { Plan } from "../../src/shared/plan.ts";
+import type { Plan } from "../../src/shared/plan/plan.ts";
 import { CliProcess, parseLastJson, quorate, type RunJson, TempFolder } from "../support/command-line.ts";
 import { testLab } from "../support/lab-window.ts";
 import { fakeNodePath, playBack, processLab, readPids, survivors } from "./process-lab.ts";

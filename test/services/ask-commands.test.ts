@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { InlineExecutor } from "../../src/core/inline-executor.ts";
 import type { ServiceDefinition } from "../../src/core/node-api.ts";
 import { registry } from "../../src/os/registry.ts";
-import type { Plan } from "../../src/shared/plan.ts";
+import type { Plan } from "../../src/shared/plan/plan.ts";
 import { runCluster } from "../support/cluster-run.ts";
 import { EventList } from "../support/event-list.ts";
 import { fixedPlans } from "../support/fixed-plans.ts";

@@ -7,7 +7,7 @@ import { readLab } from "../../src/main/run/lab-catalog.ts";
 import type * as Rules from "../../src/os/elections/restart-rules.ts";
 import { excludedFaults } from "../../src/os/fault-models.ts";
 import { registry } from "../../src/os/registry.ts";
-import { faultKinds } from "../../src/shared/batch/fault-kinds.ts";
+import { faultKinds } from "../../src/shared/search/fault-kinds.ts";
 import {
 	type SearchFailure,
 	type SearchResult,
@@ -15,7 +15,7 @@ import {
 	type SeedResult,
 	searchResult,
 	searchSpecDefault,
-} from "../../src/shared/batch/search-spec.ts";
+} from "../../src/shared/search/search-spec.ts";
 import { labPlan, runPlan } from "../support/lab-run.ts";
 
 const mutation = vi.hoisted(() => ({ joinsAtOnce: false }));

@@ -7,7 +7,7 @@ import { messageDelivered, messagePosted } from "../../src/os/broadcast/fact-nam
 import { entryWanted, sectionEntered } from "../../src/os/mutual-exclusion/fact-names.ts";
 import { HashRing } from "../../src/os/quorum-store/hash-ring.ts";
 import { registry } from "../../src/os/registry.ts";
-import type { Plan } from "../../src/shared/plan.ts";
+import type { Plan } from "../../src/shared/plan/plan.ts";
 import { DriveRun, dayUs } from "../support/drive-run.ts";
 import { fixedPlans } from "../support/fixed-plans.ts";
 import { observeRun } from "../support/lab-outcome.ts";

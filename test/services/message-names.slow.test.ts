@@ -6,11 +6,11 @@ import { electionBodies } from "../../src/os/elections/elections.ts";
 import { bodyOfWrite, writeShape } from "../../src/os/logical-clocks/stamp.ts";
 import { encodeUpdates, updatesShape } from "../../src/os/membership/updates.ts";
 import { registry } from "../../src/os/registry.ts";
-import { type BodyShape, labelBody } from "../../src/shared/body-shape.ts";
 import type { PlainValue } from "../../src/shared/codec.ts";
 import { messageShapes } from "../../src/shared/contract/views.ts";
-import { decodeRecord, kindId } from "../../src/shared/event-record.ts";
-import { decodeOrNull } from "../../src/shared/projection/preview.ts";
+import { decodeRecord, kindId } from "../../src/shared/events/event-record.ts";
+import { decodeOrNull } from "../../src/shared/events/preview.ts";
+import { type BodyShape, labelBody } from "../../src/shared/plan/body-shape.ts";
 import { labIds, labPlan, reducedParameters, runPlan, variantsOf } from "../support/lab-run.ts";
 
 /** The programs of `misbehaving` hang or run out of memory. */

@@ -7,7 +7,7 @@ import { dirname, join } from "node:path";
 import { describe, expect, test } from "vitest";
 import type { ServiceDefinition } from "../../src/core/node-api.ts";
 import { registry } from "../../src/os/registry.ts";
-import type { BodyShape } from "../../src/shared/body-shape.ts";
+import type { BodyShape } from "../../src/shared/plan/body-shape.ts";
 import { isTestFile, readTree, rootDirectory } from "../architecture/files.ts";
 
 const nameOf = (shape: BodyShape): string => (typeof shape === "string" ? shape : (shape.name ?? ""));

@@ -2,8 +2,8 @@
 import { afterAll, expect, test } from "vitest";
 import { workerTasks } from "../../src/main/assignment/worker-tasks.ts";
 import { readEventPage } from "../../src/shared/contract/event-page.ts";
+import { decodeOrNull } from "../../src/shared/events/preview.ts";
 import { lateCommandWarnings } from "../../src/shared/lab/compile.ts";
-import { decodeOrNull } from "../../src/shared/projection/preview.ts";
 import { createHandIn, makeTestAssignment, pingLesson } from "../support/assignment.ts";
 import { labPlan } from "../support/lab-run.ts";
 import { nextPush, startRequest, testLab } from "../support/lab-window.ts";

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { openSession, type Session } from "../../src/main/session-store/reader.ts";
 import { SessionWriter } from "../../src/main/session-store/writer.ts";
-import { recordLengthWord } from "../../src/shared/event-record.ts";
+import { recordLengthWord } from "../../src/shared/events/event-record.ts";
 
 let folder = "";
 let path = "";

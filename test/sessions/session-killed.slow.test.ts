@@ -6,8 +6,8 @@ import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { openSession } from "../../src/main/session-store/reader.ts";
 import { SessionWriter } from "../../src/main/session-store/writer.ts";
-import { recordLengthWord } from "../../src/shared/event-record.ts";
-import type { RecordedCommand } from "../../src/shared/session.ts";
+import { recordLengthWord } from "../../src/shared/events/event-record.ts";
+import type { RecordedCommand } from "../../src/shared/session/session.ts";
 import { DirectRecorder } from "../support/direct-recorder.ts";
 import { playSyntheticRun, syntheticLog, syntheticSession } from "../support/synthetic-run.ts";
 

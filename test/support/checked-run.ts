@@ -4,7 +4,7 @@ import { collectInvariants, InvariantMonitor } from "../../src/core/invariants.t
 import { Kernel } from "../../src/core/kernel.ts";
 import type { EventObserver } from "../../src/core/log-sink.ts";
 import type { ServiceRegistry } from "../../src/core/node-api.ts";
-import type { Plan } from "../../src/shared/plan.ts";
+import type { Plan } from "../../src/shared/plan/plan.ts";
 
 export interface CheckedRun {
 	/** The kernel in its final state. */

@@ -9,7 +9,7 @@ import type { RecordingEnd, RecordingTarget, SessionRecorder } from "../../src/m
 import type { FromCluster, RunOutcome, RunTask, ToCluster } from "../../src/main/simulation/cluster-protocol.ts";
 import { RunDriver } from "../../src/main/simulation/run-driver.ts";
 import { QuorateError } from "../../src/shared/errors.ts";
-import type { RecordedCommand as StoredCommand } from "../../src/shared/session.ts";
+import type { RecordedCommand as StoredCommand } from "../../src/shared/session/session.ts";
 import { registryOf, service, tinyPlan } from "./tiny-plan.ts";
 
 const echo = service("echo", ["say"], (ctx: NodeContext) => ({ on: { say: (message: Message) => ctx.reply(message, null) }, inspect: () => ({ well: true }) }));

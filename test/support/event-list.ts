@@ -2,10 +2,10 @@
 
 import type { EventObserver } from "../../src/core/log-sink.ts";
 import { decode, type PlainValue } from "../../src/shared/codec.ts";
-import { type DecodedEvent, decodeRecord } from "../../src/shared/event-record.ts";
-import { type EventKind, eventSchema, type FieldType } from "../../src/shared/event-schema.ts";
+import { type DecodedEvent, decodeRecord } from "../../src/shared/events/event-record.ts";
+import { type EventKind, eventSchema, type FieldType } from "../../src/shared/events/event-schema.ts";
 import type { FactValue } from "../../src/shared/fact.ts";
-import type { Plan } from "../../src/shared/plan.ts";
+import type { Plan } from "../../src/shared/plan/plan.ts";
 
 export interface ListedEvent {
 	readonly kind: EventKind;

@@ -2,7 +2,7 @@
 import { type ExportFormat, type ExportOptions, type ExportSource, exportSession } from "../../src/main/export/export.ts";
 import { openSession, type Session } from "../../src/main/session-store/reader.ts";
 import { SessionWriter } from "../../src/main/session-store/writer.ts";
-import { eventSchema } from "../../src/shared/event-schema.ts";
+import { eventSchema } from "../../src/shared/events/event-schema.ts";
 import { completedRunCodes, quorate, type TempFolder } from "./command-line.ts";
 
 /** Faults that every export format must represent. */

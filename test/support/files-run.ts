@@ -12,7 +12,7 @@ import { filesUserDefinition } from "../../src/os/files/user.ts";
 import { shellDefinition } from "../../src/os/shell/shell.ts";
 import { storeDefinition } from "../../src/os/store/store.ts";
 import type { PlainValue } from "../../src/shared/codec.ts";
-import type { Plan } from "../../src/shared/plan.ts";
+import type { Plan } from "../../src/shared/plan/plan.ts";
 import { runWithInvariants } from "./checked-run.ts";
 import { lossyLinkModel } from "./lossy-links.ts";
 import { probeDefinition } from "./probe.ts";

@@ -5,7 +5,7 @@
 import { registry } from "../../src/os/registry.ts";
 import type { PlainValue } from "../../src/shared/codec.ts";
 import type { LabOverrides } from "../../src/shared/lab/compile.ts";
-import type { Plan } from "../../src/shared/plan.ts";
+import type { Plan } from "../../src/shared/plan/plan.ts";
 import { exerciseLab, solutionOf } from "../exercises/exercise-cases.ts";
 import type { ExerciseName } from "../exercises/mistakes.ts";
 import { labPlan } from "./lab-run.ts";

@@ -6,9 +6,9 @@ import { Database } from "../../src/main/session-store/database.ts";
 import { openSession } from "../../src/main/session-store/reader.ts";
 import { SessionWriter } from "../../src/main/session-store/writer.ts";
 import { handInField } from "../../src/shared/assignment/hand-in.ts";
-import type { JsonValue } from "../../src/shared/canonical-json.ts";
-import { recordLengthWord } from "../../src/shared/event-record.ts";
-import type { RecordedCommand, SessionHeader } from "../../src/shared/session.ts";
+import type { JsonValue } from "../../src/shared/encoding/canonical-json.ts";
+import { recordLengthWord } from "../../src/shared/events/event-record.ts";
+import type { RecordedCommand, SessionHeader } from "../../src/shared/session/session.ts";
 
 /** Runs SQL on the file without updating its seal. */
 export function edit(path: string, sql: string): void {

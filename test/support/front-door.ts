@@ -3,7 +3,7 @@ import { InlineExecutor } from "../../src/core/inline-executor.ts";
 import { Kernel } from "../../src/core/kernel.ts";
 import type { PlainValue } from "../../src/core/node-api.ts";
 import { registry } from "../../src/os/registry.ts";
-import type { LinkModel } from "../../src/shared/plan.ts";
+import type { LinkModel } from "../../src/shared/plan/plan.ts";
 import { EventList, type ListedEvent } from "./event-list.ts";
 import { type TinyNode, tinyPlan } from "./tiny-plan.ts";
 

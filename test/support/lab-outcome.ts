@@ -2,7 +2,7 @@
 import type { CheckVerdict } from "../../src/core/checks/check-fold.ts";
 import { CheckSet } from "../../src/core/checks/check-set.ts";
 import { registry } from "../../src/os/registry.ts";
-import type { Plan } from "../../src/shared/plan.ts";
+import type { Plan } from "../../src/shared/plan/plan.ts";
 import type { Scenario } from "./cluster-run.ts";
 import { EventList } from "./event-list.ts";
 import { runPlan } from "./lab-run.ts";

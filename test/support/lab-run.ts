@@ -8,7 +8,7 @@ import { Kernel } from "../../src/core/kernel.ts";
 import type { EventObserver } from "../../src/core/log-sink.ts";
 import { registry } from "../../src/os/registry.ts";
 import { compileLab, describeLab, type LabOverrides } from "../../src/shared/lab/compile.ts";
-import type { Plan } from "../../src/shared/plan.ts";
+import type { Plan } from "../../src/shared/plan/plan.ts";
 
 const folder = new URL("../../resources/labs/", import.meta.url);
 

@@ -5,7 +5,7 @@ import type { PlainValue } from "../../src/shared/codec.ts";
 import { QuorateError } from "../../src/shared/errors.ts";
 import { compileLab, type LabOverrides } from "../../src/shared/lab/compile.ts";
 import type { ServiceInfo } from "../../src/shared/lab/services.ts";
-import type { Plan } from "../../src/shared/plan.ts";
+import type { Plan } from "../../src/shared/plan/plan.ts";
 
 const services: readonly ServiceInfo[] = [
 	{ name: "web-server", names: ["http.request", "visit"], configure: checkConfig },

@@ -1,5 +1,5 @@
 /** A link model that drops, duplicates and reorders messages, for fault searches. */
-import type { LinkModel } from "../../src/shared/plan.ts";
+import type { LinkModel } from "../../src/shared/plan/plan.ts";
 
 /** @param lossRatio 0 to 1; also the reorder ratio, and twice the duplicate ratio */
 export function lossyLinkModel(lossRatio: number): Partial<LinkModel> {

@@ -5,7 +5,7 @@ import { Kernel } from "../../src/core/kernel.ts";
 import type { OpenLog } from "../../src/main/session-store/log-location.ts";
 import type { EventQuery, Session, StoredEvent } from "../../src/main/session-store/reader.ts";
 import { registry } from "../../src/os/registry.ts";
-import { readUs, recordAtWord, recordLengthWord } from "../../src/shared/event-record.ts";
+import { readUs, recordAtWord, recordLengthWord } from "../../src/shared/events/event-record.ts";
 import { compileLab } from "../../src/shared/lab/compile.ts";
 
 /** Counts the events that queries read, so that tests can check their cost. */

@@ -2,8 +2,8 @@
 import type { EventLog } from "../../src/core/event-log.ts";
 import type { ExportSource } from "../../src/main/export/export.ts";
 import type { EventQuery, StoredEvent } from "../../src/main/session-store/reader.ts";
-import { readUs, recordAtWord, recordLengthWord } from "../../src/shared/event-record.ts";
-import type { RecordedCommand, SessionBranch, SessionHead, SessionNote } from "../../src/shared/session.ts";
+import { readUs, recordAtWord, recordLengthWord } from "../../src/shared/events/event-record.ts";
+import type { RecordedCommand, SessionBranch, SessionHead, SessionNote } from "../../src/shared/session/session.ts";
 import { syntheticLog, syntheticPlan, syntheticSession } from "./synthetic-run.ts";
 
 export class MemorySource implements ExportSource {

@@ -3,10 +3,10 @@
 import { InFlightMessage } from "../../src/core/network/in-flight-message.ts";
 import { Network } from "../../src/core/network/network.ts";
 import type { NetworkLog } from "../../src/core/network/network-log.ts";
-import { fullRange } from "../../src/shared/byte-range.ts";
-import type { Command } from "../../src/shared/command.ts";
-import type { DropReason } from "../../src/shared/event-schema.ts";
-import type { LinkPlan, Plan } from "../../src/shared/plan.ts";
+import type { Command } from "../../src/shared/command/command.ts";
+import { fullRange } from "../../src/shared/encoding/byte-range.ts";
+import type { DropReason } from "../../src/shared/events/event-schema.ts";
+import type { LinkPlan, Plan } from "../../src/shared/plan/plan.ts";
 import { frontPlan, nodePlan } from "./plans.ts";
 
 export interface GraphOptions {

@@ -6,7 +6,7 @@ import { orderAcknowledged } from "../../src/os/pair/fact-names.ts";
 import { bmcDefinition, powerSupplyDefinition, powerSwitchDefinition } from "../../src/os/pair/power.ts";
 import { pairDefinition } from "../../src/os/pair/server.ts";
 import { witnessDefinition } from "../../src/os/pair/witness.ts";
-import type { DiskPlan } from "../../src/shared/plan.ts";
+import type { DiskPlan } from "../../src/shared/plan/plan.ts";
 import { type ClusterRun, type Config, runCluster, type Scenario } from "./cluster-run.ts";
 import { plainDisk, registryOf, type TinyPlan } from "./tiny-plan.ts";
 

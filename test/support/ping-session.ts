@@ -5,7 +5,7 @@ import { Kernel, type RecordedCommand } from "../../src/core/kernel.ts";
 import { newSession, prepareLab } from "../../src/main/run/options.ts";
 import { CommandRecorder } from "../../src/main/simulation/command-recorder.ts";
 import { registry } from "../../src/os/registry.ts";
-import type { RecordedCheckResult, SessionDetail, SessionHeader } from "../../src/shared/session.ts";
+import type { RecordedCheckResult, SessionDetail, SessionHeader } from "../../src/shared/session/session.ts";
 import { DirectRecorder } from "./direct-recorder.ts";
 
 export interface PingSessionOptions {

@@ -1,5 +1,5 @@
 /** Small literal plans, so that unit tests do not depend on the lab compiler. */
-import type { LinkModel, LinkPlan, NodePlan, Plan } from "../../src/shared/plan.ts";
+import type { LinkModel, LinkPlan, NodePlan, Plan } from "../../src/shared/plan/plan.ts";
 
 export const physics: LinkModel = {
 	floorUs: 1_000,

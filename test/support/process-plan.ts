@@ -2,7 +2,7 @@
 import { hashInput, type ProcessBoot, type ProcessMessage } from "../../src/os/process/recording.ts";
 import { registry } from "../../src/os/registry.ts";
 import type { PlainValue } from "../../src/shared/codec.ts";
-import type { Plan } from "../../src/shared/plan.ts";
+import type { Plan } from "../../src/shared/plan/plan.ts";
 import { tinyPlan } from "./tiny-plan.ts";
 
 const hello: ProcessMessage = ["hello", '{"type":"hello"}'];

@@ -1,6 +1,6 @@
 /** The plan of the fixed run for the service `program`. Its programs use most of the API, and stdin. */
 
-import type { Plan } from "../../src/shared/plan.ts";
+import type { Plan } from "../../src/shared/plan/plan.ts";
 import { attachFiles } from "../../src/shared/program/attached-files.ts";
 import { labPlan } from "./lab-run.ts";
 

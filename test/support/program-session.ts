@@ -8,9 +8,9 @@ import { newSession } from "../../src/main/run/options.ts";
 import { collectServiceVersions } from "../../src/main/run/parts.ts";
 import type { LogLocation } from "../../src/main/session-store/log-location.ts";
 import { CommandRecorder } from "../../src/main/simulation/command-recorder.ts";
-import type { Plan } from "../../src/shared/plan.ts";
+import type { Plan } from "../../src/shared/plan/plan.ts";
 import { type MaelstromBody, type ProgramMessage, programMessageName, toProgramMessage } from "../../src/shared/program/message.ts";
-import type { SessionDetail } from "../../src/shared/session.ts";
+import type { SessionDetail } from "../../src/shared/session/session.ts";
 import { DirectRecorder } from "./direct-recorder.ts";
 import { registryOf, service, type TinyPlan, tinyPlan } from "./tiny-plan.ts";
 

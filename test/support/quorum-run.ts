@@ -3,7 +3,7 @@ import type { EventObserver } from "../../src/core/log-sink.ts";
 import { quorumClientDefinition } from "../../src/os/quorum-store/client.ts";
 import { itemAdded } from "../../src/os/quorum-store/fact-names.ts";
 import { quorumStoreDefinition } from "../../src/os/quorum-store/quorum-store.ts";
-import type { DiskPlan } from "../../src/shared/plan.ts";
+import type { DiskPlan } from "../../src/shared/plan/plan.ts";
 import { type ClusterRun, type Config, runCluster, type Scenario } from "./cluster-run.ts";
 import { plainDisk, registryOf, type TinyPlan } from "./tiny-plan.ts";
 

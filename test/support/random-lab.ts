@@ -4,7 +4,7 @@
  */
 import fc from "fast-check";
 import { chatter } from "../../src/os/chatter/chatter.ts";
-import type { ClockModel, DiskPlan, JitterModel, LinkModel, LinkPlan, NodePlan, Plan } from "../../src/shared/plan.ts";
+import type { ClockModel, DiskPlan, JitterModel, LinkModel, LinkPlan, NodePlan, Plan } from "../../src/shared/plan/plan.ts";
 
 export interface RandomLab {
 	readonly plan: Plan;

@@ -6,7 +6,7 @@ import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { openSession } from "../../src/main/session-store/reader.ts";
 import { RecorderClient } from "../../src/main/session-store/recorder-client.ts";
-import { recordLengthWord } from "../../src/shared/event-record.ts";
+import { recordLengthWord } from "../../src/shared/events/event-record.ts";
 import { DirectRecorder } from "./direct-recorder.ts";
 import { playSyntheticRun, syntheticLog, syntheticSession } from "./synthetic-run.ts";
 

@@ -4,8 +4,8 @@ import type { EventLog } from "../../src/core/event-log.ts";
 import { type EventQuery, openSession, type Session } from "../../src/main/session-store/reader.ts";
 import type { SessionRecorder } from "../../src/main/session-store/recording.ts";
 import { QuorateError } from "../../src/shared/errors.ts";
-import { readUs, recordAtWord, recordLengthWord } from "../../src/shared/event-record.ts";
-import type { RecordedCommand, SessionDetail } from "../../src/shared/session.ts";
+import { readUs, recordAtWord, recordLengthWord } from "../../src/shared/events/event-record.ts";
+import type { RecordedCommand, SessionDetail } from "../../src/shared/session/session.ts";
 import { DirectRecorder } from "./direct-recorder.ts";
 import { playSyntheticRun, syntheticLog, syntheticSession } from "./synthetic-run.ts";
 

@@ -1,8 +1,9 @@
 /** Builds event logs record by record, for testing observers and folds. */
-import { fullRange } from "../../src/shared/byte-range.ts";
+
 import { encode, type PlainValue } from "../../src/shared/codec.ts";
-import { layoutOf, RecordBuffer, recordLengthWord, writeUs } from "../../src/shared/event-record.ts";
-import { type EventFields, type EventKind, eventSchema } from "../../src/shared/event-schema.ts";
+import { fullRange } from "../../src/shared/encoding/byte-range.ts";
+import { layoutOf, RecordBuffer, recordLengthWord, writeUs } from "../../src/shared/events/event-record.ts";
+import { type EventFields, type EventKind, eventSchema } from "../../src/shared/events/event-schema.ts";
 
 export class LogBuilder {
 	readonly buffer = new RecordBuffer();

@@ -1,8 +1,8 @@
 /** Summarises what this build reads from a session file. The summaries are stored next to the sample files of each format version. */
 import { createHash } from "node:crypto";
 import { openSession, type Session } from "../../src/main/session-store/reader.ts";
-import { recordLengthWord } from "../../src/shared/event-record.ts";
-import { personField } from "../../src/shared/session.ts";
+import { recordLengthWord } from "../../src/shared/events/event-record.ts";
+import { personField } from "../../src/shared/session/session.ts";
 
 function hashEvents(session: Session, branch: number): { readonly stored: number; readonly hash: string } {
 	const hash = createHash("sha256");

@@ -5,7 +5,7 @@ import type { EventObserver } from "../../src/core/log-sink.ts";
 import { storeLoadDefinition } from "../../src/os/store/load-generator.ts";
 import { storeDefinition } from "../../src/os/store/store.ts";
 import type { PlainValue } from "../../src/shared/codec.ts";
-import type { Plan } from "../../src/shared/plan.ts";
+import type { Plan } from "../../src/shared/plan/plan.ts";
 import { runWithInvariants } from "./checked-run.ts";
 import { lossyLinkModel } from "./lossy-links.ts";
 import { registryOf, tinyPlan } from "./tiny-plan.ts";

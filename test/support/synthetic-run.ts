@@ -6,13 +6,13 @@
 import { digestHeader, EventLog } from "../../src/core/event-log.ts";
 import { Philox } from "../../src/core/random.ts";
 import type { NewSession } from "../../src/main/session-store/recording.ts";
-import { fullRange } from "../../src/shared/byte-range.ts";
-import { canonicalJson } from "../../src/shared/canonical-json.ts";
 import { encode, type PlainValue } from "../../src/shared/codec.ts";
-import { layoutOf, offsetOf, RecordBuffer, writeUs } from "../../src/shared/event-record.ts";
-import { type EventFields, type EventKind, eventSchemaVersion } from "../../src/shared/event-schema.ts";
-import type { LinkModel, Plan } from "../../src/shared/plan.ts";
-import type { RecordedCommand, SessionDetail } from "../../src/shared/session.ts";
+import { fullRange } from "../../src/shared/encoding/byte-range.ts";
+import { canonicalJson } from "../../src/shared/encoding/canonical-json.ts";
+import { layoutOf, offsetOf, RecordBuffer, writeUs } from "../../src/shared/events/event-record.ts";
+import { type EventFields, type EventKind, eventSchemaVersion } from "../../src/shared/events/event-schema.ts";
+import type { LinkModel, Plan } from "../../src/shared/plan/plan.ts";
+import type { RecordedCommand, SessionDetail } from "../../src/shared/session/session.ts";
 
 const physics: LinkModel = {
 	floorUs: 500,

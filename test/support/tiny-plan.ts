@@ -2,7 +2,7 @@
 
 import type { ServiceDefinition, ServiceRegistry } from "../../src/core/node-api.ts";
 import type { PlainValue } from "../../src/shared/codec.ts";
-import type { DiskPlan, LinkModel, NodePlan, Plan } from "../../src/shared/plan.ts";
+import type { DiskPlan, LinkModel, NodePlan, Plan } from "../../src/shared/plan/plan.ts";
 import { physics } from "./plans.ts";
 
 const defaultLink: LinkModel = { ...physics, fifo: false };

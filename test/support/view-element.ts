@@ -4,7 +4,7 @@
  */
 import { join } from "node:path";
 import { type ComponentType, type Context, createElement, type ReactElement } from "react";
-import type { Plan } from "../../src/shared/plan.ts";
+import type { Plan } from "../../src/shared/plan/plan.ts";
 import { type FactEntry, LatestFacts } from "../../src/shared/projection/latest-facts.ts";
 import { parseDurationUs } from "../../src/shared/units.ts";
 import { rootDirectory } from "../architecture/files.ts";

@@ -5,7 +5,7 @@ import type { RunHost } from "../../src/renderer/state/run-host.ts";
 import type { FinishedTest } from "../../src/renderer/state/workbench/code-test.ts";
 import { WorkbenchController } from "../../src/renderer/state/workbench/workbench-controller.ts";
 import { unattendedEventsMax } from "../../src/renderer/state/workbench/workbench-run.ts";
-import { searchSpecDefault } from "../../src/shared/batch/search-spec.ts";
+import { searchSpecDefault } from "../../src/shared/search/search-spec.ts";
 import { greetingLab, greetingPrograms } from "../support/greeting-lab.ts";
 import { startRequest, type TestLab, testLab } from "../support/lab-window.ts";
 import { MemoryCodeSource } from "../support/memory-code-source.ts";

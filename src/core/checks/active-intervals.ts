@@ -4,8 +4,8 @@
  * fixed-length interval. Events logged at the same time but before the opening event are outside.
  */
 import { anchorEvents, type CheckInterval, type TimePoint } from "../../shared/check/check.ts";
-import { kindId, readUs, recordAtWord, recordNodeWord } from "../../shared/event-record.ts";
-import type { Plan } from "../../shared/plan.ts";
+import { kindId, readUs, recordAtWord, recordNodeWord } from "../../shared/events/event-record.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import { formatDurationUs } from "../../shared/units.ts";
 import { NodeMask } from "./node-mask.ts";
 

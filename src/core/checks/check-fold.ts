@@ -6,7 +6,7 @@
 import type { CallHistory } from "../../shared/check/call-history.ts";
 import type { Operator } from "../../shared/check/check.ts";
 import type { CheckResult } from "../../shared/check/result.ts";
-import type { CheckPlan, Plan } from "../../shared/plan.ts";
+import type { CheckPlan, Plan } from "../../shared/plan/plan.ts";
 import { formatDurationText } from "../../shared/units.ts";
 import type { EventObserver } from "../log-sink.ts";
 

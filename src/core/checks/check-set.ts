@@ -5,7 +5,7 @@
 
 import { type Check, programErrorsCheck } from "../../shared/check/check.ts";
 import { parseCheck } from "../../shared/check/check-grammar.ts";
-import type { CheckPlan, Plan } from "../../shared/plan.ts";
+import type { CheckPlan, Plan } from "../../shared/plan/plan.ts";
 import type { MessageTypes } from "../../shared/projection/message-types.ts";
 import { collectInvariants } from "../invariants.ts";
 import type { EventObserver } from "../log-sink.ts";

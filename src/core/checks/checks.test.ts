@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { frontPlan } from "../../../test/support/plans.ts";
 import { LogBuilder } from "../../../test/support/records.ts";
-import { kindId } from "../../shared/event-record.ts";
+import { kindId } from "../../shared/events/event-record.ts";
 import type { CheckVerdict } from "./check-fold.ts";
 import { CheckSet, createCheckFold } from "./check-set.ts";
 

@@ -4,8 +4,8 @@
  */
 
 import { type Check, compare } from "../../shared/check/check.ts";
-import { eventKindById } from "../../shared/event-schema.ts";
-import type { CheckPlan, Plan } from "../../shared/plan.ts";
+import { eventKindById } from "../../shared/events/event-schema.ts";
+import type { CheckPlan, Plan } from "../../shared/plan/plan.ts";
 import { MessageTypes } from "../../shared/projection/message-types.ts";
 import { usPerSecond } from "../../shared/units.ts";
 import type { ServiceRegistry } from "../node-api.ts";

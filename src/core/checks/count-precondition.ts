@@ -4,8 +4,8 @@
  */
 
 import type { NameFilter } from "../../shared/check/check.ts";
-import { readUs, recordAtWord } from "../../shared/event-record.ts";
-import type { Plan } from "../../shared/plan.ts";
+import { readUs, recordAtWord } from "../../shared/events/event-record.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import type { MessageTypes } from "../../shared/projection/message-types.ts";
 import type { ActiveIntervals } from "./active-intervals.ts";
 import type { Matcher } from "./matcher.ts";

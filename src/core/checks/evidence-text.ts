@@ -1,9 +1,9 @@
 /** User-facing descriptions of evidence events. Called only a few times per run, so decoding cost does not matter. */
 
-import { decodeRecord } from "../../shared/event-record.ts";
-import type { Plan } from "../../shared/plan.ts";
+import { decodeRecord } from "../../shared/events/event-record.ts";
+import { eventName } from "../../shared/events/program-messages.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import { dropText, eventText } from "../../shared/projection/event-text.ts";
-import { eventName } from "../../shared/projection/program-messages.ts";
 import { formatDurationText } from "../../shared/units.ts";
 
 /** Returns a sentence without a full stop. */

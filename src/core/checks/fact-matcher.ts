@@ -1,9 +1,9 @@
 /** Matches facts by name, node and value fields. Decodes the body only if name and node match. */
 import type { FactFilter } from "../../shared/check/check.ts";
 import { matchesFields } from "../../shared/check/fact-fields.ts";
-import { bodyOf, kindId, offsetOf, recordNodeWord } from "../../shared/event-record.ts";
-import type { Plan } from "../../shared/plan.ts";
-import { decodeOrNull } from "../../shared/projection/preview.ts";
+import { bodyOf, kindId, offsetOf, recordNodeWord } from "../../shared/events/event-record.ts";
+import { decodeOrNull } from "../../shared/events/preview.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import type { Matcher } from "./matcher.ts";
 import { NodeMask } from "./node-mask.ts";
 

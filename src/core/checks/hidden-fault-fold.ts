@@ -3,11 +3,11 @@
  * is a scenario command whose time and target are drawn from the seed.
  */
 import { type Check, compare, type Subject } from "../../shared/check/check.ts";
-import { bodyOf, kindId, offsetOf, readUs, recordAtWord } from "../../shared/event-record.ts";
-import { commandOrigins } from "../../shared/event-schema.ts";
-import { hiddenFaultTarget } from "../../shared/hidden-fault.ts";
-import type { CheckPlan, Plan } from "../../shared/plan.ts";
-import { decodeOrNull } from "../../shared/projection/preview.ts";
+import { hiddenFaultTarget } from "../../shared/command/hidden-fault.ts";
+import { bodyOf, kindId, offsetOf, readUs, recordAtWord } from "../../shared/events/event-record.ts";
+import { commandOrigins } from "../../shared/events/event-schema.ts";
+import { decodeOrNull } from "../../shared/events/preview.ts";
+import type { CheckPlan, Plan } from "../../shared/plan/plan.ts";
 import { formatDurationText } from "../../shared/units.ts";
 import { ActiveIntervals } from "./active-intervals.ts";
 import { CheckEventFilter } from "./check-event-filter.ts";

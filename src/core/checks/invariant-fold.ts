@@ -3,7 +3,7 @@
  * (such as linearizability of the history) are evaluated only when the run reaches its end.
  */
 import { assert } from "../../shared/errors.ts";
-import type { CheckPlan, Plan } from "../../shared/plan.ts";
+import type { CheckPlan, Plan } from "../../shared/plan/plan.ts";
 import { InvariantMonitor, type InvariantResult } from "../invariants.ts";
 import type { Invariant } from "../node-api.ts";
 import { buildVerdict, type CheckFold, type CheckVerdict } from "./check-fold.ts";

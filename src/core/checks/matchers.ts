@@ -5,11 +5,11 @@
 
 import type { MessageFilter, Subject } from "../../shared/check/check.ts";
 import { unreachable } from "../../shared/errors.ts";
-import { bodyOf, kindId, offsetOf, recordNodeWord } from "../../shared/event-record.ts";
-import { dropReasons, messageExpectations, spanStatuses } from "../../shared/event-schema.ts";
-import type { Plan } from "../../shared/plan.ts";
+import { bodyOf, kindId, offsetOf, recordNodeWord } from "../../shared/events/event-record.ts";
+import { dropReasons, messageExpectations, spanStatuses } from "../../shared/events/event-schema.ts";
+import { programMessageIndex, readCallIds } from "../../shared/events/program-messages.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import type { MessageTypes } from "../../shared/projection/message-types.ts";
-import { programMessageIndex, readCallIds } from "../../shared/projection/program-messages.ts";
 import type { ServiceRegistry } from "../node-api.ts";
 import { factMatcher } from "./fact-matcher.ts";
 import type { Matcher } from "./matcher.ts";

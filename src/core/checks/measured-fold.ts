@@ -1,7 +1,7 @@
 /** Incrementally evaluates checks on the highest or lowest value of a measurement: "highest crowd.waiting <= 500". */
 import { type Check, compare, type Subject } from "../../shared/check/check.ts";
-import { offsetOf, readUs } from "../../shared/event-record.ts";
-import type { CheckPlan, Plan } from "../../shared/plan.ts";
+import { offsetOf, readUs } from "../../shared/events/event-record.ts";
+import type { CheckPlan, Plan } from "../../shared/plan/plan.ts";
 import { ActiveIntervals } from "./active-intervals.ts";
 import { CheckEventFilter } from "./check-event-filter.ts";
 import { buildVerdict, type CheckFold, type CheckVerdict, type Evidence, EvidenceList } from "./check-fold.ts";

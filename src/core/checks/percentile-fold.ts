@@ -3,8 +3,8 @@
  * of spans on each side of the limit. The reported percentile comes from a histogram and may be up to 1/128 too high.
  */
 import type { Check, Subject } from "../../shared/check/check.ts";
-import { offsetOf, readUs } from "../../shared/event-record.ts";
-import type { CheckPlan, Plan } from "../../shared/plan.ts";
+import { offsetOf, readUs } from "../../shared/events/event-record.ts";
+import type { CheckPlan, Plan } from "../../shared/plan/plan.ts";
 import { formatCount, formatDurationText } from "../../shared/units.ts";
 import { ActiveIntervals } from "./active-intervals.ts";
 import { CheckEventFilter } from "./check-event-filter.ts";

@@ -5,10 +5,10 @@
 import { type NodeFilter, programErrorsCheck } from "../../shared/check/check.ts";
 import { parseCheck } from "../../shared/check/check-grammar.ts";
 import { decode } from "../../shared/codec.ts";
-import { diskStopCause } from "../../shared/disk-stop.ts";
-import { bodyOf, kindId, offsetOf, recordNodeWord } from "../../shared/event-record.ts";
-import { crashReasons } from "../../shared/event-schema.ts";
-import type { CheckPlan, Plan } from "../../shared/plan.ts";
+import { diskStopCause } from "../../shared/events/disk-stop.ts";
+import { bodyOf, kindId, offsetOf, recordNodeWord } from "../../shared/events/event-record.ts";
+import { crashReasons } from "../../shared/events/event-schema.ts";
+import type { CheckPlan, Plan } from "../../shared/plan/plan.ts";
 import type { ServiceRegistry } from "../node-api.ts";
 import type { Matcher } from "./matcher.ts";
 import { NodeMask } from "./node-mask.ts";

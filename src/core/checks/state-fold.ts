@@ -5,9 +5,9 @@
  */
 import { type Check, compare, type Subject } from "../../shared/check/check.ts";
 import { getFieldByPath, matchesFields } from "../../shared/check/fact-fields.ts";
-import { bodyOf, kindId, offsetOf, readUs, recordAtWord, recordKindWord, recordNodeWord } from "../../shared/event-record.ts";
-import type { CheckPlan, Plan } from "../../shared/plan.ts";
-import { decodeOrNull } from "../../shared/projection/preview.ts";
+import { bodyOf, kindId, offsetOf, readUs, recordAtWord, recordKindWord, recordNodeWord } from "../../shared/events/event-record.ts";
+import { decodeOrNull } from "../../shared/events/preview.ts";
+import type { CheckPlan, Plan } from "../../shared/plan/plan.ts";
 import { formatDurationText } from "../../shared/units.ts";
 import { ActiveIntervals } from "./active-intervals.ts";
 import { buildVerdict, type CheckFold, type CheckVerdict, type Evidence } from "./check-fold.ts";

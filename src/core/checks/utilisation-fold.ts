@@ -3,8 +3,8 @@
  * lies within an active interval. Work aborted by a crash is not counted.
  */
 import { type Check, compare, type Subject } from "../../shared/check/check.ts";
-import { kindId, offsetOf, readUs, recordAtWord, recordNodeWord } from "../../shared/event-record.ts";
-import type { CheckPlan, Plan } from "../../shared/plan.ts";
+import { kindId, offsetOf, readUs, recordAtWord, recordNodeWord } from "../../shared/events/event-record.ts";
+import type { CheckPlan, Plan } from "../../shared/plan/plan.ts";
 import { formatDurationText } from "../../shared/units.ts";
 import { ActiveIntervals } from "./active-intervals.ts";
 import { BusyWindow, type WindowSink, windowSteps } from "./busy-window.ts";

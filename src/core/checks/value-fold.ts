@@ -7,7 +7,7 @@
 import { compare, type Unit } from "../../shared/check/check.ts";
 import type { ParsedValue } from "../../shared/check/value-expression.ts";
 import { valueText } from "../../shared/check/value-text.ts";
-import type { Plan } from "../../shared/plan.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import type { MessageTypes } from "../../shared/projection/message-types.ts";
 import type { EventObserver } from "../log-sink.ts";
 import type { ServiceRegistry } from "../node-api.ts";

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import type { JitterModel } from "../../shared/plan.ts";
+import type { JitterModel } from "../../shared/plan/plan.ts";
 import { createJitterSampler, JitterSamplers, sampleExponential, sampleNormal } from "./samplers.ts";
 
 /**

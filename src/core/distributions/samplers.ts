@@ -3,7 +3,7 @@
  * Every sampler is monotonic: a larger word never gives a shorter delay.
  */
 import { assert, unreachable } from "../../shared/errors.ts";
-import type { JitterModel } from "../../shared/plan.ts";
+import type { JitterModel } from "../../shared/plan/plan.ts";
 import { exponential, naturalLog } from "./exact-math.ts";
 import { normalQuantile } from "./normal-quantile.ts";
 import { buildTailTable, lookUp, type QuantileTable } from "./quantile-table.ts";

@@ -2,9 +2,10 @@
  * Aims the end of a crash: the node comes up just after it has missed a message, and receives the rest of that exchange. A restart
  * begins one boot delay earlier, so the time comes from an earlier run of the same seed.
  */
-import type { Fault } from "../../shared/batch/fault-kinds.ts";
-import { kindId, offsetOf, readUs, recordAtWord, recordNodeWord } from "../../shared/event-record.ts";
-import { dropReasons } from "../../shared/event-schema.ts";
+
+import { kindId, offsetOf, readUs, recordAtWord, recordNodeWord } from "../../shared/events/event-record.ts";
+import { dropReasons } from "../../shared/events/event-schema.ts";
+import type { Fault } from "../../shared/search/fault-kinds.ts";
 import type { EventObserver } from "../log-sink.ts";
 import { Choices } from "./choices.ts";
 import type { FaultSpace } from "./fault-space.ts";

@@ -4,8 +4,8 @@
  *
  * @source Jepsen, nemesis/combined.clj
  */
-import type { Fault } from "../../shared/batch/fault-kinds.ts";
-import { searchDefaults } from "../../shared/batch/search-spec.ts";
+import type { Fault } from "../../shared/search/fault-kinds.ts";
+import { searchDefaults } from "../../shared/search/search-spec.ts";
 import { Choices } from "./choices.ts";
 import type { FaultSpace } from "./fault-space.ts";
 

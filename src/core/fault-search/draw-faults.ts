@@ -1,5 +1,5 @@
 /** Generates random faults during a run. Some occur at arbitrary times, some directly after a write, sync or message. */
-import type { FaultKind } from "../../shared/batch/fault-kinds.ts";
+import type { FaultKind } from "../../shared/search/fault-kinds.ts";
 import { amnesiaFault, canDrawAmnesia, scheduleAdminCommands } from "./amnesia.ts";
 import { drawDurationUs, type FaultSequence, linkedPeers, type RunningCluster, vertexName } from "./fault-space.ts";
 import { triggerKinds } from "./triggers.ts";

@@ -1,6 +1,7 @@
 /** The faults that a search may draw, and the interface through which the generators see and steer a run. */
-import type { Fault, FaultKind } from "../../shared/batch/fault-kinds.ts";
-import type { Plan } from "../../shared/plan.ts";
+
+import type { Plan } from "../../shared/plan/plan.ts";
+import type { Fault, FaultKind } from "../../shared/search/fault-kinds.ts";
 import type { Choices } from "./choices.ts";
 import type { Trigger } from "./triggers.ts";
 

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { labPlan } from "../../../test/support/lab-run.ts";
 import { registry } from "../../os/registry.ts";
-import { type Fault, type FaultKind, faultKinds, faultLine } from "../../shared/batch/fault-kinds.ts";
-import { kindId } from "../../shared/event-record.ts";
+import { kindId } from "../../shared/events/event-record.ts";
+import { type Fault, type FaultKind, faultKinds, faultLine } from "../../shared/search/fault-kinds.ts";
 import { InlineExecutor } from "../inline-executor.ts";
 import { Kernel } from "../kernel.ts";
 import type { FaultSpace } from "./fault-space.ts";

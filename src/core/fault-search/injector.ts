@@ -1,6 +1,6 @@
 /** Advances a kernel, gives it the generated faults as commands, and records them so that the run can be repeated. */
-import { type Fault, faultLine } from "../../shared/batch/fault-kinds.ts";
-import { searchDefaults } from "../../shared/batch/search-spec.ts";
+import { type Fault, faultLine } from "../../shared/search/fault-kinds.ts";
+import { searchDefaults } from "../../shared/search/search-spec.ts";
 import type { AdvanceLimit, Kernel } from "../kernel.ts";
 import { Choices } from "./choices.ts";
 import { drawFaults, isLastingKind } from "./draw-faults.ts";

@@ -2,8 +2,9 @@
  * Long delays and losses of single messages. They find mistakes that need an old message to arrive in a later round. Each seed draws
  * its own ratios. Each affected message gets a `delay` or `drop` command instead of a link setting, so that it can be shrunk away.
  */
-import type { Fault } from "../../shared/batch/fault-kinds.ts";
-import { kindId, offsetOf, readUs, recordAtWord, recordNodeWord } from "../../shared/event-record.ts";
+
+import { kindId, offsetOf, readUs, recordAtWord, recordNodeWord } from "../../shared/events/event-record.ts";
+import type { Fault } from "../../shared/search/fault-kinds.ts";
 import type { EventObserver } from "../log-sink.ts";
 import type { Choices } from "./choices.ts";
 import { durationUsMax, type FaultSpace, isSafeLink, vertexName } from "./fault-space.ts";

@@ -1,6 +1,6 @@
 /** Decides which runs one seed gets. The caller executes them, synchronously or not, and stops at the first failure. */
-import type { Fault } from "../../shared/batch/fault-kinds.ts";
-import { searchDefaults } from "../../shared/batch/search-spec.ts";
+import type { Fault } from "../../shared/search/fault-kinds.ts";
+import { searchDefaults } from "../../shared/search/search-spec.ts";
 import type { Kernel } from "../kernel.ts";
 import { AimedRestarts } from "./aimed-restarts.ts";
 import { drawAlternatingPartitions } from "./alternating-partitions.ts";

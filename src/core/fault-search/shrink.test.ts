@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Fault } from "../../shared/batch/fault-kinds.ts";
+import type { Fault } from "../../shared/search/fault-kinds.ts";
 import { Choices } from "./choices.ts";
 import { shrinkWith } from "./shrink.ts";
 

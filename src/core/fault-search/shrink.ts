@@ -4,7 +4,7 @@
  *
  * @source Zeller, Hildebrandt: Simplifying and Isolating Failure-Inducing Input (IEEE TSE 2002)
  */
-import type { Fault } from "../../shared/batch/fault-kinds.ts";
+import type { Fault } from "../../shared/search/fault-kinds.ts";
 
 type Faults = readonly Fault[];
 

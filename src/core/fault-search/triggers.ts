@@ -3,7 +3,7 @@
  * stops the run there, to inject a fault directly after the event.
  */
 
-import { kindId, offsetOf, recordNodeWord } from "../../shared/event-record.ts";
+import { kindId, offsetOf, recordNodeWord } from "../../shared/events/event-record.ts";
 import type { EventObserver } from "../log-sink.ts";
 
 /**

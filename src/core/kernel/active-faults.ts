@@ -4,8 +4,8 @@
  * A slot is one setting of one node or link direction, such as the speed of a CPU. Of overlapping faults in a slot, the latest one
  * that has not ended applies; after the last, the slot returns to its earlier setting. A command without a duration replaces them all.
  */
-import { type Command, linkProperties } from "../../shared/command.ts";
-import type { Plan } from "../../shared/plan.ts";
+import { type Command, linkProperties } from "../../shared/command/command.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 
 /** The part of a command that concerns one slot. */
 interface Setting {

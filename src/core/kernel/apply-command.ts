@@ -1,5 +1,5 @@
 /** Validates and applies a command. A multi-node command applies to the nodes that can accept it, and is rejected only if none can. */
-import type { Command } from "../../shared/command.ts";
+import type { Command } from "../../shared/command/command.ts";
 import { unreachable } from "../../shared/errors.ts";
 import type { Network } from "../network/network.ts";
 import { isNetworkCommand, type NetworkCommand } from "../network/network-command.ts";

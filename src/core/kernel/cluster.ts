@@ -4,13 +4,13 @@
  * that time.
  */
 
-import type { Command } from "../../shared/command.ts";
-import { nodeStatusLabels } from "../../shared/common-labels.ts";
+import type { Command } from "../../shared/command/command.ts";
 import { assert, fail } from "../../shared/errors.ts";
-import type { CrashReason, DriveFailureCause } from "../../shared/event-schema.ts";
-import type { NodeFaults } from "../../shared/node-faults.ts";
-import type { NodePlan, Plan } from "../../shared/plan.ts";
+import type { CrashReason, DriveFailureCause } from "../../shared/events/event-schema.ts";
+import type { NodeFaults } from "../../shared/events/node-faults.ts";
+import type { NodePlan, Plan } from "../../shared/plan/plan.ts";
 import { programMessageName } from "../../shared/program/message.ts";
+import { nodeStatusLabels } from "../../shared/projection/common-labels.ts";
 import type { LocalUs } from "../../shared/units.ts";
 import { NodeClock } from "../clock.ts";
 import { waitingProgramMessagesMax } from "../delivery-queue.ts";

@@ -3,10 +3,10 @@
  * a leader or to start a trigger.
  */
 import { getFieldByPath } from "../../shared/check/fact-fields.ts";
-import { bodyOf, kindId, offsetOf, recordKindWord, recordLengthWord, recordNodeWord } from "../../shared/event-record.ts";
-import { leaderRoleByFact } from "../../shared/leader-facts.ts";
-import type { Plan } from "../../shared/plan.ts";
-import { decodeOrNull } from "../../shared/projection/preview.ts";
+import { bodyOf, kindId, offsetOf, recordKindWord, recordLengthWord, recordNodeWord } from "../../shared/events/event-record.ts";
+import { decodeOrNull } from "../../shared/events/preview.ts";
+import { leaderRoleByFact } from "../../shared/plan/leader-facts.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import type { EventObserver } from "../log-sink.ts";
 import { copyWords } from "../ring-buffer.ts";
 

@@ -4,7 +4,7 @@
  * Uses a constant failure rate, as storage models usually do, instead of the bathtub curve of real drives.
  * @source Patterson, Gibson, Katz: A Case for Redundant Arrays of Inexpensive Disks (SIGMOD 1988), section 6
  */
-import type { Plan } from "../../shared/plan.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import { usMax } from "../../shared/units.ts";
 import { sampleExponential } from "../distributions/samplers.ts";
 import { type Philox, purposes } from "../random.ts";

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { EventList } from "../../../test/support/event-list.ts";
 import { registryOf, service, tinyPlan } from "../../../test/support/tiny-plan.ts";
 import { BandFold } from "../../shared/drawing/bands.ts";
-import { decodeRecord } from "../../shared/event-record.ts";
+import { decodeRecord } from "../../shared/events/event-record.ts";
 import { InlineExecutor } from "../inline-executor.ts";
 import { Kernel } from "../kernel.ts";
 

@@ -2,8 +2,8 @@
  * Draws the time and target node of each hidden fault (a scenario fault that the lab does not disclose) from the seed alone, before
  * the run starts.
  */
-import { resolveHiddenFault } from "../../shared/hidden-fault.ts";
-import type { Plan, ScheduledCommand } from "../../shared/plan.ts";
+import { resolveHiddenFault } from "../../shared/command/hidden-fault.ts";
+import type { Plan, ScheduledCommand } from "../../shared/plan/plan.ts";
 import { type Philox, purposes, wordToIntBelow } from "../random.ts";
 
 /** Whole milliseconds keep the times readable. */

@@ -1,6 +1,6 @@
 /** Typed writers for the events that originate in the kernel: commands, node lifecycle and network outcomes. */
 import { encode, type PlainValue } from "../../shared/codec.ts";
-import { layoutOf, writeUs } from "../../shared/event-record.ts";
+import { layoutOf, writeUs } from "../../shared/events/event-record.ts";
 import {
 	type CommandOrigin,
 	type CrashReason,
@@ -14,7 +14,7 @@ import {
 	dropReasons,
 	type EventKind,
 	type eventSchema,
-} from "../../shared/event-schema.ts";
+} from "../../shared/events/event-schema.ts";
 import type { EventLog } from "../event-log.ts";
 import type { InFlightMessage } from "../network/in-flight-message.ts";
 import type { RestoredProperty } from "../network/network-command.ts";

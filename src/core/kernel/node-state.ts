@@ -1,5 +1,5 @@
 /** The kernel's state for one node: its lifecycle status and the values that survive a crash. */
-import { type NodeFaults, noNodeFaults } from "../../shared/node-faults.ts";
+import { type NodeFaults, noNodeFaults } from "../../shared/events/node-faults.ts";
 import { DeliveryQueue } from "../delivery-queue.ts";
 import type { Delivery, NodeSequences } from "../executor.ts";
 

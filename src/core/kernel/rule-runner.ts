@@ -3,12 +3,12 @@
  * current leader, for each matching link, for a later time, for each repetition, after a trigger, and at the end of a duration. They are logged with the
  * origin `rule`. They follow from the plan, the seed and the given lines, so a replay derives them again.
  */
-import type { Command } from "../../shared/command.ts";
-import { formatCommand } from "../../shared/command-format.ts";
-import { resolveTemplate } from "../../shared/command-resolution.ts";
-import { formatRule, parseRule, plainCommand, type Repetition, type Rule } from "../../shared/command-rule.ts";
-import type { CommandOrigin } from "../../shared/event-schema.ts";
-import type { Plan } from "../../shared/plan.ts";
+import type { Command } from "../../shared/command/command.ts";
+import { formatCommand } from "../../shared/command/command-format.ts";
+import { resolveTemplate } from "../../shared/command/command-resolution.ts";
+import { formatRule, parseRule, plainCommand, type Repetition, type Rule } from "../../shared/command/command-rule.ts";
+import type { CommandOrigin } from "../../shared/events/event-schema.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import type { EventLog } from "../event-log.ts";
 import { ActiveFaults } from "./active-faults.ts";
 import { applyCommand, type CommandTargets, commandRejectionReason } from "./apply-command.ts";

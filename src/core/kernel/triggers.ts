@@ -7,9 +7,9 @@
  */
 
 import { type Check, compare } from "../../shared/check/check.ts";
-import type { Trigger } from "../../shared/command-trigger.ts";
-import { readUs, recordAtWord, recordKindWord } from "../../shared/event-record.ts";
-import type { Plan } from "../../shared/plan.ts";
+import type { Trigger } from "../../shared/command/command-trigger.ts";
+import { readUs, recordAtWord, recordKindWord } from "../../shared/events/event-record.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import { MessageTypes } from "../../shared/projection/message-types.ts";
 import { ActiveIntervals } from "../checks/active-intervals.ts";
 import type { CheckFold } from "../checks/check-fold.ts";

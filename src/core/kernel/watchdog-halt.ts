@@ -2,9 +2,9 @@
  * The watchdog's decision to halt a node whose handler hung or ran out of memory. It depends on real time, so it is recorded as a
  * `halt` command, which stops the node at the same handler in a replay.
  */
-import { formatCommand, parseCommand } from "../../shared/command-grammar.ts";
+import { formatCommand, parseCommand } from "../../shared/command/command-grammar.ts";
 import { assert } from "../../shared/errors.ts";
-import type { Plan } from "../../shared/plan.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 
 /** Crashes `node` instead of running handler number `step`. */
 export interface WatchdogHalt {

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { layoutOf, RecordBuffer, readUs, recordAtWord } from "../../shared/event-record.ts";
+import { layoutOf, RecordBuffer, readUs, recordAtWord } from "../../shared/events/event-record.ts";
 import type { NodeFailure } from "../executor.ts";
 import { WindowMerge } from "./window-merge.ts";
 

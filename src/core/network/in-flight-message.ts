@@ -4,7 +4,7 @@
  * The kernel creates it from a `messageSent` record, the network moves it, and the same object becomes the receiver's `Delivery`, so
  * a message costs one allocation. Runs on the kernel's thread.
  */
-import { type ByteRange, emptyRange } from "../../shared/byte-range.ts";
+import { type ByteRange, emptyRange } from "../../shared/encoding/byte-range.ts";
 import type { Delivery } from "../executor.ts";
 
 /** Why the receiver does not take a message. */

@@ -1,7 +1,7 @@
 /** Identifies network commands, and validates, sets and restores link properties. */
-import { type Command, type LinkDirection as CommandDirection, type LinkProperty, linkProperties } from "../../shared/command.ts";
+import { type Command, type LinkDirection as CommandDirection, type LinkProperty, linkProperties } from "../../shared/command/command.ts";
 import { unreachable } from "../../shared/errors.ts";
-import type { LinkModel, Plan } from "../../shared/plan.ts";
+import type { LinkModel, Plan } from "../../shared/plan/plan.ts";
 import type { LinkDirection } from "./link-direction.ts";
 
 export type NetworkCommand = Extract<Command, { kind: "cut" | "clog" | "heal" | "healAll" | "healPartition" | "partition" | "setLink" | "drop" | "delay" }>;

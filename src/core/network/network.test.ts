@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { graph, NetworkHarness } from "../../../test/support/network-harness.ts";
 import { linkPlan, physics } from "../../../test/support/plans.ts";
-import { messageBytesMax } from "../../shared/plan.ts";
+import { messageBytesMax } from "../../shared/plan/plan.ts";
 
 /** n0 and n1 on one link. */
 const twoNodeGraph = (overrides = {}) => graph([linkPlan(0, 1, overrides)]);

@@ -8,10 +8,11 @@
  * Random draws are keyed by message identity, so adding a message or removing a fault does not change the outcome for other
  * messages.
  */
-import { lengthOf } from "../../shared/byte-range.ts";
-import type { Command, LinkDirection as CommandDirection } from "../../shared/command.ts";
+
+import type { Command, LinkDirection as CommandDirection } from "../../shared/command/command.ts";
+import { lengthOf } from "../../shared/encoding/byte-range.ts";
 import { assert, unreachable } from "../../shared/errors.ts";
-import { type LinkModel, messageBytesMax, type Plan } from "../../shared/plan.ts";
+import { type LinkModel, messageBytesMax, type Plan } from "../../shared/plan/plan.ts";
 import { usMax } from "../../shared/units.ts";
 import { JitterSamplers } from "../distributions/samplers.ts";
 import type { Delivery } from "../executor.ts";

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { graph, NetworkHarness } from "../../../test/support/network-harness.ts";
 import { linkPlan, physics } from "../../../test/support/plans.ts";
-import type { LinkModel } from "../../shared/plan.ts";
+import type { LinkModel } from "../../shared/plan/plan.ts";
 import { heldMessagesMax } from "./transit.ts";
 
 const twoNodeGraph = (overrides: Partial<LinkModel> = {}) => graph([linkPlan(0, 1, overrides)]);

@@ -6,8 +6,8 @@
  * drops for corruption or a down receiver). Only `internalEvents` writes to the log, at each event's own time, so the log stays
  * ordered although deliveries are dequeued a time window ahead. "Key order" is the order of `compareByArrival`.
  */
-import { lengthOf } from "../../shared/byte-range.ts";
-import type { DropReason } from "../../shared/event-schema.ts";
+import { lengthOf } from "../../shared/encoding/byte-range.ts";
+import type { DropReason } from "../../shared/events/event-schema.ts";
 import { type Philox, purposes } from "../random.ts";
 import { InFlightHeap } from "./in-flight-heap.ts";
 import { cloneMessage, compareByArrival, type InFlightMessage, type ReceiverDrop } from "./in-flight-message.ts";

@@ -2,10 +2,11 @@
  * Implements `NodeContext` (core/node-api.ts) on a `Machine`. Each effect becomes a record, and each wait a `Suspension` that the
  * runtime settles.
  */
-import { ByteArena, type ByteRange, emptyRange, lengthOf } from "../../shared/byte-range.ts";
+
 import { decode, encode, encodeTransient, type PlainValue } from "../../shared/codec.ts";
+import { ByteArena, type ByteRange, emptyRange, lengthOf } from "../../shared/encoding/byte-range.ts";
 import { assert, fail } from "../../shared/errors.ts";
-import { messageBytesMax } from "../../shared/plan.ts";
+import { messageBytesMax } from "../../shared/plan/plan.ts";
 import type { Program } from "../../shared/program/program.ts";
 import type { LocalUs } from "../../shared/units.ts";
 import type { Delivery } from "../executor.ts";

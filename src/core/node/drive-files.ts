@@ -2,7 +2,7 @@
  * The in-memory file table of one drive, without timing or faults. Used by the running node for the drive's cached view and by the
  * kernel for the durable view.
  */
-import type { diskOperations } from "../../shared/event-schema.ts";
+import type { diskOperations } from "../../shared/events/event-schema.ts";
 import type { DriveImage } from "../executor.ts";
 
 export type DiskOperation = (typeof diskOperations)[number];

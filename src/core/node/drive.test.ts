@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { EventList } from "../../../test/support/event-list.ts";
 import { plainDisk, registryOf, service, type TinyPlan, tinyPlan } from "../../../test/support/tiny-plan.ts";
-import type { DiskPlan } from "../../shared/plan.ts";
+import type { DiskPlan } from "../../shared/plan/plan.ts";
 import { InlineExecutor } from "../inline-executor.ts";
 import { Kernel } from "../kernel.ts";
 import type { DiskResult, Drive, NodeContext, Task } from "../node-api.ts";

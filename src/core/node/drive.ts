@@ -2,9 +2,10 @@
  * A drive on a running node: operations are sequential, take time, and can fail. What survives a crash is decided by
  * core/durable-disks.ts from the records written here.
  */
-import { fullRange } from "../../shared/byte-range.ts";
+
 import { decodeRange, encode, type PlainValue } from "../../shared/codec.ts";
-import type { DiskPlan } from "../../shared/plan.ts";
+import { fullRange } from "../../shared/encoding/byte-range.ts";
+import type { DiskPlan } from "../../shared/plan/plan.ts";
 import type { DriveImage } from "../executor.ts";
 import type { DiskResult, Drive, Task } from "../node-api.ts";
 import { type Philox, purposes, wordToRatio } from "../random.ts";

@@ -2,8 +2,8 @@
  * The simulated hardware of one node: current time, clock, CPU, drives, local event queue and sequence counters. Passive;
  * node-runtime.ts drives it.
  */
-import { type NodeFaults, noNodeFaults } from "../../shared/node-faults.ts";
-import type { NodePlan, ProgramPlan } from "../../shared/plan.ts";
+import { type NodeFaults, noNodeFaults } from "../../shared/events/node-faults.ts";
+import type { NodePlan, ProgramPlan } from "../../shared/plan/plan.ts";
 import { NodeClock } from "../clock.ts";
 import type { BootInput, NodeSequences } from "../executor.ts";
 import type { DiskResult, Task } from "../node-api.ts";

@@ -1,5 +1,5 @@
 /** Lookup tables derived from a plan. Cached, so that all nodes on a thread share them. */
-import { findProgramEntry, type NodePlan, type PeerPlan, type ProgramPlan } from "../../shared/plan.ts";
+import { findProgramEntry, type NodePlan, type PeerPlan, type ProgramPlan } from "../../shared/plan/plan.ts";
 import type { PeerInfo } from "../node-api.ts";
 
 export interface PlanTables {

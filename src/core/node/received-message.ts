@@ -1,6 +1,6 @@
 /** Implements `Message`, and retains the indices that `reply` needs. */
 import { decodeRange, type PlainValue } from "../../shared/codec.ts";
-import type { PeerPlan, ProgramPlan } from "../../shared/plan.ts";
+import type { PeerPlan, ProgramPlan } from "../../shared/plan/plan.ts";
 import type { Delivery } from "../executor.ts";
 import type { Message } from "../node-api.ts";
 

@@ -1,8 +1,9 @@
 /** Encodes a node's events directly in the log's record format, with one method per event kind. Runs on the node's thread. */
-import type { ByteRange } from "../../shared/byte-range.ts";
+
 import { encodeTransient, type PlainValue } from "../../shared/codec.ts";
-import { layoutOf, offsetOf, RecordBuffer, writeUs } from "../../shared/event-record.ts";
-import { diskFailures, diskOperations, logLevels } from "../../shared/event-schema.ts";
+import type { ByteRange } from "../../shared/encoding/byte-range.ts";
+import { layoutOf, offsetOf, RecordBuffer, writeUs } from "../../shared/events/event-record.ts";
+import { diskFailures, diskOperations, logLevels } from "../../shared/events/event-schema.ts";
 import type { Delivery } from "../executor.ts";
 import { sentLayout, sentOffsets } from "../sent-layout.ts";
 import type { CpuWork } from "./cpu.ts";

@@ -4,10 +4,10 @@
  * the sheet is parsed.
  */
 import { Lexer, Parser, parseDocument } from "yaml";
-import { z } from "../../shared/contract/schema.ts";
+import { nestingMax } from "../../shared/encoding/json-limits.ts";
+import { z } from "../../shared/encoding/schema.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { nestingMax } from "../../shared/json-limits.ts";
-import { normaliseLine, normaliseLineEnds } from "../../shared/typed-text.ts";
+import { normaliseLine, normaliseLineEnds } from "../../shared/text/typed-text.ts";
 import { formatThousands } from "../../shared/units.ts";
 
 export interface SheetAnswer {

@@ -14,8 +14,8 @@
 import { dirname, resolve } from "node:path";
 import { QuorateError } from "../../shared/errors.ts";
 import { lessonLimits } from "../../shared/lesson/lesson.ts";
-import { suggestionHint } from "../../shared/nearest.ts";
 import { normaliseSource } from "../../shared/program/source-path.ts";
+import { suggestionHint } from "../../shared/text/nearest.ts";
 import { mayBeFile } from "../run/catalog-folders.ts";
 import { readTextFile } from "../run/text-file.ts";
 import { parseAnswerSheet, type SheetAnswer, type SheetAnswers } from "./answer-sheet-syntax.ts";

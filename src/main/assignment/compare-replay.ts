@@ -3,8 +3,8 @@ import { InlineExecutor } from "../../core/inline-executor.ts";
 import { Kernel, type RecordedCommand } from "../../core/kernel.ts";
 import { blockEvents } from "../../core/log-sink.ts";
 import { registry } from "../../os/registry.ts";
-import { recordLengthWord } from "../../shared/event-record.ts";
-import type { Plan } from "../../shared/plan.ts";
+import { recordLengthWord } from "../../shared/events/event-record.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import { sha256 } from "../session-store/seal.ts";
 
 /** An encoded event: its record begins at offset `start` of `words`. */

@@ -5,9 +5,9 @@
 import { closeSync, fstatSync, openSync, readSync } from "node:fs";
 import { type HandIn, handInField, handInSchema, handInVersion } from "../../shared/assignment/hand-in.ts";
 import type { Flag } from "../../shared/assignment/marked-hand-in.ts";
-import type { JsonValue } from "../../shared/canonical-json.ts";
+import type { JsonValue } from "../../shared/encoding/canonical-json.ts";
 import { errorSentences, QuorateError } from "../../shared/errors.ts";
-import type { DamagedPart } from "../../shared/session.ts";
+import type { DamagedPart } from "../../shared/session/session.ts";
 import { openSession, type Session } from "../session-store/reader.ts";
 import { applicationId, schemaVersion } from "../session-store/schema.ts";
 

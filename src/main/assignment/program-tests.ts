@@ -1,10 +1,11 @@
 /** Tests code for a lesson's `program` block in the sandbox, on the calling thread. Limits are counts, so every computer gets the same verdict. */
-import type { SearchSpec } from "../../shared/batch/search-spec.ts";
+
 import type { TestVerdict } from "../../shared/batch/test-verdict.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { type ProgramBlock, starterCode } from "../../shared/lesson/exercise.ts";
 import type { Lesson } from "../../shared/lesson/lesson.ts";
 import type { ParsedLesson } from "../../shared/lesson/parse-lesson.ts";
+import type { SearchSpec } from "../../shared/search/search-spec.ts";
 import { testInline } from "../batch/inline-test.ts";
 import { labWithCode } from "../run/lesson-exercise.ts";
 import type { Finding } from "../run/lesson-walk.ts";

@@ -5,7 +5,7 @@
 import type { LoggedLesson } from "../../shared/assignment/answers.ts";
 import { isGradable, qualifiedQuestionId } from "../../shared/assignment/questions.ts";
 import type { AssignedCase } from "../../shared/assignment/student.ts";
-import { parseRule } from "../../shared/command-rule.ts";
+import { parseRule } from "../../shared/command/command-rule.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { type ActionLog, type LessonAction, logLimits } from "../../shared/lesson/action-log.ts";
 import { parseDelayedCommand } from "../../shared/lesson/delay.ts";
@@ -21,7 +21,7 @@ import { parseSelected } from "../../shared/lesson/selection.ts";
 import { fillPlaceholdersAt, type Simulated } from "../../shared/lesson/simulation.ts";
 import { scriptToMoves } from "../../shared/lesson/tasks.ts";
 import { formatNumberWithUnit, readTypedNumber } from "../../shared/lesson/typed-number.ts";
-import { normaliseLine } from "../../shared/typed-text.ts";
+import { normaliseLine } from "../../shared/text/typed-text.ts";
 import type { LessonSimulator } from "../run/lesson-simulator.ts";
 import type { AnswerSheet } from "./answer-sheet.ts";
 import { describeVerdict, testCode } from "./program-tests.ts";

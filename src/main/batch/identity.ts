@@ -2,8 +2,8 @@
 import { hash } from "node:crypto";
 import { engineVersion } from "../../core/event-log.ts";
 import { registry } from "../../os/registry.ts";
-import { canonicalJson } from "../../shared/canonical-json.ts";
-import { type Infer, z } from "../../shared/contract/schema.ts";
+import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
+import { type Infer, z } from "../../shared/encoding/schema.ts";
 import { programVersion } from "../run/program-folder.ts";
 
 /** Separate hashes, so that a message can name the difference. */

@@ -5,12 +5,12 @@
 import { replayOf } from "../../core/fault-search/seed-runs.ts";
 import { shrinkWith } from "../../core/fault-search/shrink.ts";
 import { registry } from "../../os/registry.ts";
-import type { Fault } from "../../shared/batch/fault-kinds.ts";
-import type { SearchFailure, SearchResult, SearchSpec } from "../../shared/batch/search-spec.ts";
 import { addSeed, nothingTried } from "../../shared/batch/search-tally.ts";
 import { testSpec } from "../../shared/batch/test-spec.ts";
 import { type TestVerdict, testVerdict } from "../../shared/batch/test-verdict.ts";
 import { assert, QuorateError } from "../../shared/errors.ts";
+import type { Fault } from "../../shared/search/fault-kinds.ts";
+import type { SearchFailure, SearchResult, SearchSpec } from "../../shared/search/search-spec.ts";
 import { compile, type LabText } from "../run/lab-catalog.ts";
 import { executeInline } from "./headless-run.ts";
 import { type Candidate, describeFailure } from "./search-failure.ts";

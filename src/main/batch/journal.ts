@@ -4,7 +4,7 @@
  * the next entry. A line torn by a killed process, or repeated by a second one, therefore does no harm.
  */
 import { closeSync, existsSync, fsyncSync, openSync, readSync, statSync, writeSync } from "node:fs";
-import { count, type Infer, z } from "../../shared/contract/schema.ts";
+import { count, type Infer, z } from "../../shared/encoding/schema.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { writeFully } from "../export/atomic-file.ts";
 import { translateFileSystemError } from "../session-store/file-errors.ts";

@@ -1,5 +1,9 @@
 /** The file in which the window keeps a lab's latest sweep or search. It is a cache: a file that cannot be used is ignored. */
 import { readFileSync, statSync } from "node:fs";
+import { type SweepRow, sweepRow } from "../../shared/batch/sweep-row.ts";
+import { sweepSpec } from "../../shared/batch/sweep-spec.ts";
+import { windowLimits } from "../../shared/batch/window-limits.ts";
+import { list, text, z } from "../../shared/encoding/schema.ts";
 import {
 	type SearchProgress,
 	type SearchResult,
@@ -8,11 +12,7 @@ import {
 	searchResult,
 	searchSpec,
 	seedResult,
-} from "../../shared/batch/search-spec.ts";
-import { type SweepRow, sweepRow } from "../../shared/batch/sweep-row.ts";
-import { sweepSpec } from "../../shared/batch/sweep-spec.ts";
-import { windowLimits } from "../../shared/batch/window-limits.ts";
-import { list, text, z } from "../../shared/contract/schema.ts";
+} from "../../shared/search/search-spec.ts";
 
 const savedBytesMax = 67_108_864;
 

@@ -1,8 +1,8 @@
 /** Describes the failure that a search or a test has found. */
 import { faultsExcludedFor } from "../../os/fault-models.ts";
-import { type Fault, scheduledFaultLine } from "../../shared/batch/fault-kinds.ts";
-import type { SearchFailure } from "../../shared/batch/search-spec.ts";
 import { QuorateError } from "../../shared/errors.ts";
+import { type Fault, scheduledFaultLine } from "../../shared/search/fault-kinds.ts";
+import type { SearchFailure } from "../../shared/search/search-spec.ts";
 import { type CheckedRun, failedVerdicts } from "./search-job.ts";
 import type { WatchedCheck } from "./search-setup.ts";
 

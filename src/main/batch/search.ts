@@ -1,7 +1,9 @@
 /** Searches a lab for a failure on a pool, and shrinks it. Shared by the command line and the window. Thread: main. */
 import { shrinkFaults } from "../../core/fault-search/shrink.ts";
-import type { Fault } from "../../shared/batch/fault-kinds.ts";
 import { indexInBatch, type Part, partSize, wholeBatch } from "../../shared/batch/part.ts";
+import { addSeed, nothingTried } from "../../shared/batch/search-tally.ts";
+import { assert, QuorateError } from "../../shared/errors.ts";
+import type { Fault } from "../../shared/search/fault-kinds.ts";
 import {
 	endsSearch,
 	isTest,
@@ -10,9 +12,7 @@ import {
 	type SearchResult,
 	type SearchTried,
 	type SeedResult,
-} from "../../shared/batch/search-spec.ts";
-import { addSeed, nothingTried } from "../../shared/batch/search-tally.ts";
-import { assert, QuorateError } from "../../shared/errors.ts";
+} from "../../shared/search/search-spec.ts";
 import type { BatchPool } from "./batch-pool.ts";
 import { runBatch } from "./runner.ts";
 import { type Candidate, describeFailure } from "./search-failure.ts";

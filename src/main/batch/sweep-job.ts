@@ -7,7 +7,7 @@ import type { SweepLayout, SweepRow } from "../../shared/batch/sweep-row.ts";
 import { combinationAt, combinationLabel, runAt, type SweepGrid, type SweepSpec } from "../../shared/batch/sweep-spec.ts";
 import { type ParsedValue, parseValueExpression } from "../../shared/check/value-expression.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import type { Plan } from "../../shared/plan.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import { formatThousands } from "../../shared/units.ts";
 import { compile, type LabText } from "../run/lab-catalog.ts";
 import { toQuorateError } from "../session-store/unknown-error.ts";

@@ -1,7 +1,7 @@
 /** `quorate exercise`: lists the programming exercises, or writes the starter files of one into a folder. */
 import { join } from "node:path";
 import type { Command } from "commander";
-import { joinShellWords } from "../../shared/shell-words.ts";
+import { joinShellWords } from "../../shared/text/shell-words.ts";
 import { starterFiles, writeNewFiles } from "../maelstrom/exercise-files.ts";
 import { listExercises, readExercise } from "../run/lesson-exercise.ts";
 import { type ExitCode, exitCodes } from "./exit-codes.ts";

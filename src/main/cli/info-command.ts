@@ -2,9 +2,9 @@
 import { statSync } from "node:fs";
 import { toHex } from "../../core/digest.ts";
 import { checkStatusLabels, checkStatusOf, readStoredResult } from "../../shared/check/result.ts";
-import { branchLabel, branchOriginLabel } from "../../shared/common-labels.ts";
+import { branchLabel, branchOriginLabel } from "../../shared/projection/common-labels.ts";
 import { formatTime } from "../../shared/projection/event-text.ts";
-import { personField, type RecordedCheckResult } from "../../shared/session.ts";
+import { personField, type RecordedCheckResult } from "../../shared/session/session.ts";
 import { formatDurationUs } from "../../shared/units.ts";
 import type { Session } from "../session-store/reader.ts";
 import { checkStatusWidth } from "./check-status-style.ts";

@@ -2,7 +2,7 @@ import { stripVTControlCharacters } from "node:util";
 import { describe, expect, test } from "vitest";
 import { frontPlan, nodePlan } from "../../../test/support/plans.ts";
 import { LogBuilder } from "../../../test/support/records.ts";
-import type { Plan } from "../../shared/plan.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import { Projection } from "../../shared/projection/projection.ts";
 import type { RunStatus } from "../simulation/cluster-protocol.ts";
 import { bar, formatCount, formatPercent, formatSpeed, formatWallTime, padded, pluralise } from "./format.ts";

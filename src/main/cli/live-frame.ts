@@ -3,7 +3,7 @@ import { checkStatusLabels, checkStatusOf } from "../../shared/check/result.ts";
 import { drawingLabels } from "../../shared/drawing/labels.ts";
 import { dropText } from "../../shared/projection/event-text.ts";
 import type { NodeView, ProjectionSnapshot } from "../../shared/projection/snapshot.ts";
-import { formatFactorMilli } from "../../shared/quantities.ts";
+import { formatFactorMilli } from "../../shared/text/quantities.ts";
 import { formatDurationUs } from "../../shared/units.ts";
 import type { RunStatus } from "../simulation/cluster-protocol.ts";
 import { checkStatusStyles, checkStatusWidth } from "./check-status-style.ts";

@@ -4,7 +4,7 @@ import { toMarkTarget } from "../../shared/marking/attempts.ts";
 import type { ClassResults, StudentResult } from "../../shared/marking/class-results.ts";
 import { nameKey } from "../../shared/marking/names.ts";
 import { type Decision, emptyMark, type MarkEdit, parsePoints } from "../../shared/marking/records.ts";
-import { suggestionHint } from "../../shared/nearest.ts";
+import { suggestionHint } from "../../shared/text/nearest.ts";
 import type { ClassMarking } from "../marking/class-marking.ts";
 
 function findStudent({ students }: ClassResults, studentText: string): StudentResult {

@@ -1,7 +1,7 @@
 /** Defines the CLI's commands and options, and handles top-level errors. Each command is implemented in its own module. Thread: main. */
 import { Command, CommanderError, Help } from "commander";
-import { exportFormatInfo, exportFormats } from "../../shared/export-formats.ts";
 import { lessonFormatInfo, lessonFormats } from "../../shared/lesson/lesson-formats.ts";
+import { exportFormatInfo, exportFormats } from "../../shared/session/export-formats.ts";
 import { requireAnswersOn } from "../run/answer-policy.ts";
 import { programVersion } from "../run/program-folder.ts";
 import { addAssignmentCommands } from "./assignment-program.ts";

@@ -1,8 +1,8 @@
 /** `quorate replay`: lists the saved events. */
 
-import { offsetOf, recordKindWord, recordNodeWord } from "../../shared/event-record.ts";
-import { eventKindById, eventSchema } from "../../shared/event-schema.ts";
-import type { Plan } from "../../shared/plan.ts";
+import { offsetOf, recordKindWord, recordNodeWord } from "../../shared/events/event-record.ts";
+import { eventKindById, eventSchema } from "../../shared/events/event-schema.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import { eventText, formatTime } from "../../shared/projection/event-text.ts";
 import type { Session, StoredEvent } from "../session-store/reader.ts";
 import { decodeStoredEvent } from "../session-store/stored-event.ts";

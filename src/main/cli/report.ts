@@ -4,7 +4,7 @@ import type { CheckVerdict } from "../../core/checks/check-fold.ts";
 import { checkDescription } from "../../shared/check/check.ts";
 import { type CheckStatus, checkStatusLabels, checkStatusOf } from "../../shared/check/result.ts";
 import { drawingLabels } from "../../shared/drawing/labels.ts";
-import type { Plan } from "../../shared/plan.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import { dropText, formatTime } from "../../shared/projection/event-text.ts";
 import type { MessageCounts, NodeStatusView } from "../../shared/projection/snapshot.ts";
 import { formatDurationUs } from "../../shared/units.ts";

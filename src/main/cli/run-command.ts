@@ -3,8 +3,8 @@
 import { registry } from "../../os/registry.ts";
 import { deserialiseError, QuorateError } from "../../shared/errors.ts";
 import { type LabOverrides, lateCommandWarnings } from "../../shared/lab/compile.ts";
-import { sessionDetails } from "../../shared/session.ts";
-import { joinShellWords } from "../../shared/shell-words.ts";
+import { sessionDetails } from "../../shared/session/session.ts";
+import { joinShellWords } from "../../shared/text/shell-words.ts";
 import { formatDurationUs, parseDurationUs } from "../../shared/units.ts";
 import { compile, readLab, resolveLabName, takenLabNameWarnings } from "../run/lab-catalog.ts";
 import { LabRun } from "../run/lab-run.ts";

@@ -2,13 +2,13 @@
 import { rmSync, writeFileSync } from "node:fs";
 import { resolve } from "node:path";
 import type { Command } from "commander";
-import { faultKinds, faultKindWords, parseFaultKinds } from "../../shared/batch/fault-kinds.ts";
 import { type Part, wholeBatch } from "../../shared/batch/part.ts";
-import { hasFailure, type SearchResult, type SearchSpec, type SeedResult, searchDefaults, searchLimits, seedResult } from "../../shared/batch/search-spec.ts";
 import { labSearchSpec } from "../../shared/batch/test-spec.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { describeLab } from "../../shared/lab/compile.ts";
-import { joinShellWords } from "../../shared/shell-words.ts";
+import { faultKinds, faultKindWords, parseFaultKinds } from "../../shared/search/fault-kinds.ts";
+import { hasFailure, type SearchResult, type SearchSpec, type SeedResult, searchDefaults, searchLimits, seedResult } from "../../shared/search/search-spec.ts";
+import { joinShellWords } from "../../shared/text/shell-words.ts";
 import { type BatchIdentity, identifyBatch, identityDifference } from "../batch/identity.ts";
 import { JournalWriter, readJournal } from "../batch/journal.ts";
 import { findParts, journalPath, mergeParts } from "../batch/merge.ts";

@@ -1,7 +1,8 @@
 /** The text that `quorate search` prints: the failure and how to repeat it, or what was tried. */
-import { faultKindInfo, faultKindWords } from "../../shared/batch/fault-kinds.ts";
-import type { SearchFailure, SearchResult, SearchTried } from "../../shared/batch/search-spec.ts";
+
 import { formatTime } from "../../shared/projection/event-text.ts";
+import { faultKindInfo, faultKindWords } from "../../shared/search/fault-kinds.ts";
+import type { SearchFailure, SearchResult, SearchTried } from "../../shared/search/search-spec.ts";
 import { formatCount, pluralise, printable, printableJson } from "./format.ts";
 
 /** Also the `--json` output. Its fields are documented: add, but never change or remove. */

@@ -1,9 +1,9 @@
 /** Shared by the commands that read a session: opening it, and the options that select events. */
 import { QuorateError } from "../../shared/errors.ts";
-import { type EventKind, eventKinds, eventSchema } from "../../shared/event-schema.ts";
-import { suggestionHint } from "../../shared/nearest.ts";
-import type { Plan } from "../../shared/plan.ts";
-import { planIndexOf } from "../../shared/plan-index.ts";
+import { type EventKind, eventKinds, eventSchema } from "../../shared/events/event-schema.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
+import { planIndexOf } from "../../shared/plan/plan-index.ts";
+import { suggestionHint } from "../../shared/text/nearest.ts";
 import { parseDurationUs } from "../../shared/units.ts";
 import { openSession, type Session } from "../session-store/reader.ts";
 import type { Terminal } from "./terminal.ts";

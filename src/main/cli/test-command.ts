@@ -1,12 +1,12 @@
 /** `quorate test`: tests a program with a Maelstrom workload, or against an exercise. Thread: main. */
 import type { Command } from "commander";
 import { processService } from "../../os/process/recording.ts";
-import type { SearchResult } from "../../shared/batch/search-spec.ts";
 import { testVerdict } from "../../shared/batch/test-verdict.ts";
 import { programErrorsCheck } from "../../shared/check/check.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { isScriptPath } from "../../shared/program/source-path.ts";
-import { joinShellWords } from "../../shared/shell-words.ts";
+import type { SearchResult } from "../../shared/search/search-spec.ts";
+import { joinShellWords } from "../../shared/text/shell-words.ts";
 import { BatchPool } from "../batch/batch-pool.ts";
 import { findFailure } from "../batch/search.ts";
 import type { SearchSetup } from "../batch/search-setup.ts";

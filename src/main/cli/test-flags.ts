@@ -2,9 +2,9 @@
 import { type Command, Option } from "commander";
 import { rateMax, type WorkloadName, workloadNames } from "../../os/maelstrom/config.ts";
 import { topologyNames } from "../../os/maelstrom/topology.ts";
-import { type SearchSpec, searchLimits } from "../../shared/batch/search-spec.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { closestMatch } from "../../shared/nearest.ts";
+import { type SearchSpec, searchLimits } from "../../shared/search/search-spec.ts";
+import { closestMatch } from "../../shared/text/nearest.ts";
 import { formatDurationUs, tryParseDurationUs, usPerSecond } from "../../shared/units.ts";
 import { latencyDistributions, type WorkloadOptions } from "../maelstrom/workload-lab.ts";
 import { parseSeed } from "../run/options.ts";

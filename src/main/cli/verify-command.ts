@@ -1,6 +1,6 @@
 /** `quorate verify`: runs sessions again and compares all events. */
 import { registry } from "../../os/registry.ts";
-import { branchLabel } from "../../shared/common-labels.ts";
+import { branchLabel } from "../../shared/projection/common-labels.ts";
 import { executorDefaultsFor, executorOptionsFor } from "../run/options.ts";
 import { type ChangedPart, changedParts } from "../run/parts.ts";
 import { type BranchVerification, obstacleMessages, overallResult, type VerifyResult, verifyBranch } from "../run/verify-session.ts";

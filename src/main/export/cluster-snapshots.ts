@@ -6,8 +6,8 @@
 import { ClockHistory } from "../../core/clock-history.ts";
 import { serviceStanding } from "../../os/standing.ts";
 import type { TopologyMessage } from "../../shared/drawing/topology/topology-svg.ts";
-import { readUs, recordAtWord } from "../../shared/event-record.ts";
-import { eventKindById } from "../../shared/event-schema.ts";
+import { readUs, recordAtWord } from "../../shared/events/event-record.ts";
+import { eventKindById } from "../../shared/events/event-schema.ts";
 import { LatestFacts, queryEntriesMax } from "../../shared/projection/latest-facts.ts";
 import type { NodeRoles } from "../../shared/projection/node-roles.ts";
 import { Projection } from "../../shared/projection/projection.ts";

@@ -12,7 +12,7 @@
  *
  * @source RFC 4180; OWASP, CSV Injection; SAP Community Wiki, "Excel files - CSV format"
  */
-import { eventKinds, eventSchema } from "../../shared/event-schema.ts";
+import { eventKinds, eventSchema } from "../../shared/events/event-schema.ts";
 import { NameResolver } from "../../shared/projection/named-fields.ts";
 import { csvTextCell, escapeFormulas, escapeJsonFormulas, quoted, quoteIfNeeded } from "./csv-cells.ts";
 import { buildMetadata } from "./metadata.ts";

@@ -3,7 +3,7 @@
  * in memory from a bounded part of the log.
  */
 
-import type { ExportFormat } from "../../shared/export-formats.ts";
+import type { ExportFormat } from "../../shared/session/export-formats.ts";
 import type { ByteSink } from "./atomic-file.ts";
 import { csvText, excelBytes } from "./csv.ts";
 import { type DrawingOptions, timelineFile, topologyFile } from "./drawings.ts";
@@ -16,7 +16,7 @@ import type { ExportFilter, ExportSource, Piece } from "./source.ts";
 import { traceText } from "./trace.ts";
 import { wellFormedSource } from "./well-formed.ts";
 
-export { type ExportFormat, exportFormats } from "../../shared/export-formats.ts";
+export { type ExportFormat, exportFormats } from "../../shared/session/export-formats.ts";
 export type { DrawingOptions } from "./drawings.ts";
 export type { ExportFilter, ExportSource } from "./source.ts";
 

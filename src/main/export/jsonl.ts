@@ -1,5 +1,5 @@
 /** Lossless JSON Lines export: a metadata line, then one line per event. */
-import { eventSchema } from "../../shared/event-schema.ts";
+import { eventSchema } from "../../shared/events/event-schema.ts";
 import { NameResolver } from "../../shared/projection/named-fields.ts";
 import { buildMetadata } from "./metadata.ts";
 import { type ExportFilter, type ExportSource, filteredEvents, secondsText } from "./source.ts";

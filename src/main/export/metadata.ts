@@ -1,8 +1,8 @@
 /** Metadata of an exported file: the source session and the exported part of it. */
 import { basename } from "node:path";
 import { toHex } from "../../core/digest.ts";
-import type { ExportFormat } from "../../shared/export-formats.ts";
-import { buildExportMetadata, describeFilters, type ExportMetadata, type ExportScope } from "../../shared/export-metadata.ts";
+import type { ExportFormat } from "../../shared/session/export-formats.ts";
+import { buildExportMetadata, describeFilters, type ExportMetadata, type ExportScope } from "../../shared/session/export-metadata.ts";
 import type { ExportFilter, ExportSource } from "./source.ts";
 
 const extension = ".quorate";

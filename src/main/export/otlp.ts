@@ -12,9 +12,9 @@
  */
 
 import { decode } from "../../shared/codec.ts";
-import type { ExportMetadata } from "../../shared/export-metadata.ts";
+import { readCallIds } from "../../shared/events/program-messages.ts";
 import { NameResolver } from "../../shared/projection/named-fields.ts";
-import { readCallIds } from "../../shared/projection/program-messages.ts";
+import type { ExportMetadata } from "../../shared/session/export-metadata.ts";
 import { InFlightMessages, type MessageEnd, type SentMessage } from "./in-flight-messages.ts";
 import { buildMetadata } from "./metadata.ts";
 import { type ExportFilter, type ExportSource, filteredEvents, type IndexedEvent } from "./source.ts";

@@ -3,11 +3,12 @@
  * interface and arrives at another, in simulation microseconds. A lost message ends as a packet on the interface `network`, with the
  * reason in its comment. Other events are omitted.
  */
-import { type ExportMetadata, formatMetadataLine, serialiseMetadataAscii } from "../../shared/export-metadata.ts";
-import type { Plan } from "../../shared/plan.ts";
+
+import { oneLine } from "../../shared/events/preview.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import { eventText } from "../../shared/projection/event-text.ts";
 import { NameResolver } from "../../shared/projection/named-fields.ts";
-import { oneLine } from "../../shared/projection/preview.ts";
+import { type ExportMetadata, formatMetadataLine, serialiseMetadataAscii } from "../../shared/session/export-metadata.ts";
 import { InFlightMessages, type SentMessage } from "./in-flight-messages.ts";
 import { buildMetadata } from "./metadata.ts";
 import {

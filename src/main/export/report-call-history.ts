@@ -4,7 +4,7 @@ import { historyCallText, layOutHistory, paintHistory } from "../../shared/drawi
 import { pagePalette } from "../../shared/drawing/palette.ts";
 import { svgDocument } from "../../shared/drawing/svg.ts";
 import { SvgSurface } from "../../shared/drawing/svg-surface.ts";
-import type { RecordedCheckResult } from "../../shared/session.ts";
+import type { RecordedCheckResult } from "../../shared/session/session.ts";
 import { figure, htmlElement, text } from "./report-html.ts";
 
 const widthPx = 900;

@@ -2,11 +2,11 @@
  * Chronological history for the report: commands with their effects, and faults without a command. Entries beyond a limit are only
  * counted.
  */
-import { readUs, recordAtWord, recordKindWord } from "../../shared/event-record.ts";
-import { eventKindById, eventSchema } from "../../shared/event-schema.ts";
-import type { Plan } from "../../shared/plan.ts";
+import { readUs, recordAtWord, recordKindWord } from "../../shared/events/event-record.ts";
+import { eventKindById, eventSchema } from "../../shared/events/event-schema.ts";
+import { decodeOrNull, oneLine } from "../../shared/events/preview.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import { eventText } from "../../shared/projection/event-text.ts";
-import { decodeOrNull, oneLine } from "../../shared/projection/preview.ts";
 import type { StoredEvent } from "../session-store/reader.ts";
 import { rowsMax } from "./report-html.ts";
 import { decodeEvent, type IndexedEvent } from "./source.ts";

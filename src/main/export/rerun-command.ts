@@ -2,9 +2,9 @@
  * Builds the shell command that reproduces a recorded run. A command is returned only if the lab is identical to the built-in one,
  * the run had no manual commands, and the command's options compile to the session's plan.
  */
-import { canonicalJson } from "../../shared/canonical-json.ts";
+import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { joinShellWords } from "../../shared/shell-words.ts";
+import { joinShellWords } from "../../shared/text/shell-words.ts";
 import { labIds, readLab } from "../run/lab-catalog.ts";
 import { compileLabText, recoverOverrides } from "../run/recover-overrides.ts";
 import { runArguments } from "../run/run-arguments.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { MemoryLog } from "../../../test/support/memory-log.ts";
-import { kindId } from "../../shared/event-record.ts";
+import { kindId } from "../../shared/events/event-record.ts";
 import { computeSeries } from "./series.ts";
 
 const second = 1_000_000;

@@ -3,9 +3,9 @@
  * is a node's row in the result.
  */
 import type { CallReply } from "../../shared/contract/calls.ts";
-import { offsetOf, readUs } from "../../shared/event-record.ts";
-import { spanStatuses } from "../../shared/event-schema.ts";
-import type { Plan } from "../../shared/plan.ts";
+import { offsetOf, readUs } from "../../shared/events/event-record.ts";
+import { spanStatuses } from "../../shared/events/event-schema.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import { atUsOf, idOf, kindOf, nodeOf } from "../session-store/log-location.ts";
 import type { EventQuery, StoredEvent } from "../session-store/reader.ts";
 

@@ -8,9 +8,9 @@
  * @source Beschastnikh et al., ShiViz log format
  */
 
-import { formatMetadataLine } from "../../shared/export-metadata.ts";
-import type { Plan } from "../../shared/plan.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import { eventText } from "../../shared/projection/event-text.ts";
+import { formatMetadataLine } from "../../shared/session/export-metadata.ts";
 import { buildMetadata } from "./metadata.ts";
 import { decodeEvent, type ExportFilter, type ExportSource, matchesFilter, secondsText, toEventQuery } from "./source.ts";
 import { VectorClocks } from "./vector-clocks.ts";

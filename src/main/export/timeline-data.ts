@@ -1,8 +1,8 @@
 /** Reads the data of a timeline drawing from a log. Above a limit, a density map replaces the individual events. */
 import { type Band, BandFold } from "../../shared/drawing/bands.ts";
 import type { DiagramArrow, DiagramDensity, DiagramEvent, DiagramFault } from "../../shared/drawing/timeline/timeline-types.ts";
-import { readUs, recordAtWord, recordNodeWord } from "../../shared/event-record.ts";
-import { eventKindById, eventSchema } from "../../shared/event-schema.ts";
+import { readUs, recordAtWord, recordNodeWord } from "../../shared/events/event-record.ts";
+import { eventKindById, eventSchema } from "../../shared/events/event-schema.ts";
 import { InFlightMessages } from "./in-flight-messages.ts";
 import { decodeEvent, type ExportFilter, type ExportSource, type IndexedEvent, matchesFilter, toEventQuery } from "./source.ts";
 

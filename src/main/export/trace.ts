@@ -7,7 +7,7 @@
  *
  * @source Trace Event Format (Chromium project); Perfetto's importer, which parses flow ids as hexadecimal
  */
-import type { Plan } from "../../shared/plan.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import { eventText } from "../../shared/projection/event-text.ts";
 import { NameResolver } from "../../shared/projection/named-fields.ts";
 import { Lanes } from "./lanes.ts";

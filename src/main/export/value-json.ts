@@ -4,8 +4,8 @@
  */
 
 import { decode } from "../../shared/codec.ts";
-import type { DecodedEvent } from "../../shared/event-record.ts";
-import { readMessageBody } from "../../shared/projection/program-messages.ts";
+import type { DecodedEvent } from "../../shared/events/event-record.ts";
+import { readMessageBody } from "../../shared/events/program-messages.ts";
 
 const depthMax = 64;
 

@@ -2,10 +2,11 @@
  * The recent batches of one kind, and their jobs. A batch belongs to a lab text, not to a window or a run, so every window that shows
  * a run of that lab finds it.
  */
+
+import { isHiddenFault } from "../../shared/command/hidden-fault.ts";
 import type { BatchJobView } from "../../shared/contract/batch-calls.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { isHiddenFault } from "../../shared/hidden-fault.ts";
-import { contentLines } from "../../shared/typed-text.ts";
+import { contentLines } from "../../shared/text/typed-text.ts";
 import { BatchPool } from "../batch/batch-pool.ts";
 import { hashJson, identifyBatch } from "../batch/identity.ts";
 import type { LabText } from "../run/lab-catalog.ts";

@@ -7,14 +7,14 @@ import { readdir, readFile, rm } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import type { CallReply, CallRequest } from "../../shared/contract/calls.ts";
 import { hexId, type LogKey, progressCalls } from "../../shared/contract/progress-calls.ts";
-import { type Infer, z } from "../../shared/contract/schema.ts";
+import { type Infer, z } from "../../shared/encoding/schema.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import type { ActionLog } from "../../shared/lesson/action-log.ts";
 import { codeDigest } from "../../shared/lesson/exercise.ts";
 import { lessonLimits } from "../../shared/lesson/lesson.ts";
 import { foldLog } from "../../shared/lesson/lesson-work.ts";
 import { normaliseSource } from "../../shared/program/source-path.ts";
-import { decodeText } from "../../shared/text-decoding.ts";
+import { decodeText } from "../../shared/text/text-decoding.ts";
 import { writeEditorSupport } from "../run/editor-support.ts";
 import { makeFolder, nullIfMissing, readBytes, replaceFile, WriteLock } from "./durable-files.ts";
 

@@ -3,7 +3,7 @@ import { readdir, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
 import type { CallReply, CallRequest } from "../../shared/contract/calls.ts";
 import { draftId, type LabDocument, labDocument, listedDraftsMax, withFiles } from "../../shared/contract/editor-calls.ts";
-import { type Infer, labId, text, z } from "../../shared/contract/schema.ts";
+import { type Infer, labId, text, z } from "../../shared/encoding/schema.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { makeFolder, nullIfMissing, randomSuffix, readBytes, replaceFile, syncFolder, type WriteLock } from "./durable-files.ts";
 import { versionOf } from "./lab-bytes.ts";

@@ -4,7 +4,7 @@ import { chmod, mkdir, open, readFile, rename, rm, stat } from "node:fs/promises
 import { basename, dirname, join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { QuorateError } from "../../shared/errors.ts";
-import { checkFileSize, type TextFileOptions } from "../../shared/text-decoding.ts";
+import { checkFileSize, type TextFileOptions } from "../../shared/text/text-decoding.ts";
 import { isDiskFull, translateFileSystemError } from "../session-store/file-errors.ts";
 import { lockSession, type SessionLock } from "../session-store/lock.ts";
 

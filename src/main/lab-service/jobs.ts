@@ -5,7 +5,7 @@
 
 import { rmSync } from "node:fs";
 import type { jobView } from "../../shared/contract/library-views.ts";
-import type { Infer } from "../../shared/contract/schema.ts";
+import type { Infer } from "../../shared/encoding/schema.ts";
 import { QuorateError, type SerialisedError } from "../../shared/errors.ts";
 import { partialPathOf } from "../export/atomic-file.ts";
 import { ReaderClient } from "../log-queries/reader-client.ts";

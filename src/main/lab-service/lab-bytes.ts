@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 import { type LabDocument, labCharsMax } from "../../shared/contract/editor-calls.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { type DecodedText, decodeTextFile, type TextEncoding } from "../../shared/text-decoding.ts";
+import { type DecodedText, decodeTextFile, type TextEncoding } from "../../shared/text/text-decoding.ts";
 
 export const versionOf = (bytes: Uint8Array): string => createHash("sha256").update(bytes).digest("hex");
 

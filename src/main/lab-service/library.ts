@@ -8,7 +8,7 @@ import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, statSync, writ
 import { copyFile, readdir, rm, stat } from "node:fs/promises";
 import { homedir } from "node:os";
 import { basename, join } from "node:path";
-import { sessionId } from "../../shared/contract/schema.ts";
+import { sessionId } from "../../shared/encoding/schema.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { fileSizeOf, isUnclosed, readFileIdentity, sidecarSuffixes } from "../session-store/identity.ts";
 import { lockSession, type SessionLock } from "../session-store/lock.ts";

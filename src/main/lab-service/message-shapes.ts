@@ -3,8 +3,8 @@
  * not match its shape is shown raw. Runs in the main process.
  */
 import { registry } from "../../os/registry.ts";
-import type { MessageShapes } from "../../shared/body-shape.ts";
-import type { Plan } from "../../shared/plan.ts";
+import type { MessageShapes } from "../../shared/plan/body-shape.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 
 const allShapes: MessageShapes = Object.assign({}, ...[...registry.values()].map(({ bodies }) => bodies ?? {}));
 

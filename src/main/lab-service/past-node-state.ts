@@ -2,7 +2,7 @@
 
 import type { CallReply, CallRequest } from "../../shared/contract/calls.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import type { Plan } from "../../shared/plan.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import { formatDurationUs } from "../../shared/units.ts";
 import type { ReaderClient } from "../log-queries/reader-client.ts";
 import { defaultTask } from "../run/options.ts";

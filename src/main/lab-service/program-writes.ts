@@ -5,7 +5,7 @@ import { dirname, join, sep } from "node:path";
 import type { ProgramFile } from "../../shared/contract/editor-calls.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { toFileText } from "../../shared/lab-editor/code-mirror-text.ts";
-import { decodeTextFile } from "../../shared/text-decoding.ts";
+import { decodeTextFile } from "../../shared/text/text-decoding.ts";
 import { sourceVersion } from "../run/editor-check.ts";
 import { findOnDisk, sourceBytesMax } from "../run/program-files.ts";
 import { makeFolder, nullIfMissing, readBytes, replaceFile } from "./durable-files.ts";

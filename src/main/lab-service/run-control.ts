@@ -3,7 +3,7 @@
  * and tolerates late pause notifications.
  */
 import type { CallRequest } from "../../shared/contract/calls.ts";
-import type { EventKind } from "../../shared/event-schema.ts";
+import type { EventKind } from "../../shared/events/event-schema.ts";
 import type { Breakpoint, Speed, ToCluster } from "../simulation/cluster-protocol.ts";
 
 type Request = Extract<ToCluster, { readonly kind: "pause" | "resume" | "step" | "speed" | "share" | "runUntil" | "pauseWhen" }>;

@@ -5,7 +5,7 @@
 
 import type { CallReply, CallRequest } from "../../shared/contract/calls.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import type { NoteChange } from "../../shared/session.ts";
+import type { NoteChange } from "../../shared/session/session.ts";
 import type { StoredLab } from "../log-queries/labs.ts";
 import { fingerprintOf, type LogLocation } from "../session-store/log-location.ts";
 import { LiveRenames } from "./live-renames.ts";

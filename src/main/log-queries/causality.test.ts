@@ -5,8 +5,8 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { MemoryLog } from "../../../test/support/memory-log.ts";
-import { decodeRecord } from "../../shared/event-record.ts";
-import { planIndexOf } from "../../shared/plan-index.ts";
+import { decodeRecord } from "../../shared/events/event-record.ts";
+import { planIndexOf } from "../../shared/plan/plan-index.ts";
 import { messageKey } from "../../shared/projection/causal-cone.ts";
 import type { OpenLog } from "../session-store/log-location.ts";
 import { computeCausalCone } from "./causality.ts";

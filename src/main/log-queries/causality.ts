@@ -5,8 +5,8 @@
  * @source Lamport: Time, Clocks, and the Ordering of Events in a Distributed System (CACM 1978)
  */
 import type { CallReply } from "../../shared/contract/calls.ts";
-import { offsetOf } from "../../shared/event-record.ts";
-import { type DropReason, dropReasons, eventKinds, eventSchema } from "../../shared/event-schema.ts";
+import { offsetOf } from "../../shared/events/event-record.ts";
+import { type DropReason, dropReasons, eventKinds, eventSchema } from "../../shared/events/event-schema.ts";
 import { ConeBuilder, type ConeMessageSide, messageKey } from "../../shared/projection/causal-cone.ts";
 import { atUsOf, idOf, kindOf, nodeOf, type OpenLog } from "../session-store/log-location.ts";
 import type { StoredEvent } from "../session-store/reader.ts";

@@ -1,7 +1,8 @@
 /** Finds the common prefix of two logs and their first differing event. */
-import { sameBytes } from "../../shared/bytes.ts";
+
 import type { CallReply } from "../../shared/contract/calls.ts";
-import { recordLengthWord } from "../../shared/event-record.ts";
+import { sameBytes } from "../../shared/encoding/bytes.ts";
+import { recordLengthWord } from "../../shared/events/event-record.ts";
 import { atUsOf, type OpenLog } from "../session-store/log-location.ts";
 import type { StoredEvent } from "../session-store/reader.ts";
 import { formatEventText } from "./pages.ts";

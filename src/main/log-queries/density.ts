@@ -5,9 +5,9 @@
 import type { CallReply } from "../../shared/contract/calls.ts";
 import { bandsMax } from "../../shared/contract/log-calls.ts";
 import { BandFold } from "../../shared/drawing/bands.ts";
-import { decodeRecord } from "../../shared/event-record.ts";
-import { eventKindById, eventSchema } from "../../shared/event-schema.ts";
-import type { Plan } from "../../shared/plan.ts";
+import { decodeRecord } from "../../shared/events/event-record.ts";
+import { eventKindById, eventSchema } from "../../shared/events/event-schema.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import { eventText } from "../../shared/projection/event-text.ts";
 import { atUsOf, idOf, kindOf, nodeOf, type OpenLog } from "../session-store/log-location.ts";
 import type { StoredEvent } from "../session-store/reader.ts";

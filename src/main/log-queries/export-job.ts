@@ -1,6 +1,6 @@
 /** Exports a log to a file and reports progress. Runs on a reader thread. */
 import { QuorateError } from "../../shared/errors.ts";
-import { isSearchError, parseSearch, type SearchQuery } from "../../shared/search-query.ts";
+import { isSearchError, parseSearch, type SearchQuery } from "../../shared/events/search-query.ts";
 import { writeFileAtomically } from "../export/atomic-file.ts";
 import { type DrawingOptions, exportSession } from "../export/export.ts";
 import { progressSource } from "../export/progress-source.ts";

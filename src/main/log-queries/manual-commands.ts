@@ -1,7 +1,7 @@
 /** Turns the commands that users gave during a run into scenario lines. Runs on a reader thread. */
 
-import { scenarioLine } from "../../shared/command-grammar.ts";
-import { kindId, offsetOf } from "../../shared/event-record.ts";
+import { scenarioLine } from "../../shared/command/command-grammar.ts";
+import { kindId, offsetOf } from "../../shared/events/event-record.ts";
 import { kindOf } from "../session-store/log-location.ts";
 import { type ScanContext, scanInSlices } from "./sliced-scan.ts";
 

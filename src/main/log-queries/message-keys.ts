@@ -1,5 +1,5 @@
 /** Reads the key that identifies a message from its events. */
-import { offsetOf } from "../../shared/event-record.ts";
+import { offsetOf } from "../../shared/events/event-record.ts";
 import { messageKey } from "../../shared/projection/causal-cone.ts";
 import { nodeOf } from "../session-store/log-location.ts";
 import type { StoredEvent } from "../session-store/reader.ts";

@@ -1,10 +1,10 @@
 /** Reconstructs messages from the log, from the send event to the outcome of each copy. Scans are bounded. */
 
-import type { Infer } from "../../shared/contract/schema.ts";
 import type { arrowView, flightView } from "../../shared/contract/views.ts";
-import { offsetOf } from "../../shared/event-record.ts";
-import { dropReasons } from "../../shared/event-schema.ts";
-import { isReplyType } from "../../shared/projection/program-messages.ts";
+import type { Infer } from "../../shared/encoding/schema.ts";
+import { offsetOf } from "../../shared/events/event-record.ts";
+import { dropReasons } from "../../shared/events/event-schema.ts";
+import { isReplyType } from "../../shared/events/program-messages.ts";
 import { atUsOf, idOf, kindOf, nodeOf, type OpenLog } from "../session-store/log-location.ts";
 import type { StoredEvent } from "../session-store/reader.ts";
 import { type ScanContext, scanInSlices } from "./sliced-scan.ts";

@@ -4,7 +4,7 @@
  */
 
 import type { CallReply } from "../../shared/contract/calls.ts";
-import { offsetOf } from "../../shared/event-record.ts";
+import { offsetOf } from "../../shared/events/event-record.ts";
 import { messageKey } from "../../shared/projection/causal-cone.ts";
 import { atUsOf, idOf, iterateBackwards, kindOf, nodeOf, type OpenLog } from "../session-store/log-location.ts";
 import type { StoredEvent } from "../session-store/reader.ts";

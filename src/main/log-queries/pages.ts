@@ -1,9 +1,9 @@
 /** Pages through events, forwards or backwards, filtered by index, time, kind, node and text. The work per page is bounded. */
 
 import type { CallReply, CallRequest } from "../../shared/contract/calls.ts";
-import { recordLengthWord } from "../../shared/event-record.ts";
-import { eventSchema } from "../../shared/event-schema.ts";
-import type { Plan } from "../../shared/plan.ts";
+import { recordLengthWord } from "../../shared/events/event-record.ts";
+import { eventSchema } from "../../shared/events/event-schema.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import { eventText } from "../../shared/projection/event-text.ts";
 import { atUsOf, kindOf, nodeOf } from "../session-store/log-location.ts";
 import type { StoredEvent } from "../session-store/reader.ts";

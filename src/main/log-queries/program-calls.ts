@@ -1,6 +1,6 @@
 /** Links the events of program messages: a delivery to its send, and a request to its reply by `msg_id` and `in_reply_to`. */
-import { bodyOf, offsetOf, readUs } from "../../shared/event-record.ts";
-import { type CallIds, readCallIds } from "../../shared/projection/program-messages.ts";
+import { bodyOf, offsetOf, readUs } from "../../shared/events/event-record.ts";
+import { type CallIds, readCallIds } from "../../shared/events/program-messages.ts";
 import { idOf, iterateBackwards, kindOf, nodeOf, type OpenLog } from "../session-store/log-location.ts";
 import type { StoredEvent } from "../session-store/reader.ts";
 import { deliveredMessageKey, readWord, sentMessageKey } from "./message-keys.ts";

@@ -2,13 +2,14 @@
  * Requests and responses of a reader thread, as plain data. Reading, checking and re-running a session file is too slow for the
  * thread that serves the window.
  */
-import type { SearchSpec } from "../../shared/batch/search-spec.ts";
+
 import type { SweepSpec } from "../../shared/batch/sweep-spec.ts";
 import type { CallName, CallReply, CallRequest } from "../../shared/contract/calls.ts";
 import type { CouplingReport } from "../../shared/contract/coupling.ts";
 import type { SerialisedError } from "../../shared/errors.ts";
-import type { Plan } from "../../shared/plan.ts";
-import type { NoteChange, RecordedCommand, SessionBranch, SessionHeader } from "../../shared/session.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
+import type { SearchSpec } from "../../shared/search/search-spec.ts";
+import type { NoteChange, RecordedCommand, SessionBranch, SessionHeader } from "../../shared/session/session.ts";
 import type { AssignedLesson, LessonQuestions } from "../assignment/new-assignment.ts";
 import type { SavedBatch } from "../batch/saved-batch.ts";
 import type { SearchSetup } from "../batch/search-setup.ts";

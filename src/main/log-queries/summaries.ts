@@ -1,7 +1,7 @@
 /** Summarises a session for the library without scanning its log. */
 import { readStoredResult } from "../../shared/check/result.ts";
 import type { CallReply } from "../../shared/contract/calls.ts";
-import { lessonTitleFile } from "../../shared/session.ts";
+import { lessonTitleFile } from "../../shared/session/session.ts";
 import type { Session } from "../session-store/reader.ts";
 import type { QueryResult } from "./reader-protocol.ts";
 import { buildThumbnail } from "./thumbnails.ts";

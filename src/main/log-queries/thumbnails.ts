@@ -3,9 +3,9 @@
  * start times, so the cost is about constant.
  */
 import { blockEvents } from "../../core/log-sink.ts";
+import { isFromHiddenFault } from "../../shared/command/hidden-fault.ts";
 import type { CallReply } from "../../shared/contract/calls.ts";
 import { thumbnailBuckets, thumbnailMarksMax } from "../../shared/contract/library-views.ts";
-import { isFromHiddenFault } from "../../shared/hidden-fault.ts";
 import { atUsOf } from "../session-store/log-location.ts";
 import type { Session } from "../session-store/reader.ts";
 import { buildClusterThumbnail } from "./cluster-thumbnail.ts";

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { MemoryLog } from "../../../test/support/memory-log.ts";
 import type { CallReply, CallRequest } from "../../shared/contract/calls.ts";
-import { kindId, offsetOf, readUs, recordNodeWord } from "../../shared/event-record.ts";
-import { spanStatuses } from "../../shared/event-schema.ts";
+import { kindId, offsetOf, readUs, recordNodeWord } from "../../shared/events/event-record.ts";
+import { spanStatuses } from "../../shared/events/event-schema.ts";
 import { SpanFold, TraceFold } from "./traces.ts";
 
 const second = 1_000_000;

@@ -1,11 +1,11 @@
 /** Lists request traces and reconstructs the spans and messages of one trace. Scans are bounded. */
 
 import type { CallReply, CallRequest } from "../../shared/contract/calls.ts";
-import type { Infer } from "../../shared/contract/schema.ts";
 import type { arrowView, spanView, traceSummary } from "../../shared/contract/views.ts";
-import { bodyOf, offsetOf, readUs } from "../../shared/event-record.ts";
-import { dropReasons, spanStatuses } from "../../shared/event-schema.ts";
-import { decodeOrNull } from "../../shared/projection/preview.ts";
+import type { Infer } from "../../shared/encoding/schema.ts";
+import { bodyOf, offsetOf, readUs } from "../../shared/events/event-record.ts";
+import { dropReasons, spanStatuses } from "../../shared/events/event-schema.ts";
+import { decodeOrNull } from "../../shared/events/preview.ts";
 import { atUsOf, idOf, kindOf, nodeOf } from "../session-store/log-location.ts";
 import type { StoredEvent } from "../session-store/reader.ts";
 import { identifySend } from "./messages.ts";

@@ -4,7 +4,7 @@
  * bounded.
  */
 import type { CallReply, CallRequest } from "../../shared/contract/calls.ts";
-import { offsetOf, readUs } from "../../shared/event-record.ts";
+import { offsetOf, readUs } from "../../shared/events/event-record.ts";
 import { atUsOf, idOf, kindOf, nodeOf } from "../session-store/log-location.ts";
 import type { StoredEvent } from "../session-store/reader.ts";
 import { type ScanContext, scanInSlices } from "./sliced-scan.ts";

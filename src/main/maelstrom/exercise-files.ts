@@ -2,13 +2,13 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { registry } from "../../os/registry.ts";
-import type { SearchSpec } from "../../shared/batch/search-spec.ts";
 import { testSpec } from "../../shared/batch/test-spec.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import type { CompiledLab } from "../../shared/lab/compile.ts";
 import { attachFiles, detachFiles, type SourceFiles } from "../../shared/program/attached-files.ts";
 import type { Program } from "../../shared/program/program.ts";
 import { folderOf } from "../../shared/program/source-path.ts";
+import type { SearchSpec } from "../../shared/search/search-spec.ts";
 import { prepareSearch, type SearchSetup } from "../batch/search-setup.ts";
 import { editorSupportFiles } from "../run/editor-support.ts";
 import { compile } from "../run/lab-catalog.ts";

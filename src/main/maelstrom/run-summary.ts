@@ -4,9 +4,9 @@ import { historyFacts } from "../../os/maelstrom/fact-names.ts";
 import { History } from "../../os/maelstrom/history.ts";
 import { type HistoryStatistics, measureHistory } from "../../os/maelstrom/statistics.ts";
 import { decode } from "../../shared/codec.ts";
-import { bodyOf, kindId, offsetOf, readUs, recordAtWord, recordNodeWord } from "../../shared/event-record.ts";
-import { crashReasons } from "../../shared/event-schema.ts";
-import type { Plan } from "../../shared/plan.ts";
+import { bodyOf, kindId, offsetOf, readUs, recordAtWord, recordNodeWord } from "../../shared/events/event-record.ts";
+import { crashReasons } from "../../shared/events/event-schema.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 
 export interface RunStatistics extends HistoryStatistics {
 	/** Sent messages, delivered or not. `servers` leaves out those from and to clients. */

@@ -1,12 +1,12 @@
 /** Runs a test, and observes the one run that its report describes: the failing run, or else the last. Thread: main. */
 import { type PlannedRun, replayOf, runsOfSeed } from "../../core/fault-search/seed-runs.ts";
 import { registry } from "../../os/registry.ts";
-import { type Fault, scheduledFaultLine } from "../../shared/batch/fault-kinds.ts";
-import type { SearchResult, SeedResult } from "../../shared/batch/search-spec.ts";
 import { addSeed, nothingTried, sumByKind } from "../../shared/batch/search-tally.ts";
 import { testVerdict } from "../../shared/batch/test-verdict.ts";
 import { assert } from "../../shared/errors.ts";
-import type { Plan } from "../../shared/plan.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
+import { type Fault, scheduledFaultLine } from "../../shared/search/fault-kinds.ts";
+import type { SearchResult, SeedResult } from "../../shared/search/search-spec.ts";
 import { type HeadlessRun, runHeadless } from "../batch/headless-run.ts";
 import { describeFailure } from "../batch/search-failure.ts";
 import { type CheckedRun, checkedRun, failedVerdicts, overEventLimit } from "../batch/search-job.ts";

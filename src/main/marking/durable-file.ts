@@ -2,7 +2,7 @@
 import { createHash, randomUUID } from "node:crypto";
 import { createReadStream, existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import type { Infer, z } from "../../shared/contract/schema.ts";
+import type { Infer, z } from "../../shared/encoding/schema.ts";
 import { translateFileSystemError } from "../session-store/file-errors.ts";
 
 export const hashContent = (content: string | Uint8Array): string => createHash("sha256").update(content).digest("hex");

@@ -5,14 +5,14 @@
 import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { type AssignmentKey, readKey } from "../../shared/assignment/assignment.ts";
 import { isGradable, qualifiedQuestionId } from "../../shared/assignment/questions.ts";
-import { canonicalJson } from "../../shared/canonical-json.ts";
 import { parseValue } from "../../shared/check/check-grammar.ts";
+import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { isExpression } from "../../shared/lesson/expressions.ts";
 import type { Lesson } from "../../shared/lesson/lesson.ts";
 import { parseSelectionCondition } from "../../shared/lesson/selection.ts";
 import { correctKey, type KeyCorrection } from "../../shared/marking/key-correction.ts";
-import { GrammarError } from "../../shared/scanner.ts";
+import { GrammarError } from "../../shared/text/scanner.ts";
 import { createPlanCache } from "../run/lesson-catalog.ts";
 import { readTextFile } from "../run/text-file.ts";
 import { replaceFile } from "./durable-file.ts";

@@ -3,7 +3,7 @@
  * generated from, and their hashes, so that manual edits can be detected.
  */
 import { basename, join } from "node:path";
-import { type Infer, z } from "../../shared/contract/schema.ts";
+import { type Infer, z } from "../../shared/encoding/schema.ts";
 import { readCached, replaceFile } from "./durable-file.ts";
 
 /** Paths are relative to the output folder. */

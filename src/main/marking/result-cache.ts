@@ -8,7 +8,7 @@ import { appendFileSync, existsSync, readdirSync, readFileSync, statSync } from 
 import { join } from "node:path";
 import type { AssignmentKey } from "../../shared/assignment/assignment.ts";
 import { type MarkedHandIn, markedHandIn } from "../../shared/assignment/marked-hand-in.ts";
-import { canonicalJson } from "../../shared/canonical-json.ts";
+import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import { simulatorVersions } from "../batch/identity.ts";
 import { hashContent, parseCached } from "./durable-file.ts";
 

@@ -3,7 +3,7 @@
  * file) and decisions (an overridden total, or the authors of a file). Both are append-only, so no entered value is ever erased.
  */
 import { randomBytes } from "node:crypto";
-import { type Infer, z } from "../../shared/contract/schema.ts";
+import { type Infer, z } from "../../shared/encoding/schema.ts";
 import { mergeEdit } from "../../shared/marking/mark-merge.ts";
 import { type Decision, decision, type MarkEdit, markValue, roster, type TeacherMark, teacherMark } from "../../shared/marking/records.ts";
 import type { Database, Row } from "../session-store/database.ts";

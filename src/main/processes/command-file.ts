@@ -2,7 +2,7 @@
 import { accessSync, closeSync, constants, openSync, readSync, statSync } from "node:fs";
 import { basename, extname, resolve } from "node:path";
 import { QuorateError } from "../../shared/errors.ts";
-import { joinShellWords } from "../../shared/shell-words.ts";
+import { joinShellWords } from "../../shared/text/shell-words.ts";
 
 const isWindows = process.platform === "win32";
 const headBytes = 256;

@@ -9,10 +9,10 @@ import type { NodeContext, PlainValue, ServiceDefinition } from "../../core/node
 import { processDefinition } from "../../os/process/process.ts";
 import { type ProcessBoot, processService } from "../../os/process/recording.ts";
 import { registry } from "../../os/registry.ts";
-import { parseRule } from "../../shared/command-rule.ts";
+import { parseRule } from "../../shared/command/command-rule.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { kindId, readUs, recordAtWord, recordNodeWord } from "../../shared/event-record.ts";
-import type { Plan } from "../../shared/plan.ts";
+import { kindId, readUs, recordAtWord, recordNodeWord } from "../../shared/events/event-record.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import type { CommandLine } from "./child.ts";
 import { resolveCommand } from "./command-file.ts";
 import { LiveNode } from "./live-node.ts";

@@ -1,6 +1,6 @@
 /** Finds the runs that format 1 answers refer to. A reference is only a session name, which another student's session can have too. */
 import { join } from "node:path";
-import { sessionId } from "../../shared/contract/schema.ts";
+import { sessionId } from "../../shared/encoding/schema.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import type { RecoveredRun } from "../../shared/lesson/action-log.ts";
 import { recoverRun } from "../run/recovered-run.ts";

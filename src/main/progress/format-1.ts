@@ -3,7 +3,7 @@ import { createHash } from "node:crypto";
 import { assignmentId } from "../../shared/assignment/assignment.ts";
 import { studentSchema } from "../../shared/assignment/hand-in.ts";
 import { hexId, lessonKey, people } from "../../shared/contract/progress-calls.ts";
-import { type Infer, list, text, timeUs, z } from "../../shared/contract/schema.ts";
+import { type Infer, list, text, timeUs, z } from "../../shared/encoding/schema.ts";
 import { type RecoveredRun, votes } from "../../shared/lesson/action-log.ts";
 import { lessonLimits } from "../../shared/lesson/lesson.ts";
 import type { LearnerRecord, LessonLogs } from "./learner-record.ts";

@@ -1,8 +1,8 @@
 /** Reads and writes the file with which a learner continues on another computer. See docs/progress.md. */
 import { progressLimits } from "../../shared/contract/progress-calls.ts";
-import { type Infer, z } from "../../shared/contract/schema.ts";
+import { exceededJsonLimit } from "../../shared/encoding/json-limits.ts";
+import { type Infer, z } from "../../shared/encoding/schema.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { exceededJsonLimit } from "../../shared/json-limits.ts";
 import { isProgramAction, logLimits } from "../../shared/lesson/action-log.ts";
 import { readTextFile } from "../run/text-file.ts";
 import { sanitiseText } from "../session-store/database.ts";

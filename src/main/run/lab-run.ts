@@ -6,7 +6,7 @@
  * function of lab, seed and commands.
  */
 import type { RecordedCommand } from "../../core/kernel.ts";
-import { formatCommand } from "../../shared/command-grammar.ts";
+import { formatCommand } from "../../shared/command/command-grammar.ts";
 import { deserialiseError, QuorateError } from "../../shared/errors.ts";
 import { ClusterClient, type ClusterDeath } from "../simulation/cluster-client.ts";
 import {

@@ -4,7 +4,7 @@ import { QuorateError } from "../../shared/errors.ts";
 import { labTextWithCode, type ProgramBlock, programBlocksOf, starterCode } from "../../shared/lesson/exercise.ts";
 import type { Lesson } from "../../shared/lesson/lesson.ts";
 import { fillPlaceholders } from "../../shared/lesson/lesson-text.ts";
-import { suggestionHint } from "../../shared/nearest.ts";
+import { suggestionHint } from "../../shared/text/nearest.ts";
 import type { LabText } from "./lab-catalog.ts";
 import { allLessonIds, embeddedLab, listLessons, parseWithLabs, readNamedLessonText } from "./lesson-catalog.ts";
 

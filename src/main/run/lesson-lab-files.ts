@@ -6,7 +6,7 @@ import { solutionNamePattern } from "../../shared/lesson/directives.ts";
 import type { LabFiles } from "../../shared/lesson/lab-validator.ts";
 import { lessonLimits } from "../../shared/lesson/lesson.ts";
 import { attachFiles } from "../../shared/program/attached-files.ts";
-import { normaliseText } from "../../shared/typed-text.ts";
+import { normaliseText } from "../../shared/text/typed-text.ts";
 import { attachProgramFiles, collectProgramFiles } from "./program-files.ts";
 import { readTextFile } from "./text-file.ts";
 

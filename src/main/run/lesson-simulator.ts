@@ -4,9 +4,9 @@
  */
 import { hash } from "node:crypto";
 import { LRUCache } from "lru-cache";
-import { parseRule } from "../../shared/command-rule.ts";
+import { parseRule } from "../../shared/command/command-rule.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { decodeRecord, kindId } from "../../shared/event-record.ts";
+import { decodeRecord, kindId } from "../../shared/events/event-record.ts";
 import { conditionParts } from "../../shared/lesson/expressions.ts";
 import type { PlanCompiler } from "../../shared/lesson/lab-validator.ts";
 import { formatSelected, matchesEvent, parseSelected, parseSelectionCondition } from "../../shared/lesson/selection.ts";

@@ -7,8 +7,8 @@ import { checkRuleDiffers, kernelDiffers } from "../../core/kernel-changes.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
 import { programErrorsCheck } from "../../shared/check/check.ts";
 import { parseCheck } from "../../shared/check/check-grammar.ts";
-import type { Plan } from "../../shared/plan.ts";
-import type { SessionHeader } from "../../shared/session.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
+import type { SessionHeader } from "../../shared/session/session.ts";
 import type { Session } from "../session-store/reader.ts";
 
 export const kernelPart = "kernel";

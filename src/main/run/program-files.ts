@@ -12,7 +12,7 @@ import { bundleProgram, findExceededLimit, formatProgramProblem, launcherSource,
 import { caseRefusal, type FindSource, type Refusal } from "../../shared/program/resolve-import.ts";
 import { findPathProblem, folderOf, isJsonPath, isTypeScriptPath, programLimits } from "../../shared/program/source-path.ts";
 import { stripTypes } from "../../shared/program/transform-module.ts";
-import { joinShellWords } from "../../shared/shell-words.ts";
+import { joinShellWords } from "../../shared/text/shell-words.ts";
 import { readTextFile } from "./text-file.ts";
 
 /** UTF-16 takes two bytes for a character. */

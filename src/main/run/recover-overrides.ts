@@ -1,9 +1,9 @@
 /** Recovers the options that a run was started with, by comparing its plan with the lab's defaults. Pure. */
 import { registry } from "../../os/registry.ts";
-import { canonicalJson } from "../../shared/canonical-json.ts";
-import { formatHiddenFault } from "../../shared/hidden-fault.ts";
+import { formatHiddenFault } from "../../shared/command/hidden-fault.ts";
+import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import { compileLab, type LabOverrides } from "../../shared/lab/compile.ts";
-import type { Plan, ScheduledCommand } from "../../shared/plan.ts";
+import type { Plan, ScheduledCommand } from "../../shared/plan/plan.ts";
 import { formatDurationUs } from "../../shared/units.ts";
 
 /** @throws QuorateError if the lab does not compile, because it was tampered with or is from another version */

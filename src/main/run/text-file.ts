@@ -1,7 +1,7 @@
 /** Reads a user's text file from disk, within a size limit. */
 import { readFileSync, statSync } from "node:fs";
 import { QuorateError } from "../../shared/errors.ts";
-import { checkFileSize, decodeText, type TextFileOptions } from "../../shared/text-decoding.ts";
+import { checkFileSize, decodeText, type TextFileOptions } from "../../shared/text/text-decoding.ts";
 
 /** @throws QuorateError `lab-invalid` if the file is too large or not text, `lab-not-found` if it is unreadable */
 export function readTextFile(path: string, { fileName, bytesMax }: TextFileOptions): string {

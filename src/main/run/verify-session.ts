@@ -8,8 +8,8 @@ import { isNeededForPlayback, type PlaybackRecording } from "../../core/playback
 import { digestBytes, type RecordedRun, type Verification } from "../../core/verify.ts";
 import { differingResults } from "../../shared/check/result.ts";
 import { deserialiseError, QuorateError } from "../../shared/errors.ts";
-import { decodeRecord, RecordBuffer, recordLengthWord, recordNodeWord } from "../../shared/event-record.ts";
-import type { Plan } from "../../shared/plan.ts";
+import { decodeRecord, RecordBuffer, recordLengthWord, recordNodeWord } from "../../shared/events/event-record.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import { eventText, formatTime } from "../../shared/projection/event-text.ts";
 import type { Session } from "../session-store/reader.ts";
 import { ClusterClient } from "../simulation/cluster-client.ts";

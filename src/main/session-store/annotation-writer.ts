@@ -1,7 +1,7 @@
 /** Writes notes, answers and fields to a session. The session writer commits them. */
-import { canonicalJson, type JsonValue } from "../../shared/canonical-json.ts";
+import { canonicalJson, type JsonValue } from "../../shared/encoding/canonical-json.ts";
 import { assert } from "../../shared/errors.ts";
-import { type NoteChange, type SessionAnswer, type SessionFieldKey, type SessionNote, sessionLimits } from "../../shared/session.ts";
+import { type NoteChange, type SessionAnswer, type SessionFieldKey, type SessionNote, sessionLimits } from "../../shared/session/session.ts";
 import { deleteAnnotation, findNoteId, insertAnswer, insertNote, putField } from "./annotations.ts";
 import type { Database } from "./database.ts";
 

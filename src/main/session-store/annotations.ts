@@ -2,9 +2,9 @@
  * Storage of annotations: notes, answers, lab files and fields (key-value metadata). Rows are validated on read, as in rows.ts, and
  * one hash over all of them is part of the file's seal (see seal.ts).
  */
-import { sameBytes } from "../../shared/bytes.ts";
-import { canonicalJson, type JsonValue } from "../../shared/canonical-json.ts";
-import { type LabFile, type SessionAnswer, type SessionFieldKey, type SessionNote, sessionLimits } from "../../shared/session.ts";
+import { sameBytes } from "../../shared/encoding/bytes.ts";
+import { canonicalJson, type JsonValue } from "../../shared/encoding/canonical-json.ts";
+import { type LabFile, type SessionAnswer, type SessionFieldKey, type SessionNote, sessionLimits } from "../../shared/session/session.ts";
 import type { Database, Row } from "./database.ts";
 import { anyNaN, isHash, isIntegerInRange, isText, readIntegerColumn, storedBranch } from "./rows.ts";
 import { SealHash, sha256 } from "./seal.ts";

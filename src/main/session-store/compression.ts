@@ -7,8 +7,8 @@
  */
 import { constants as zlib, zstdCompressSync, zstdDecompressSync } from "node:zlib";
 import { assert, QuorateError } from "../../shared/errors.ts";
-import { recordLengthWord } from "../../shared/event-record.ts";
-import { sessionLimits } from "../../shared/session.ts";
+import { recordLengthWord } from "../../shared/events/event-record.ts";
+import { sessionLimits } from "../../shared/session/session.ts";
 import type { SelectedRecords } from "./recording.ts";
 import { type SealedBlock, type SealedPart, sha256 } from "./seal.ts";
 

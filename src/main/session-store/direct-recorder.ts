@@ -1,7 +1,7 @@
 /** Recorder that writes synchronously on the kernel's thread. */
 import type { LogBlock } from "../../core/log-sink.ts";
 import type { QuorateError } from "../../shared/errors.ts";
-import type { NoteChange, RecordedCommand } from "../../shared/session.ts";
+import type { NoteChange, RecordedCommand } from "../../shared/session/session.ts";
 import { BlockSelector, type RecordingEnd, type RecordingTarget, type SessionRecorder } from "./recording.ts";
 import { asQuorateError, RecordingJob } from "./recording-job.ts";
 

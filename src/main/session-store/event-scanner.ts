@@ -1,9 +1,9 @@
 /** Finds, checks and unpacks the event blocks of one run in an open session file, one part at a time. */
 import { blockEvents } from "../../core/log-sink.ts";
-import { sameBytes } from "../../shared/bytes.ts";
+import { sameBytes } from "../../shared/encoding/bytes.ts";
 import type { QuorateError } from "../../shared/errors.ts";
-import { readUs, recordAtWord } from "../../shared/event-record.ts";
-import type { SessionDetail } from "../../shared/session.ts";
+import { readUs, recordAtWord } from "../../shared/events/event-record.ts";
+import type { SessionDetail } from "../../shared/session/session.ts";
 import type { BranchView } from "./branch-view.ts";
 import { unpack } from "./compression.ts";
 import type { Database } from "./database.ts";

@@ -7,11 +7,11 @@
  */
 
 import { blockEvents } from "../../core/log-sink.ts";
-import { sameBytes } from "../../shared/bytes.ts";
+import { sameBytes } from "../../shared/encoding/bytes.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { eventSchemaVersion } from "../../shared/event-schema.ts";
-import type { Plan } from "../../shared/plan.ts";
-import { type DamagedPart, type SessionHeader, sessionLimits } from "../../shared/session.ts";
+import { eventSchemaVersion } from "../../shared/events/event-schema.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
+import { type DamagedPart, type SessionHeader, sessionLimits } from "../../shared/session/session.ts";
 import { annotationsDigest, filesAreIntact } from "./annotations.ts";
 import { type Database, notASessionError, sanitiseText, translateError } from "./database.ts";
 import { allBranches, type BlockRow, blockRow, branchCount, branchRow, commandRow, partRecords, runCount, storedBranch } from "./rows.ts";

@@ -6,10 +6,10 @@
  */
 
 import { statSync } from "node:fs";
-import type { JsonValue } from "../../shared/canonical-json.ts";
+import type { JsonValue } from "../../shared/encoding/canonical-json.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import type { Plan } from "../../shared/plan.ts";
-import { programMessageIndex } from "../../shared/projection/program-messages.ts";
+import { programMessageIndex } from "../../shared/events/program-messages.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import {
 	type DamagedPart,
 	guideFile,
@@ -21,7 +21,7 @@ import {
 	type SessionHead,
 	type SessionHeader,
 	type SessionNote,
-} from "../../shared/session.ts";
+} from "../../shared/session/session.ts";
 import { answerRow, fieldValue, labFilePaths, labFileRow, noteRow } from "./annotations.ts";
 import { type BranchView, createBranchView } from "./branch-view.ts";
 import { copyRun } from "./copy-run.ts";

@@ -1,6 +1,6 @@
 /** Fast structural check of a record from an untrusted file: the cheap half of `decodeRecord`. */
-import { headerWords, layoutOf, recordLengthWord } from "../../shared/event-record.ts";
-import { eventKindById, eventKinds } from "../../shared/event-schema.ts";
+import { headerWords, layoutOf, recordLengthWord } from "../../shared/events/event-record.ts";
+import { eventKindById, eventKinds } from "../../shared/events/event-schema.ts";
 
 const fixedWordsByKind = new Int32Array(eventKindById.length);
 const bodyLengthWordByKind = new Int32Array(eventKindById.length);

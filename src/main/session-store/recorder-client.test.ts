@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { DirectRecorder } from "../../../test/support/direct-recorder.ts";
 import { playSyntheticRun, syntheticLog, syntheticSession } from "../../../test/support/synthetic-run.ts";
-import { recordLengthWord } from "../../shared/event-record.ts";
+import { recordLengthWord } from "../../shared/events/event-record.ts";
 import { openSession } from "./reader.ts";
 import { RecorderClient } from "./recorder-client.ts";
 import type { SessionRecorder } from "./recording.ts";

@@ -4,7 +4,7 @@
  * copy.
  */
 import type { SerialisedError } from "../../shared/errors.ts";
-import type { NoteChange, RecordedCommand } from "../../shared/session.ts";
+import type { NoteChange, RecordedCommand } from "../../shared/session/session.ts";
 import type { BlockInput, RecordingEnd, RecordingTarget } from "./recording.ts";
 
 /** Word indices in the shared control block. */

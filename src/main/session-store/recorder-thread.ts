@@ -6,7 +6,7 @@
 import { once } from "node:events";
 import { type MessagePort, parentPort } from "node:worker_threads";
 import { assert, serialiseError } from "../../shared/errors.ts";
-import { sessionDetails } from "../../shared/session.ts";
+import { sessionDetails } from "../../shared/session/session.ts";
 import { control, type FromRecorder, type RecorderBatch, type RecorderInit, recorderStates } from "./recorder-protocol.ts";
 import { asQuorateError, commitEveryMs, RecordingJob } from "./recording-job.ts";
 

@@ -3,7 +3,7 @@
  * direct recorder.
  */
 import { QuorateError } from "../../shared/errors.ts";
-import type { NoteChange, RecordedCommand } from "../../shared/session.ts";
+import type { NoteChange, RecordedCommand } from "../../shared/session/session.ts";
 import { packRecords } from "./compression.ts";
 import { translateError } from "./database.ts";
 import type { BlockInput, RecordingEnd, RecordingTarget } from "./recording.ts";

@@ -5,7 +5,7 @@
  */
 import type { LogBlock, LogSink } from "../../core/log-sink.ts";
 import type { QuorateError } from "../../shared/errors.ts";
-import { RecordBuffer, readUs, recordAtWord, recordLengthWord } from "../../shared/event-record.ts";
+import { RecordBuffer, readUs, recordAtWord, recordLengthWord } from "../../shared/events/event-record.ts";
 import {
 	type LabFile,
 	type NoteChange,
@@ -14,7 +14,7 @@ import {
 	type SessionDetail,
 	type SessionHeader,
 	storedKinds,
-} from "../../shared/session.ts";
+} from "../../shared/session/session.ts";
 
 /** The inputs that define a new session. */
 export interface NewSession {

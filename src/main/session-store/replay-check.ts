@@ -5,7 +5,7 @@
  */
 
 import { blockEvents } from "../../core/log-sink.ts";
-import { sameBytes } from "../../shared/bytes.ts";
+import { sameBytes } from "../../shared/encoding/bytes.ts";
 import { assert, QuorateError } from "../../shared/errors.ts";
 import { type PackedBlock, unpack } from "./compression.ts";
 import type { Database } from "./database.ts";

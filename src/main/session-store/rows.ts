@@ -6,8 +6,8 @@
  * that take a run convert it themselves.
  */
 import { blockEvents } from "../../core/log-sink.ts";
-import { type CommandOrigin, commandOrigins } from "../../shared/event-schema.ts";
-import { type RecordedCommand, sessionLimits } from "../../shared/session.ts";
+import { type CommandOrigin, commandOrigins } from "../../shared/events/event-schema.ts";
+import { type RecordedCommand, sessionLimits } from "../../shared/session/session.ts";
 import type { PackedPart } from "./compression.ts";
 import type { Database, Row } from "./database.ts";
 import type { BranchRow, SealedBlock, SealedPart } from "./seal.ts";

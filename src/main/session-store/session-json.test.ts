@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { syntheticPlan, syntheticSession } from "../../../test/support/synthetic-run.ts";
-import { canonicalJson } from "../../shared/canonical-json.ts";
+import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import type { Plan } from "../../shared/plan.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import { type ParsedJson, readHeader, readPlan, readVerdicts } from "./session-json.ts";
 
 const currentFormat = 2;

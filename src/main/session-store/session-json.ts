@@ -4,8 +4,8 @@
  */
 import { z } from "zod";
 import { QuorateError } from "../../shared/errors.ts";
-import { nodesMax, type Plan } from "../../shared/plan.ts";
-import { type RecordedCheckResult, type SessionHeader, sessionDetails } from "../../shared/session.ts";
+import { nodesMax, type Plan } from "../../shared/plan/plan.ts";
+import { type RecordedCheckResult, type SessionHeader, sessionDetails } from "../../shared/session/session.ts";
 import { sanitiseText } from "./database.ts";
 
 const us = z.int();

@@ -1,6 +1,6 @@
 /** Events as they are read from a session, with the types of program messages resolved. */
-import { type DecodedEvent, decodeRecord } from "../../shared/event-record.ts";
-import type { Plan } from "../../shared/plan.ts";
+import { type DecodedEvent, decodeRecord } from "../../shared/events/event-record.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import { MessageTypes } from "../../shared/projection/message-types.ts";
 
 /** A stored event. Retaining it retains the words of its whole block. */

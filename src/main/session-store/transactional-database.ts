@@ -4,7 +4,7 @@
  */
 import { mkdirSync, statSync } from "node:fs";
 import { dirname, resolve } from "node:path";
-import { z } from "../../shared/contract/schema.ts";
+import { z } from "../../shared/encoding/schema.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { Database, isBusy, isCorruptionError, needsCopy } from "./database.ts";
 import { isDiskFull } from "./file-errors.ts";

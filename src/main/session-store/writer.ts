@@ -6,10 +6,10 @@
  */
 import { existsSync } from "node:fs";
 import { blockEvents } from "../../core/log-sink.ts";
-import { canonicalJson } from "../../shared/canonical-json.ts";
+import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import { assert, QuorateError } from "../../shared/errors.ts";
-import type { RecordedCheckResult, RecordedCommand, SessionHeader } from "../../shared/session.ts";
-import { sessionLimits } from "../../shared/session.ts";
+import type { RecordedCheckResult, RecordedCommand, SessionHeader } from "../../shared/session/session.ts";
+import { sessionLimits } from "../../shared/session/session.ts";
 import { AnnotationWriter } from "./annotation-writer.ts";
 import { annotationsDigest, insertLabFile } from "./annotations.ts";
 import type { PackedBlock } from "./compression.ts";

@@ -2,12 +2,12 @@
 import type { EventObserver } from "../../core/log-sink.ts";
 import { serviceStanding } from "../../os/standing.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { bodyOf, kindId, offsetOf, readUs, recordAtWord, recordNodeWord } from "../../shared/event-record.ts";
-import { suggestionHint } from "../../shared/nearest.ts";
-import type { Plan } from "../../shared/plan.ts";
-import { planIndexOf } from "../../shared/plan-index.ts";
+import { bodyOf, kindId, offsetOf, readUs, recordAtWord, recordNodeWord } from "../../shared/events/event-record.ts";
+import { decodeOrNull } from "../../shared/events/preview.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
+import { planIndexOf } from "../../shared/plan/plan-index.ts";
 import type { FactEntry } from "../../shared/projection/latest-facts.ts";
-import { decodeOrNull } from "../../shared/projection/preview.ts";
+import { suggestionHint } from "../../shared/text/nearest.ts";
 import type { Breakpoint } from "./cluster-protocol.ts";
 
 /** @returns an observer that calls `stop` for each matching event */

@@ -10,12 +10,12 @@ import type { InFlightSummary } from "../../core/network/network.ts";
 import type { Inspection, PlainValue } from "../../core/node-api.ts";
 import type { RecordedRun, Verification } from "../../core/verify.ts";
 import type { SerialisedError } from "../../shared/errors.ts";
-import type { EventKind } from "../../shared/event-schema.ts";
-import type { Plan } from "../../shared/plan.ts";
+import type { EventKind } from "../../shared/events/event-schema.ts";
+import type { NamedMessage } from "../../shared/events/program-messages.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import type { FactQueryResult } from "../../shared/projection/latest-facts.ts";
-import type { NamedMessage } from "../../shared/projection/program-messages.ts";
 import type { ProjectionSnapshot } from "../../shared/projection/snapshot.ts";
-import type { NoteChange } from "../../shared/session.ts";
+import type { NoteChange } from "../../shared/session/session.ts";
 import type { RecordingTarget } from "../session-store/recording.ts";
 import type { LostMessage } from "./recent-losses.ts";
 

@@ -6,10 +6,10 @@ import type { RecordedCommand as GivenCommand } from "../../core/kernel.ts";
 import type { EventObserver } from "../../core/log-sink.ts";
 import { decode } from "../../shared/codec.ts";
 import { assert } from "../../shared/errors.ts";
-import { bodyOf, kindId, offsetOf, readUs, recordAtWord } from "../../shared/event-record.ts";
-import { type CommandOrigin, commandOrigins } from "../../shared/event-schema.ts";
-import type { ScheduledCommand } from "../../shared/plan.ts";
-import type { RecordedCommand } from "../../shared/session.ts";
+import { bodyOf, kindId, offsetOf, readUs, recordAtWord } from "../../shared/events/event-record.ts";
+import { type CommandOrigin, commandOrigins } from "../../shared/events/event-schema.ts";
+import type { ScheduledCommand } from "../../shared/plan/plan.ts";
+import type { RecordedCommand } from "../../shared/session/session.ts";
 
 const refusedKindId = kindId("commandRefused");
 const sequenceWord = offsetOf("commandApplied", "commandSequence");

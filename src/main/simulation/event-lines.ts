@@ -4,11 +4,11 @@
  */
 
 import type { EventObserver } from "../../core/log-sink.ts";
-import { type DecodedEvent, decodeRecord, readUs, recordAtWord } from "../../shared/event-record.ts";
-import { type EventKind, eventKinds, eventSchema } from "../../shared/event-schema.ts";
-import type { Plan } from "../../shared/plan.ts";
+import { type DecodedEvent, decodeRecord, readUs, recordAtWord } from "../../shared/events/event-record.ts";
+import { type EventKind, eventKinds, eventSchema } from "../../shared/events/event-schema.ts";
+import { decodeOrNull } from "../../shared/events/preview.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import { eventText } from "../../shared/projection/event-text.ts";
-import { decodeOrNull } from "../../shared/projection/preview.ts";
 import { isMissingProgramValue } from "../../shared/projection/program-nodes.ts";
 import type { EventLine } from "./cluster-protocol.ts";
 

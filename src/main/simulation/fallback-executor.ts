@@ -6,8 +6,8 @@
 import type { BootInput, Delivery, Executor, NodeControl, NodeInspection, WindowResult } from "../../core/executor.ts";
 import { Kernel } from "../../core/kernel.ts";
 import { assert } from "../../shared/errors.ts";
-import type { RecordBuffer } from "../../shared/event-record.ts";
-import type { Plan } from "../../shared/plan.ts";
+import type { RecordBuffer } from "../../shared/events/event-record.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import { sha256 } from "../session-store/seal.ts";
 import { OverloadMonitor } from "./overload-monitor.ts";
 

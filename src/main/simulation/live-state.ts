@@ -6,10 +6,10 @@
 import type { Kernel } from "../../core/kernel.ts";
 import type { InFlightSummary } from "../../core/network/network.ts";
 import { sampleFastFlights } from "../../shared/drawing/fast-flights.ts";
+import { readMessageType } from "../../shared/events/program-messages.ts";
 import { programMessageName } from "../../shared/program/message.ts";
 import { type FactQueryResult, LatestFacts } from "../../shared/projection/latest-facts.ts";
 import { MessageTypes } from "../../shared/projection/message-types.ts";
-import { readMessageType } from "../../shared/projection/program-messages.ts";
 import type { NodeContents, RenderState } from "./cluster-protocol.ts";
 import { RecentLosses } from "./recent-losses.ts";
 

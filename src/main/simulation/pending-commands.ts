@@ -4,7 +4,7 @@
  */
 import type { Kernel, RecordedCommand } from "../../core/kernel.ts";
 import { QuorateError, serialiseError } from "../../shared/errors.ts";
-import { normaliseLine } from "../../shared/typed-text.ts";
+import { normaliseLine } from "../../shared/text/typed-text.ts";
 import { formatDurationUs } from "../../shared/units.ts";
 import type { FromCluster, RunTask } from "./cluster-protocol.ts";
 

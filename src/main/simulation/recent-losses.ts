@@ -3,9 +3,9 @@
  * a message got, so that is taken from the previous in-flight report. Runs on the cluster thread.
  */
 import type { InFlightSummary } from "../../core/network/network.ts";
-import { kindId, offsetOf, readUs, recordAtWord, recordKindWord, recordNodeWord } from "../../shared/event-record.ts";
-import { dropReasons } from "../../shared/event-schema.ts";
-import type { Plan } from "../../shared/plan.ts";
+import { kindId, offsetOf, readUs, recordAtWord, recordKindWord, recordNodeWord } from "../../shared/events/event-record.ts";
+import { dropReasons } from "../../shared/events/event-schema.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 
 export interface LostMessage extends InFlightSummary {
 	/** When the message was lost: between `enteredUs` and `arrivesUs`, its expected arrival at the end of the link. */

@@ -3,7 +3,7 @@
  * blocks from the branch point on. Runs on the cluster thread.
  */
 import type { LogBlock, LogSink } from "../../core/log-sink.ts";
-import { sameBytes } from "../../shared/bytes.ts";
+import { sameBytes } from "../../shared/encoding/bytes.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import type { ForkPoint } from "./cluster-protocol.ts";
 

@@ -10,7 +10,7 @@ import type { ServiceRegistry } from "../../core/node-api.ts";
 import { serviceStanding } from "../../os/standing.ts";
 import { type SerialisedError, serialiseError } from "../../shared/errors.ts";
 import { Projection } from "../../shared/projection/projection.ts";
-import type { RecordedCommand as FileCommand, RecordedCheckResult } from "../../shared/session.ts";
+import type { RecordedCommand as FileCommand, RecordedCheckResult } from "../../shared/session/session.ts";
 import type { RecordingTarget, SessionRecorder } from "../session-store/recording.ts";
 import { sha256 } from "../session-store/seal.ts";
 import { toQuorateError } from "../session-store/unknown-error.ts";

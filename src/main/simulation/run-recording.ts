@@ -4,7 +4,7 @@
  */
 import type { Kernel } from "../../core/kernel.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import type { NoteChange, RecordedCommand } from "../../shared/session.ts";
+import type { NoteChange, RecordedCommand } from "../../shared/session/session.ts";
 import type { RecordingEnd, RecordingTarget, SessionRecorder } from "../session-store/recording.ts";
 import type { FromCluster, RunTask } from "./cluster-protocol.ts";
 import { ReplaySink } from "./replay-sink.ts";

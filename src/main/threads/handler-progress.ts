@@ -2,7 +2,7 @@
  * Shared memory in which a thread publishes the handler that it is running, so that another thread can identify a hung one. One
  * writer, any number of readers. Never affects a run's result.
  */
-import { readUs, writeUs } from "../../shared/event-record.ts";
+import { readUs, writeUs } from "../../shared/events/event-record.ts";
 
 /** Incremented at each handler start. It wraps through 0, so `insideWord` says whether a handler is running. */
 const countWord = 0;

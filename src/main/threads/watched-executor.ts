@@ -5,8 +5,8 @@
 import type { BootInput, Delivery, Executor, NodeControl, NodeInspection, WindowResult } from "../../core/executor.ts";
 import { InlineExecutor } from "../../core/inline-executor.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
-import type { RecordBuffer } from "../../shared/event-record.ts";
-import type { Plan } from "../../shared/plan.ts";
+import type { RecordBuffer } from "../../shared/events/event-record.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import type { HandlerProgress } from "./handler-progress.ts";
 
 export class WatchedExecutor implements Executor {

@@ -5,7 +5,7 @@
  * Must not know: what the other nodes have delivered. The invariants check that.
  */
 import type { Inspection, Message, NodeContext, PlainValue, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
-import type { MessageShapes } from "../../shared/body-shape.ts";
+import type { MessageShapes } from "../../shared/plan/body-shape.ts";
 import { formatThousands } from "../../shared/units.ts";
 import { type Group, groupOf } from "../common/group/group.ts";
 import { type BroadcastConfig, broadcastSettings, readBroadcastConfig } from "./config.ts";

@@ -4,7 +4,7 @@
  *
  * @source Gray and Lamport, Consensus on Transaction Commit (ACM TODS 31, 2006), section 4
  */
-import type { BodyShape } from "../../shared/body-shape.ts";
+import type { BodyShape } from "../../shared/plan/body-shape.ts";
 
 export type Value = "prepared" | "aborted";
 

@@ -4,7 +4,7 @@
  * can continue if there is no partition; with Paxos Commit they can continue while a majority is available.
  */
 import type { Handled, Inspection, Message, NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
-import type { MessageShapes } from "../../shared/body-shape.ts";
+import type { MessageShapes } from "../../shared/plan/body-shape.ts";
 import { type Group, groupOf } from "../common/group/group.ts";
 import { type CommitConfig, commitSettings, readCommitConfig } from "./config.ts";
 import {

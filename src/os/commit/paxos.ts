@@ -7,7 +7,7 @@
  * @source Gray and Lamport, Consensus on Transaction Commit (ACM TODS 31, 2006), section 4
  */
 import type { Message, NodeContext, PlainValue, Signal, Task } from "../../core/node-api.ts";
-import type { MessageShapes } from "../../shared/body-shape.ts";
+import type { MessageShapes } from "../../shared/plan/body-shape.ts";
 import type { Forgotten } from "../common/journal/forgotten.ts";
 import { Journal } from "../common/journal/journal.ts";
 import { type Accepted, Acceptor, acceptedShape, decodeAccepted, encodeAccepted, proposalFor, type Value } from "./acceptor.ts";

@@ -1,5 +1,5 @@
 /** Names of the services, messages, timers and spans of both variants. */
-import type { MessageShapes } from "../../shared/body-shape.ts";
+import type { MessageShapes } from "../../shared/plan/body-shape.ts";
 import type { PartInput, WorkName } from "./works.ts";
 
 export const boxService = "coupling-box";

@@ -5,7 +5,7 @@
  * Requires links that lose no messages, and members that do not crash: the lock of a crashed member is never released.
  */
 import type { Alarm, Inspection, Message, NodeContext, PlainValue, Service, ServiceDefinition, Signal, Task } from "../../core/node-api.ts";
-import type { MessageShapes } from "../../shared/body-shape.ts";
+import type { MessageShapes } from "../../shared/plan/body-shape.ts";
 import { type Group, groupOf } from "../common/group/group.ts";
 import { type DeadlockConfig, deadlockSettings, readDeadlockConfig } from "./config.ts";
 import { EdgeChaser, type Probe, probesPerRing, type Waiting } from "./edge-chasing.ts";

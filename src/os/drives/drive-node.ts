@@ -6,7 +6,7 @@
  * messages. The content of units is not simulated, only their place and size.
  */
 import type { Drive, Inspection, Message, NodeContext, PlainValue, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
-import type { BodyShape, MessageShapes } from "../../shared/body-shape.ts";
+import type { BodyShape, MessageShapes } from "../../shared/plan/body-shape.ts";
 import { Fifo } from "../common/fifo.ts";
 import { type DriveNodeConfig, driveNodeSettings, readDriveNodeConfig } from "./config.ts";
 import { pieceData } from "./piece.ts";

@@ -2,7 +2,7 @@
  * The messages between the coordinator and the nodes with drives. The number of a unit is the number of its stripe times
  * the units per stripe, plus its index in the stripe. The drives of a node are numbered from 0.
  */
-import type { PartsOf } from "../../shared/body-shape.ts";
+import type { PartsOf } from "../../shared/plan/body-shape.ts";
 
 export const nodeService = "drives";
 export const coordinatorService = "drives-coordinator";

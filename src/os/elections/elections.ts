@@ -6,7 +6,7 @@
  * in it (output commit delays them), and asks the others for their round when it starts (restart-rules.ts).
  */
 import type { Alarm, Inspection, Message, NodeContext, PlainValue, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
-import type { MessageShapes, PartsOf } from "../../shared/body-shape.ts";
+import type { MessageShapes, PartsOf } from "../../shared/plan/body-shape.ts";
 import { type Group, groupOf } from "../common/group/group.ts";
 import { Journal } from "../common/journal/journal.ts";
 import { BullyElection } from "./bully.ts";

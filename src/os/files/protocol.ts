@@ -2,7 +2,7 @@
  * The messages between clients, block servers and stewards. Each receiver checks the bodies (validate.ts), because they can
  * contain anything. Plain data. Pure.
  */
-import type { PartsOf } from "../../shared/body-shape.ts";
+import type { PartsOf } from "../../shared/plan/body-shape.ts";
 
 /** Client or block server to block server: one packet of a part, and the next nodes. */
 export const writeMessage = "files.write";

@@ -3,8 +3,8 @@
  * essential, and losing a tenth of all messages costs only one or two rounds.
  */
 import type { Fact, Inspection, Invariant, Message, NodeContext, Service, ServiceDefinition } from "../../core/node-api.ts";
-import type { MessageShapes } from "../../shared/body-shape.ts";
 import { isFact } from "../../shared/fact.ts";
+import type { MessageShapes } from "../../shared/plan/body-shape.ts";
 import { type Group, groupOf } from "../common/group/group.ts";
 import { type GossipConfig, gossipSettings, readGossipConfig } from "./config.ts";
 import { rumourLearned, rumourStarted, spreadExpected } from "./fact-names.ts";

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { runService, type ServiceRun, type ServiceRunOptions } from "../../../test/support/service-run.ts";
-import type { ClockModel } from "../../shared/plan.ts";
+import type { ClockModel } from "../../shared/plan/plan.ts";
 import { readClocksConfig } from "./config.ts";
 import { compareHybrid, HybridClock, type HybridTime } from "./hybrid.ts";
 import { LamportClock } from "./lamport.ts";

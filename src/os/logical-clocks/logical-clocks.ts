@@ -6,8 +6,8 @@
  * Must not know: simulation time. The invariants check which writes each write had seen.
  */
 import type { Inspection, Message, NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
-import type { MessageShapes } from "../../shared/body-shape.ts";
 import type { FactValue } from "../../shared/fact.ts";
+import type { MessageShapes } from "../../shared/plan/body-shape.ts";
 import { type Group, groupOf } from "../common/group/group.ts";
 import { type ClocksConfig, clocksSettings, readClocksConfig } from "./config.ts";
 import { noteKept, noteWritten, type WriteId } from "./fact-names.ts";

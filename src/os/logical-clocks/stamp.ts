@@ -2,7 +2,7 @@
  * The timestamps that order all writes. It depends on the clock whether this order respects cause and effect. Pure.
  */
 import type { PlainValue } from "../../core/node-api.ts";
-import type { BodyShape, PartsOf } from "../../shared/body-shape.ts";
+import type { BodyShape, PartsOf } from "../../shared/plan/body-shape.ts";
 import type { HybridTime } from "./hybrid.ts";
 import type { Vector } from "./vector.ts";
 

@@ -3,7 +3,7 @@
  * distinguish a crashed one from a slow one, so a message from the suspect ends the suspicion.
  */
 import type { NodeContext, Service, ServiceDefinition } from "../../core/node-api.ts";
-import type { BodyShape, MessageShapes } from "../../shared/body-shape.ts";
+import type { BodyShape, MessageShapes } from "../../shared/plan/body-shape.ts";
 import { groupOf } from "../common/group/group.ts";
 import { type MembershipConfig, membershipSettings, readMembershipConfig } from "./config.ts";
 import type { Detector } from "./detector.ts";

@@ -4,8 +4,9 @@
  * @source SWIM (2002), section 4.1 (infection-style dissemination): each piece of news is sent at most lambda log n times,
  * those sent least often first
  */
-import type { BodyShape } from "../../shared/body-shape.ts";
+
 import type { PlainValue } from "../../shared/codec.ts";
+import type { BodyShape } from "../../shared/plan/body-shape.ts";
 import type { Opinion } from "./fact-names.ts";
 import { logOf } from "./formulas.ts";
 import { memberStates } from "./opinions.ts";

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { runService, type ServiceRun } from "../../../test/support/service-run.ts";
 import type { PlainValue } from "../../core/node-api.ts";
 import { type FactValue, isFact } from "../../shared/fact.ts";
-import type { LinkModel } from "../../shared/plan.ts";
+import type { LinkModel } from "../../shared/plan/plan.ts";
 import { mutexAlgorithms } from "./algorithm.ts";
 import { readMutexConfig } from "./config.ts";
 import { consentChanged, entryWanted, sectionEntered } from "./fact-names.ts";

@@ -1,6 +1,6 @@
 /** The messages between servers, database, witness, power switch and customers of the pair. Pure. */
 import type { PlainValue } from "../../core/node-api.ts";
-import type { MessageShapes } from "../../shared/body-shape.ts";
+import type { MessageShapes } from "../../shared/plan/body-shape.ts";
 import type { Role } from "./fact-names.ts";
 
 export const pairService = "pair";

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { labPlan, runPlan } from "../../../test/support/lab-run.ts";
 import { describeRecord } from "../../core/checks/evidence-text.ts";
 import type { EventObserver } from "../../core/log-sink.ts";
-import { kindId } from "../../shared/event-record.ts";
+import { kindId } from "../../shared/events/event-record.ts";
 
 test("a power cut is described as one, and is no program error", () => {
 	const plan = labPlan("split-brain", { parameters: { guard: "stonith", tokens: "ignored" } });

@@ -12,8 +12,8 @@
  * cut.
  */
 import type { Message, NodeContext, PlainValue, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
+import { powerCutError, powerCutPattern } from "../../shared/events/power-cut.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
-import { powerCutError, powerCutPattern } from "../../shared/power-cut.ts";
 import { readSettings } from "../common/config/read-settings.ts";
 import { bmcService, cutPowerMessage, offMessage, powerBodies, powerOffMessage, powerService, powerSupplyService } from "./contract.ts";
 

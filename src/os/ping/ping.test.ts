@@ -4,7 +4,7 @@ import { tinyPlan } from "../../../test/support/tiny-plan.ts";
 import { InlineExecutor } from "../../core/inline-executor.ts";
 import { Kernel } from "../../core/kernel.ts";
 import type { PlainValue } from "../../core/node-api.ts";
-import type { LinkModel } from "../../shared/plan.ts";
+import type { LinkModel } from "../../shared/plan/plan.ts";
 import { registry } from "../registry.ts";
 import { readPingConfig } from "./config.ts";
 

@@ -5,7 +5,7 @@
  * Must not know: what is between the nodes. A lost message and a crashed node look the same.
  */
 import type { Message, NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
-import type { MessageShapes } from "../../shared/body-shape.ts";
+import type { MessageShapes } from "../../shared/plan/body-shape.ts";
 import { type PingConfig, pingSettings, readEchoConfig, readPingConfig } from "./config.ts";
 
 const echoMessage = "ping.echo";

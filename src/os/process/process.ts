@@ -5,8 +5,8 @@
  * done with other input, so the node stops and says so.
  */
 import type { Message, NodeContext, PlainValue, Service, ServiceDefinition } from "../../core/node-api.ts";
+import { playbackStopPattern, playbackStopText } from "../../shared/events/playback-stop.ts";
 import { isConfigMap } from "../../shared/lab/settings.ts";
-import { playbackStopPattern, playbackStopText } from "../../shared/playback-stop.ts";
 import { programMessageName } from "../../shared/program/message.ts";
 import { applyOutputs, hashInput, outputTimerName, type ProcessBoot, type ProcessConfig, type ProcessMessage, processService } from "./recording.ts";
 

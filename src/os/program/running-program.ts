@@ -1,7 +1,7 @@
 /** One start of a program on one node: passes events into the sandbox and applies the effects that come out. */
 import type { Inspection, Message, NodeContext, Sandbox, SandboxStop, Timer } from "../../core/node-api.ts";
 import { fail } from "../../shared/errors.ts";
-import { nodesMax } from "../../shared/plan.ts";
+import { nodesMax } from "../../shared/plan/plan.ts";
 import type { MaelstromBody } from "../../shared/program/message.ts";
 import type { Program, ProgramConfig } from "../../shared/program/program.ts";
 import { ApiMessages } from "./api-messages.ts";

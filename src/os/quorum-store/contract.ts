@@ -1,6 +1,6 @@
 /** The messages of the quorum store, between a client and a node, and between nodes. Pure. */
 import type { PlainValue } from "../../core/node-api.ts";
-import type { MessageShapes } from "../../shared/body-shape.ts";
+import type { MessageShapes } from "../../shared/plan/body-shape.ts";
 import type { Vector, Version } from "./fact-names.ts";
 import type { Reconciliation } from "./versions.ts";
 

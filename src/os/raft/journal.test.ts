@@ -5,7 +5,7 @@ import { plainDisk, registryOf, service, tinyPlan } from "../../../test/support/
 import { InlineExecutor } from "../../core/inline-executor.ts";
 import { Kernel } from "../../core/kernel.ts";
 import type { Drive, NodeContext, Task } from "../../core/node-api.ts";
-import type { DiskPlan } from "../../shared/plan.ts";
+import type { DiskPlan } from "../../shared/plan/plan.ts";
 import { Journal } from "./journal.ts";
 import type { Entry, StoredState } from "./types.ts";
 

@@ -1,5 +1,5 @@
 /** Parses a line that a user typed: command, arguments, quotes, options. Returns a message if the line has a mistake. Pure. */
-import { suggestionHint } from "../../shared/nearest.ts";
+import { suggestionHint } from "../../shared/text/nearest.ts";
 import { formatThousands } from "../../shared/units.ts";
 import type { Command, Option, Options } from "./command.ts";
 

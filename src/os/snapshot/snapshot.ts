@@ -6,7 +6,7 @@
  * Requires channels that keep their order and lose no messages, and branches that do not crash.
  */
 import type { Inspection, Message, NodeContext, PlainValue, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
-import type { MessageShapes } from "../../shared/body-shape.ts";
+import type { MessageShapes } from "../../shared/plan/body-shape.ts";
 import { type Group, groupOf } from "../common/group/group.ts";
 import { ChandyLamport, markersPerSnapshot, type SnapshotPart } from "./chandy-lamport.ts";
 import { readSnapshotConfig, type SnapshotConfig, snapshotSettings } from "./config.ts";

@@ -2,8 +2,9 @@
  * The interface between the store and its clients: keys and values, transactions, and the possible results. Plain data. The
  * server checks each body, because it can contain anything.
  */
-import type { BodyShape, MessageShapes } from "../../shared/body-shape.ts";
+
 import type { PlainValue } from "../../shared/codec.ts";
+import type { BodyShape, MessageShapes } from "../../shared/plan/body-shape.ts";
 
 /** `store.open`: opens a session. The StoreReply contains its number. */
 export const openMessage = "store.open";

@@ -2,8 +2,9 @@
  * The replicated state: sorted keys, values with versions, transactions. It depends only on the commands that were applied.
  * Pure.
  */
-import { sameBytes } from "../../shared/bytes.ts";
+
 import { encode, type PlainValue } from "../../shared/codec.ts";
+import { sameBytes } from "../../shared/encoding/bytes.ts";
 import type { StateMachine } from "../raft/sessions.ts";
 import type { Condition, Operation, OperationResult, ReadOperation, Transaction, TransactionResult, Versioned } from "./contract.ts";
 

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { runService, type ServiceRun, type ServiceRunOptions } from "../../../test/support/service-run.ts";
 import type { FactValue } from "../../shared/fact.ts";
-import type { ClockModel } from "../../shared/plan.ts";
+import type { ClockModel } from "../../shared/plan/plan.ts";
 import { readTimeConfig } from "./config.ts";
 import { berkeleyMeanUs, ClockFilter, cristian, ntpSample } from "./estimates.ts";
 import { clockSet } from "./fact-names.ts";

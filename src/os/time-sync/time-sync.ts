@@ -5,7 +5,7 @@
  * Must not know: simulation time. The invariants check how wrong a clock is.
  */
 import type { CallResult, Inspection, Message, NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
-import type { MessageShapes, PartsOf } from "../../shared/body-shape.ts";
+import type { MessageShapes, PartsOf } from "../../shared/plan/body-shape.ts";
 import { type Group, groupOf } from "../common/group/group.ts";
 import { readTimeConfig, type TimeConfig, timeSettings, timeSyncService } from "./config.ts";
 import { berkeleyMeanUs, boundAtUs, ClockFilter, cristian, type Estimate, type Exchange, ntpSample } from "./estimates.ts";

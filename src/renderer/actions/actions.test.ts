@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { tinyPlan } from "../../../test/support/tiny-plan.ts";
-import { linkProperties } from "../../shared/command.ts";
-import { commandVerbs, parseCommand } from "../../shared/command-grammar.ts";
+import { linkProperties } from "../../shared/command/command.ts";
+import { commandVerbs, parseCommand } from "../../shared/command/command-grammar.ts";
 import type { LinkView, NodeView } from "../../shared/projection/snapshot.ts";
 import { type Action, flattenActions, partitionCommand } from "./actions.ts";
 import { groupActions } from "./group-actions.ts";

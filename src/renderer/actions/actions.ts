@@ -2,8 +2,8 @@
  * The `Action` model behind the menus, buttons and shortcuts of nodes, links, messages and groups. An action is a command, a command
  * prefix, a submenu or a pure UI action such as inspect. Pure.
  */
-import { formatCommand } from "../../shared/command-grammar.ts";
-import type { Plan } from "../../shared/plan.ts";
+import { formatCommand } from "../../shared/command/command-grammar.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 
 const actionIcons = [
 	"power",

@@ -1,6 +1,6 @@
 /** Clock and CPU speed actions for one or more nodes. Pure. */
-import { formatCommand } from "../../shared/command-grammar.ts";
-import type { Plan } from "../../shared/plan.ts";
+import { formatCommand } from "../../shared/command/command-grammar.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import { strings } from "../strings.ts";
 import type { Action } from "./actions.ts";
 

@@ -2,8 +2,8 @@
  * Explains why a command is not possible in the nodes' current state, for menus, shortcuts and the palette. Only advisory: the
  * displayed state may be stale, and the simulation decides. Pure.
  */
-import type { Command } from "../../shared/command.ts";
-import type { Plan } from "../../shared/plan.ts";
+import type { Command } from "../../shared/command/command.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import type { NodeStatusView, NodeView } from "../../shared/projection/snapshot.ts";
 import { strings } from "../strings.ts";
 

@@ -1,6 +1,6 @@
 /** Actions for a group of nodes: a region, the selection or the whole cluster. Pure. */
-import { formatCommand } from "../../shared/command-grammar.ts";
-import type { Plan } from "../../shared/plan.ts";
+import { formatCommand } from "../../shared/command/command-grammar.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import { strings } from "../strings.ts";
 import { type Action, partitionCommand } from "./actions.ts";
 import { clockActions, slowActions } from "./clock-actions.ts";

@@ -1,9 +1,9 @@
 /** Actions for a link, covering every link command. Pure. */
-import type { LinkDirection, LinkProperty } from "../../shared/command.ts";
-import { formatCommand } from "../../shared/command-grammar.ts";
+import type { LinkDirection, LinkProperty } from "../../shared/command/command.ts";
+import { formatCommand } from "../../shared/command/command-grammar.ts";
 import { linkStateOf } from "../../shared/drawing/node-state.ts";
-import type { Plan } from "../../shared/plan.ts";
-import { planIndexOf } from "../../shared/plan-index.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
+import { planIndexOf } from "../../shared/plan/plan-index.ts";
 import type { LinkView } from "../../shared/projection/snapshot.ts";
 import { strings } from "../strings.ts";
 import type { Action } from "./actions.ts";

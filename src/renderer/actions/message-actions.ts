@@ -1,6 +1,6 @@
 /** Actions for a message in flight. Pure. */
-import { formatCommand } from "../../shared/command-grammar.ts";
-import type { Plan } from "../../shared/plan.ts";
+import { formatCommand } from "../../shared/command/command-grammar.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import type { FlightView } from "../state/contract-types.ts";
 import { strings } from "../strings.ts";
 import type { Action } from "./actions.ts";

@@ -1,9 +1,9 @@
 /** Actions for a node, covering every node command. Pure. */
-import type { Command } from "../../shared/command.ts";
-import { formatCommand } from "../../shared/command-grammar.ts";
-import { diskKeyword } from "../../shared/command-targets.ts";
-import { type NodeFaults, noNodeFaults } from "../../shared/node-faults.ts";
-import type { Plan } from "../../shared/plan.ts";
+import type { Command } from "../../shared/command/command.ts";
+import { formatCommand } from "../../shared/command/command-grammar.ts";
+import { diskKeyword } from "../../shared/command/command-targets.ts";
+import { type NodeFaults, noNodeFaults } from "../../shared/events/node-faults.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import type { NodeView } from "../../shared/projection/snapshot.ts";
 import { strings } from "../strings.ts";
 import type { Action } from "./actions.ts";

@@ -1,5 +1,5 @@
-/** Handlers of the window actions. Their labels, shortcuts and menus are in src/shared/window-actions.ts. */
-import { type WindowActionEntry, type WindowActionId, windowActions } from "../../shared/window-actions.ts";
+/** Handlers of the window actions. Their labels, shortcuts and menus are in src/shared/contract/window-actions.ts. */
+import { type WindowActionEntry, type WindowActionId, windowActions } from "../../shared/contract/window-actions.ts";
 import { nextSpeed } from "../maths/speed-scale.ts";
 import { focusPanel } from "../parts/focus.ts";
 import type { AppController } from "../state/app-controller.ts";

@@ -1,12 +1,12 @@
 /** The command palette: cluster commands with completion and live validation, and window actions. */
 import { type KeyboardEvent, type ReactElement, type ReactNode, useState } from "react";
-import { completeCommand } from "../../shared/command-completion.ts";
-import { commandUsage, parseLiveLine, stripListBullet } from "../../shared/command-grammar.ts";
-import { formatRule, plainCommand, type Rule } from "../../shared/command-rule.ts";
+import { completeCommand } from "../../shared/command/command-completion.ts";
+import { commandUsage, parseLiveLine, stripListBullet } from "../../shared/command/command-grammar.ts";
+import { formatRule, plainCommand, type Rule } from "../../shared/command/command-rule.ts";
+import type { WindowActionId } from "../../shared/contract/window-actions.ts";
 import { isUnloggedBug, QuorateError } from "../../shared/errors.ts";
-import type { Plan } from "../../shared/plan.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import type { NodeView } from "../../shared/projection/snapshot.ts";
-import type { WindowActionId } from "../../shared/window-actions.ts";
 import { commandDisabledReason } from "../actions/disabled-reason.ts";
 import { findWindowActions, isWindowActionAvailable, runWindowAction } from "../actions/window-actions.ts";
 import { useApp, useRun, useRunState } from "../parts/context.ts";

@@ -1,7 +1,7 @@
 /** The export dialog: selects the format and the scope (the whole run or the visible part). */
 import { type ReactElement, useMemo, useState } from "react";
 import { shortDuration } from "../../shared/drawing/time-scale.ts";
-import type { ExportFormat } from "../../shared/export-formats.ts";
+import type { ExportFormat } from "../../shared/session/export-formats.ts";
 import { buildExportRequest } from "../export/export-request.ts";
 import { svgToPng } from "../export/png.ts";
 import { fullScope, type Scope, visibleScope } from "../export/scope.ts";

@@ -1,6 +1,6 @@
 /** The keyboard shortcuts dialog, generated from the table of window actions. In the lab editor it lists the editor's keys. */
 import type { ReactElement } from "react";
-import { type ActionGroup, actionGroups, listKeys, type WindowActionEntry, windowActions } from "../../shared/window-actions.ts";
+import { type ActionGroup, actionGroups, listKeys, type WindowActionEntry, windowActions } from "../../shared/contract/window-actions.ts";
 import { useApp } from "../parts/context.ts";
 import { Dialog } from "../parts/Dialog.tsx";
 import { Scroll } from "../parts/Scroll.tsx";

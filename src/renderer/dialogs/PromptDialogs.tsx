@@ -1,6 +1,6 @@
 /** Single-field prompt dialogs: "run until" and "rename session". */
 import { type ReactElement, useState } from "react";
-import { sessionId } from "../../shared/contract/schema.ts";
+import { sessionId } from "../../shared/encoding/schema.ts";
 import { tryParseDurationUs } from "../../shared/units.ts";
 import { useApp, useRun } from "../parts/context.ts";
 import { Dialog } from "../parts/Dialog.tsx";

@@ -1,6 +1,6 @@
 /** Builds the `jobs.export` request. */
 import type { CallRequest } from "../../shared/contract/calls.ts";
-import type { ExportFormat } from "../../shared/export-formats.ts";
+import type { ExportFormat } from "../../shared/session/export-formats.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { shownUs } from "../state/run-state.ts";
 import { currentTheme } from "../state/theme.ts";

@@ -1,6 +1,7 @@
 /** The scope of an export: the whole run or its visible part. No DOM access. */
-import type { Plan } from "../../shared/plan.ts";
-import { isSearchError, parseSearch } from "../../shared/search-query.ts";
+
+import { isSearchError, parseSearch } from "../../shared/events/search-query.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import type { RunState } from "../state/run-state.ts";
 import { timelineRegistry } from "../timeline/timeline-registry.ts";
 

@@ -2,8 +2,9 @@
  * Masks a fault that the student has to find: the run is drawn without fault marks, and with healthy nodes and links. Symptoms, such
  * as unanswered messages, stay visible.
  */
+
+import { noNodeFaults } from "../../shared/events/node-faults.ts";
 import { asksForHiddenFault } from "../../shared/lesson/selection.ts";
-import { noNodeFaults } from "../../shared/node-faults.ts";
 import { isPredictionOpen, type LessonState } from "../state/lesson/lesson-state.ts";
 import type { RunController } from "../state/run-controller.ts";
 import type { RunState } from "../state/run-state.ts";

@@ -2,9 +2,9 @@
 
 import { useVirtualizer } from "@tanstack/react-virtual";
 import { type KeyboardEvent, type ReactElement, useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
-import { eventSchema } from "../../shared/event-schema.ts";
+import { eventSchema } from "../../shared/events/event-schema.ts";
+import { completeSearch, isSearchError, parseSearch } from "../../shared/events/search-query.ts";
 import { formatTime } from "../../shared/projection/event-text.ts";
-import { completeSearch, isSearchError, parseSearch } from "../../shared/search-query.ts";
 import { useRun, useRunState } from "../parts/context.ts";
 import { Scroll } from "../parts/Scroll.tsx";
 import { EventFeed, type EventRow, type FeedTarget, lastAtOrBefore, lastUpTo } from "../state/event-feed.ts";

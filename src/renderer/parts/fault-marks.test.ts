@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Plan } from "../../shared/plan.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import { centredLayout, type LabelLayout, labelAllMarks, labelMarks, tickTimes } from "./fault-marks.ts";
 
 const plan = { nodes: [{ name: "web-1" }, { name: "web-2" }] } as unknown as Plan;

@@ -1,5 +1,5 @@
 /** Lays out the fault labels on the time bars and on a lesson's charts. Pure. */
-import type { Plan } from "../../shared/plan.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import type { FaultMark } from "../state/run-state.ts";
 import { strings } from "../strings.ts";
 

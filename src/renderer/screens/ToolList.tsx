@@ -22,7 +22,7 @@ import {
 	X,
 } from "lucide-react";
 import { type ReactElement, useMemo } from "react";
-import { type WindowActionEntry, windowActions } from "../../shared/window-actions.ts";
+import { type WindowActionEntry, windowActions } from "../../shared/contract/window-actions.ts";
 import { summariseChecks } from "../panels/check-summary.ts";
 import { useApp, useRun, useRunState } from "../parts/context.ts";
 import { comparisonStages } from "../state/app-state.ts";

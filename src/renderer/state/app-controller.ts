@@ -3,7 +3,7 @@ import type { CallRequest } from "../../shared/contract/calls.ts";
 import { LabClient } from "../../shared/contract/client.ts";
 import type { OwnLabView } from "../../shared/contract/own-lab-calls.ts";
 import type { Push } from "../../shared/contract/pushes.ts";
-import type { Plan } from "../../shared/plan.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import { connectToLab } from "../connection/transport.ts";
 import { strings } from "../strings.ts";
 import type { AppHost } from "./app-host.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { frontPlan } from "../../../test/support/plans.ts";
-import { parseLiveLine } from "../../shared/command-grammar.ts";
+import { parseLiveLine } from "../../shared/command/command-grammar.ts";
 import { findTimeProblem } from "./command-time.ts";
 
 const plan = frontPlan();

@@ -1,6 +1,6 @@
 /** Checks the times of a typed command against the shown time and the end of the run. Pure. */
-import { describeLateness, formatRule, noEffectText, type Rule } from "../../shared/command-rule.ts";
-import type { Plan } from "../../shared/plan.ts";
+import { describeLateness, formatRule, noEffectText, type Rule } from "../../shared/command/command-rule.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import { formatDurationUs } from "../../shared/units.ts";
 import { strings } from "../strings.ts";
 

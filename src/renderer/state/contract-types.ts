@@ -2,9 +2,9 @@
 import type { CallReply } from "../../shared/contract/calls.ts";
 import type { branchView, jobView, noteView, sessionView } from "../../shared/contract/library-views.ts";
 import type { Push } from "../../shared/contract/pushes.ts";
-import type { Infer } from "../../shared/contract/schema.ts";
 import type { arrowView, checkResultView, flightView, lineView, runView, spanView, stateView, traceSummary } from "../../shared/contract/views.ts";
-import type { EventKind } from "../../shared/event-schema.ts";
+import type { Infer } from "../../shared/encoding/schema.ts";
+import type { EventKind } from "../../shared/events/event-schema.ts";
 
 export type RunView = Infer<typeof runView>;
 export type FlightView = Infer<typeof flightView>;

@@ -1,7 +1,7 @@
 /** Loads an event with its causal neighbours and its causal past and future. */
 import type { LabClient } from "../../shared/contract/client.ts";
 import { readEventPage } from "../../shared/contract/event-page.ts";
-import type { Plan } from "../../shared/plan.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import { deserialiseCone } from "../../shared/projection/causal-cone.ts";
 import { coneRings } from "../../shared/projection/cone-rings.ts";
 import type { RunState } from "./run-state.ts";

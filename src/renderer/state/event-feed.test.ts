@@ -2,8 +2,8 @@
 import { expect, test } from "vitest";
 import { LogBuilder } from "../../../test/support/records.ts";
 import { tinyPlan } from "../../../test/support/tiny-plan.ts";
-import { recordLengthWord } from "../../shared/event-record.ts";
-import { parseSearch, type SearchQuery } from "../../shared/search-query.ts";
+import { recordLengthWord } from "../../shared/events/event-record.ts";
+import { parseSearch, type SearchQuery } from "../../shared/events/search-query.ts";
 import { EventFeed, type FeedRun, lastAtOrBefore } from "./event-feed.ts";
 
 const plan = tinyPlan({ nodes: { a: { services: ["store"] } }, links: [] }, new Map([["store", {} as never]]));

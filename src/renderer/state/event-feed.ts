@@ -4,9 +4,9 @@
  */
 import type { CallRequest } from "../../shared/contract/calls.ts";
 import { type EventPage, type PagedEvent, readEventPage } from "../../shared/contract/event-page.ts";
-import type { Plan } from "../../shared/plan.ts";
+import { matchesSearch, type SearchQuery } from "../../shared/events/search-query.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import { eventText } from "../../shared/projection/event-text.ts";
-import { matchesSearch, type SearchQuery } from "../../shared/search-query.ts";
 import { ignoreRejection } from "./ignore-rejection.ts";
 import { LatestRequest } from "./latest-request.ts";
 import { Store } from "./store.ts";

@@ -1,7 +1,7 @@
 /** Controls node positions and lane order, and saves them with the session (debounced). No rendering. */
 import type { LabClient } from "../../shared/contract/client.ts";
 import { moveLane, placeLane, toggleLane } from "../../shared/drawing/timeline/lanes.ts";
-import type { Plan } from "../../shared/plan.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import { ignoreRejection } from "./ignore-rejection.ts";
 import type { Point, RunState } from "./run-state.ts";
 import { readLayout, writeLayout } from "./saved-layout.ts";

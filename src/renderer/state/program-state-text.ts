@@ -1,7 +1,7 @@
 /** Formats and compares the JSON that programs show and send. Pure. */
 import type { PlainValue } from "../../shared/codec.ts";
-import { oneLine, preview } from "../../shared/projection/preview.ts";
-import { hasFields, type JsonFields } from "../../shared/projection/program-messages.ts";
+import { oneLine, preview } from "../../shared/events/preview.ts";
+import { hasFields, type JsonFields } from "../../shared/events/program-messages.ts";
 
 const valueCharsMax = 200;
 const depthMax = 4;

@@ -1,5 +1,5 @@
 /** A location in the app, as stored in a browser history entry. Pure. */
-import { branchNumber, type Infer, sessionId, text, z } from "../../shared/contract/schema.ts";
+import { branchNumber, type Infer, sessionId, text, z } from "../../shared/encoding/schema.ts";
 import { editorRoute } from "./editor/editor-route.ts";
 
 /** An open run takes precedence over the lesson, and the lesson over the page. */

@@ -3,8 +3,8 @@
  * notice. No rendering.
  */
 import { readEventPage } from "../../shared/contract/event-page.ts";
-import type { EventKind } from "../../shared/event-schema.ts";
-import { decodeOrNull } from "../../shared/projection/preview.ts";
+import type { EventKind } from "../../shared/events/event-schema.ts";
+import { decodeOrNull } from "../../shared/events/preview.ts";
 import { strings } from "../strings.ts";
 import type { RunView } from "./contract-types.ts";
 import { attemptToContinue } from "./outdated-session.ts";

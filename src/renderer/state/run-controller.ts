@@ -3,13 +3,13 @@
  * into `RunState`, which views read. No rendering.
  */
 
-import type { MessageShapes } from "../../shared/body-shape.ts";
 import type { CallName, CallReply, CallRequest } from "../../shared/contract/calls.ts";
 import type { LabClient } from "../../shared/contract/client.ts";
 import { readEventPage } from "../../shared/contract/event-page.ts";
 import { isUnloggedBug } from "../../shared/errors.ts";
-import type { EventKind } from "../../shared/event-schema.ts";
-import type { Plan } from "../../shared/plan.ts";
+import type { EventKind } from "../../shared/events/event-schema.ts";
+import type { MessageShapes } from "../../shared/plan/body-shape.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import { programNodesOf } from "../../shared/projection/program-nodes.ts";
 import { type Speed, toLiveSpeed } from "../maths/speed-scale.ts";
 import { strings } from "../strings.ts";

@@ -1,7 +1,7 @@
 /** The window's state for one run (time cursor, snapshots, selection and layout) with pure selectors. */
 import type { PagedEvent } from "../../shared/contract/event-page.ts";
 import { initialOrder, type LaneOrder } from "../../shared/drawing/timeline/lanes.ts";
-import type { Plan } from "../../shared/plan.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import type { CausalCone, ConeMessageSide, ConeSide } from "../../shared/projection/causal-cone.ts";
 import type { ConeRings } from "../../shared/projection/cone-rings.ts";
 import { type NodeRoles, noNodeRoles } from "../../shared/projection/node-roles.ts";

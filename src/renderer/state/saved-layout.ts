@@ -4,8 +4,8 @@
  */
 
 import { initialOrder, type LaneOrder } from "../../shared/drawing/timeline/lanes.ts";
-import type { Plan } from "../../shared/plan.ts";
-import { planIndexOf } from "../../shared/plan-index.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
+import { planIndexOf } from "../../shared/plan/plan-index.ts";
 import type { Point } from "./run-state.ts";
 
 export interface SavedLayout {

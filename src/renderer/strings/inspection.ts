@@ -1,6 +1,6 @@
 /** UI strings for the panels and views: events, inspector, checks, timeline, branches, charts, requests, notes. */
 
-import { branchOriginLabel } from "../../shared/common-labels.ts";
+import { branchOriginLabel } from "../../shared/projection/common-labels.ts";
 import { programStepStrings } from "./program-steps.ts";
 import { plural } from "./words.ts";
 

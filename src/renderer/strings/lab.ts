@@ -3,8 +3,8 @@
  * shortcuts.
  */
 
-import { branchLabel } from "../../shared/common-labels.ts";
 import { shortDuration } from "../../shared/drawing/time-scale.ts";
+import { branchLabel } from "../../shared/projection/common-labels.ts";
 import { plural } from "./words.ts";
 
 export const labStrings = {

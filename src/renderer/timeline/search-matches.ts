@@ -1,8 +1,8 @@
 /** Memoises which of the visible events match the search. */
 import type { PagedEvent } from "../../shared/contract/event-page.ts";
-import type { Plan } from "../../shared/plan.ts";
+import { isSearchError, matchesSearch, parseSearch } from "../../shared/events/search-query.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import { eventText } from "../../shared/projection/event-text.ts";
-import { isSearchError, matchesSearch, parseSearch } from "../../shared/search-query.ts";
 import { peerOf } from "../state/event-feed.ts";
 
 export class SearchMatches {

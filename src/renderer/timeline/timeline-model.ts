@@ -8,7 +8,7 @@ import type { Band } from "../../shared/drawing/bands.ts";
 import type { TimeScale } from "../../shared/drawing/time-scale.ts";
 import { LocalClocks } from "../../shared/drawing/timeline/local-clocks.ts";
 import { isLogicalTimeBase } from "../../shared/drawing/timeline/timeline-scene.ts";
-import type { Plan } from "../../shared/plan.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import { type WindowPosition, windowAround, windowCentreUs, windowPosition, windowSizeFor } from "../maths/causal-order-window.ts";
 import { bucketCount, type DetailLevel, detailLevel, eventsDrawnMax } from "../maths/detail-level.ts";
 import type { ArrowView } from "../state/contract-types.ts";

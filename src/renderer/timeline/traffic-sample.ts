@@ -1,7 +1,7 @@
 /** Reads the messages around a time from the event log, for the timeline's automatic zoom. No canvas access. */
 import type { LabClient } from "../../shared/contract/client.ts";
 import { readEventPage } from "../../shared/contract/event-page.ts";
-import type { EventKind } from "../../shared/event-schema.ts";
+import type { EventKind } from "../../shared/events/event-schema.ts";
 import { messagesMaxFor, type TrafficSample } from "../maths/readable-span.ts";
 
 export interface SampleRequest {

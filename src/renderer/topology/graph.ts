@@ -7,7 +7,7 @@ import type { Core, ElementDefinition, NodeSingular, StylesheetJson } from "cyto
 import { type Box, centreOf } from "../../shared/drawing/boxes.ts";
 import type { Point } from "../../shared/drawing/message-path.ts";
 import { fromSavedPositions, layOutTopology, type TopologyLayout, toSavedPosition, toUnit } from "../../shared/drawing/topology/topology-layout.ts";
-import type { Plan } from "../../shared/plan.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import { programNodesOf } from "../../shared/projection/program-nodes.ts";
 import { createCytoscape } from "../drawing/cytoscape.ts";
 import { textScale } from "../state/text-size.ts";

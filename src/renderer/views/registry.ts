@@ -1,5 +1,5 @@
 /** Discovers service views by file name, so adding one needs no registration. */
-import type { Plan } from "../../shared/plan.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import type { ServiceView } from "./view.ts";
 
 const modules = import.meta.glob<{ readonly view: ServiceView }>("./*/*.view.tsx", { eager: true });

@@ -11,7 +11,7 @@
  * - The optional lesson drawing or captions are in the same folder, built from the pieces in drawing/. Nothing here imports lesson/.
  */
 import type { ComponentType } from "react";
-import type { Plan } from "../../shared/plan.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import type { FactEntry } from "../../shared/projection/latest-facts.ts";
 import type { RunController } from "../state/run-controller.ts";
 

@@ -1,8 +1,8 @@
 /** The progress of the workbench's test, and its result. */
 import { CircleCheck, CircleQuestionMark, CircleX } from "lucide-react";
 import type { ReactElement } from "react";
-import { faultKindWords } from "../../shared/batch/fault-kinds.ts";
-import type { SearchProgress } from "../../shared/batch/search-spec.ts";
+import { faultKindWords } from "../../shared/search/fault-kinds.ts";
+import type { SearchProgress } from "../../shared/search/search-spec.ts";
 import { useApp } from "../parts/context.ts";
 import { NoWrapUnits } from "../parts/NoWrapUnits.tsx";
 import { Scroll } from "../parts/Scroll.tsx";

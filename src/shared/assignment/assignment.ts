@@ -3,9 +3,10 @@
  * one "part" per lesson. A part has one "case" per set of numbers that students can get; a case is the lesson with those numbers
  * filled in. See docs/assignments.md. Pure.
  */
-import { type Infer, list, text, z } from "../contract/schema.ts";
+
+import { exceededJsonLimit } from "../encoding/json-limits.ts";
+import { type Infer, list, text, z } from "../encoding/schema.ts";
 import { QuorateError } from "../errors.ts";
-import { exceededJsonLimit } from "../json-limits.ts";
 import { usesPrograms } from "../lesson/exercise.ts";
 import { type Lesson, lesson } from "../lesson/lesson.ts";
 

@@ -2,10 +2,10 @@
  * Schema of the hand-in record, which turns a session file into a student's submission: the student's identity and, for each lesson,
  * the log of their actions. The legacy format 1 has a list of answers instead of logs. Pure.
  */
-import { type Infer, list, text, timeUs, z } from "../contract/schema.ts";
+import { type Infer, list, text, timeUs, z } from "../encoding/schema.ts";
 import { actionLog } from "../lesson/action-log.ts";
 import { lessonLimits } from "../lesson/lesson.ts";
-import type { SessionFieldKey } from "../session.ts";
+import type { SessionFieldKey } from "../session/session.ts";
 import { assignmentId, assignmentLimits } from "./assignment.ts";
 
 export const handInField: SessionFieldKey = { subject: "session", of: 0, name: "handIn" };

@@ -1,5 +1,5 @@
 /** Schema of the automatic marks of one hand-in (a student's submitted file), before the teacher adds any. Pure. */
-import { type Infer, list, text, z } from "../contract/schema.ts";
+import { type Infer, list, text, z } from "../encoding/schema.ts";
 import { lessonLimits } from "../lesson/lesson.ts";
 import { assignmentId } from "./assignment.ts";
 import { studentSchema } from "./hand-in.ts";

@@ -1,7 +1,8 @@
 /** Adds up what a search has tried. Pure. */
+
+import { type FaultKind, faultKinds, scheduledFaultLine } from "../search/fault-kinds.ts";
+import type { SearchTried, SeedResult } from "../search/search-spec.ts";
 import { formatThousands } from "../units.ts";
-import { type FaultKind, faultKinds, scheduledFaultLine } from "./fault-kinds.ts";
-import type { SearchTried, SeedResult } from "./search-spec.ts";
 
 export const nothingTried: SearchTried = { seeds: 0, runs: 0, faults: [], undecidedRuns: 0, neverDecided: [], overLimit: 0, errors: 0, firstProblem: "" };
 

@@ -1,6 +1,6 @@
 /** The results of a sweep: the layout that all runs share, and one row for each run. Pure. */
 import { checkResults } from "../check/result.ts";
-import { count, type Infer, z } from "../contract/schema.ts";
+import { count, type Infer, z } from "../encoding/schema.ts";
 import { sweepGrid } from "./sweep-spec.ts";
 
 export const sweepLayout = z.strictObject({

@@ -1,9 +1,9 @@
 /** The specification of a sweep as the user types it, and its grid: the numbered runs that it consists of. Pure. */
-import { type Infer, list, text, timeUs, z } from "../contract/schema.ts";
+import { type Infer, list, text, timeUs, z } from "../encoding/schema.ts";
 import { QuorateError } from "../errors.ts";
 import type { ParameterDescription } from "../lab/describe.ts";
 import { overrideValues, type ParameterValue } from "../lab/parameters.ts";
-import { suggestionHint } from "../nearest.ts";
+import { suggestionHint } from "../text/nearest.ts";
 import { formatThousands } from "../units.ts";
 import { parseValueList, type ValueList } from "./value-list.ts";
 

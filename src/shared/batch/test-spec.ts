@@ -1,5 +1,5 @@
 /** Applies the `search` section of a lab to a search, and to a test: a search that a program must survive completely. Pure. */
-import { type SearchSpec, searchSpecDefault } from "./search-spec.ts";
+import { type SearchSpec, searchSpecDefault } from "../search/search-spec.ts";
 
 /** Far below the limit of a search, because a student waits while a program that floods the network reaches it. */
 export const testEventsMaxDefault = 500_000;

@@ -1,7 +1,7 @@
 /** Tells a student the outcome of a test. Pure. */
 import { programErrorsCheck } from "../check/check.ts";
+import type { SearchFailure, SearchResult, SearchSpec } from "../search/search-spec.ts";
 import { formatCount, formatThousands } from "../units.ts";
-import type { SearchFailure, SearchResult, SearchSpec } from "./search-spec.ts";
 import { eventLimitReason } from "./search-tally.ts";
 
 export interface TestVerdict {

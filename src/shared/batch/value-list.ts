@@ -4,7 +4,7 @@
  */
 import { QuorateError } from "../errors.ts";
 import type { ParameterDescription } from "../lab/describe.ts";
-import { isAmbiguousNumber, normaliseLine, normaliseQuantity } from "../typed-text.ts";
+import { isAmbiguousNumber, normaliseLine, normaliseQuantity } from "../text/typed-text.ts";
 import { formatDurationUs, tryParseDurationUs } from "../units.ts";
 
 export interface ValueList {

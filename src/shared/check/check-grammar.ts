@@ -21,11 +21,11 @@
  * web-3 + 600ms`. Pure.
  */
 
-import { dropReasons, type EventKind, eventKinds } from "../event-schema.ts";
-import type { Plan } from "../plan.ts";
-import { normaliseType, programMessageIndex, visibleNames } from "../projection/program-messages.ts";
-import { tryParseRatio } from "../quantities.ts";
-import { Cursor } from "../scanner.ts";
+import { dropReasons, type EventKind, eventKinds } from "../events/event-schema.ts";
+import { normaliseType, programMessageIndex, visibleNames } from "../events/program-messages.ts";
+import type { Plan } from "../plan/plan.ts";
+import { tryParseRatio } from "../text/quantities.ts";
+import { Cursor } from "../text/scanner.ts";
 import { tryParseDurationUs } from "../units.ts";
 import {
 	type Check,

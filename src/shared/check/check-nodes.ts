@@ -1,7 +1,7 @@
 /** Node selectors in checks: `web-3`, `web-* @east role:client`. */
-import type { Plan } from "../plan.ts";
-import { planIndexOf } from "../plan-index.ts";
-import { Cursor, type Token } from "../scanner.ts";
+import type { Plan } from "../plan/plan.ts";
+import { planIndexOf } from "../plan/plan-index.ts";
+import { Cursor, type Token } from "../text/scanner.ts";
 import type { NodeFilter } from "./check.ts";
 
 /** Keywords that start the time clause of a check. */

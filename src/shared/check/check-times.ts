@@ -1,6 +1,6 @@
 /** The time clause of a check: `after 2s`, `between crash web-3 + 600ms and restart web-3`. */
-import type { Plan } from "../plan.ts";
-import type { Cursor } from "../scanner.ts";
+import type { Plan } from "../plan/plan.ts";
+import type { Cursor } from "../text/scanner.ts";
 import { tryParseDurationUs, usMax } from "../units.ts";
 import { type AnchorKeyword, anchorEvents, type CheckInterval, type TimePoint } from "./check.ts";
 import { takeNodes, timeWords } from "./check-nodes.ts";

@@ -1,6 +1,6 @@
 /** The parsed form of a check: plain data with indices into the plan, evaluated over a log by src/core/checks. Pure. */
-import type { DropReason, EventKind } from "../event-schema.ts";
-import type { CheckPlan } from "../plan.ts";
+import type { DropReason, EventKind } from "../events/event-schema.ts";
+import type { CheckPlan } from "../plan/plan.ts";
 
 /** Node indices, ascending; null: every node. */
 export type NodeFilter = readonly number[] | null;

@@ -2,8 +2,8 @@
  * Expressions with which a lesson queries a run: a check without its comparison (`errors of visit`), a complete check, or `not`
  * followed by a check (true if the check has failed). Pure.
  */
-import type { Plan } from "../plan.ts";
-import { GrammarError } from "../scanner.ts";
+import type { Plan } from "../plan/plan.ts";
+import { GrammarError } from "../text/scanner.ts";
 import type { ValueExpression } from "./check.ts";
 import { parseValue } from "./check-grammar.ts";
 

@@ -1,12 +1,12 @@
 /** Schemas of the calls for creating, handing in and marking assignments. Pure. */
 import { assignmentId, assignmentLimits } from "../assignment/assignment.ts";
 import { handInHeader } from "../assignment/hand-in.ts";
+import { count, emptyObject, list, sessionId, text, ticket, uploadId, z } from "../encoding/schema.ts";
 import { actionLog } from "../lesson/action-log.ts";
 import { lesson, lessonLimits } from "../lesson/lesson.ts";
 import { gradebookNames } from "../marking/gradebooks.ts";
 import { correctableQuestion, keyCorrection } from "../marking/key-correction.ts";
 import { decision, markEdit, markingRecords, totalChange } from "../marking/records.ts";
-import { count, emptyObject, list, sessionId, text, ticket, uploadId, z } from "./schema.ts";
 
 const fileName = text(255);
 const generatedFile = z.strictObject({ ticket, name: fileName, bytes: count });

@@ -2,12 +2,13 @@
  * Calls for sweeps, searches and tests, together called batches. Each works on the lab of an open run, and runs as a job, which
  * `jobs.cancel` stops. Pure.
  */
-import { faultKinds } from "../batch/fault-kinds.ts";
-import { searchProgress, searchResult, searchSpec } from "../batch/search-spec.ts";
+
 import { sweepLayout, sweepRow } from "../batch/sweep-row.ts";
 import { sweepSpec } from "../batch/sweep-spec.ts";
+import { count, type Infer, index, jobId, list, runId, text, ticket, z } from "../encoding/schema.ts";
+import { faultKinds } from "../search/fault-kinds.ts";
+import { searchProgress, searchResult, searchSpec } from "../search/search-spec.ts";
 import { jobView } from "./library-views.ts";
-import { count, type Infer, index, jobId, list, runId, text, ticket, z } from "./schema.ts";
 import { runView, speed } from "./views.ts";
 
 export const sweepPageRowsMax = 1_000;

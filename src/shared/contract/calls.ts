@@ -3,17 +3,6 @@
  * `contractVersion` for a change that an older peer would misread. Pure.
  */
 
-import { kind } from "../event-kind.ts";
-import { exportFormats } from "../export-formats.ts";
-import { attachedLabCharsMax } from "../program/attached-files.ts";
-import { assignmentCalls } from "./assignment-calls.ts";
-import { batchCalls } from "./batch-calls.ts";
-import { editorCalls, guideCharsMax } from "./editor-calls.ts";
-import { lessonCalls } from "./lesson-calls.ts";
-import { branchView, jobView, labDescription, labSummary, noteView, sessionView } from "./library-views.ts";
-import { kindFilter, logCalls, nodeFilter } from "./log-calls.ts";
-import { ownLabCalls, ownLabId, ownLabView } from "./own-lab-calls.ts";
-import { progressCalls } from "./progress-calls.ts";
 import {
 	branchNumber,
 	bytes,
@@ -33,7 +22,18 @@ import {
 	timeUs,
 	uploadId,
 	z,
-} from "./schema.ts";
+} from "../encoding/schema.ts";
+import { kind } from "../events/event-kind.ts";
+import { attachedLabCharsMax } from "../program/attached-files.ts";
+import { exportFormats } from "../session/export-formats.ts";
+import { assignmentCalls } from "./assignment-calls.ts";
+import { batchCalls } from "./batch-calls.ts";
+import { editorCalls, guideCharsMax } from "./editor-calls.ts";
+import { lessonCalls } from "./lesson-calls.ts";
+import { branchView, jobView, labDescription, labSummary, noteView, sessionView } from "./library-views.ts";
+import { kindFilter, logCalls, nodeFilter } from "./log-calls.ts";
+import { ownLabCalls, ownLabId, ownLabView } from "./own-lab-calls.ts";
+import { progressCalls } from "./progress-calls.ts";
 import { detail, messageShapes, messageType, plan, runView, speed } from "./views.ts";
 
 export const contractVersion = 4;

@@ -2,7 +2,7 @@
  * Result of the benchmark that compares shared memory with message passing on this computer. All times are wall time; the benchmark
  * is not part of any run. Pure.
  */
-import { count, type Infer, z } from "./schema.ts";
+import { count, type Infer, z } from "../encoding/schema.ts";
 
 const nanosecondsEach = z.number().min(0);
 const milliseconds = z.number().min(0);

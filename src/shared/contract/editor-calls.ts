@@ -1,10 +1,11 @@
 /** Calls of the lab editor: the service catalogue, checks, lab files and drafts. Pure. */
+
+import { count, emptyObject, type Infer, labId, list, runId, text, ticket, z } from "../encoding/schema.ts";
 import type { Setting } from "../lab/settings.ts";
 import type { SourceFiles } from "../program/attached-files.ts";
 import { findPathProblem, programLimits } from "../program/source-path.ts";
-import { textEncodings } from "../text-decoding.ts";
+import { textEncodings } from "../text/text-decoding.ts";
 import { ownLabId } from "./own-lab-calls.ts";
-import { count, emptyObject, type Infer, labId, list, runId, text, ticket, z } from "./schema.ts";
 
 /** The compiler's limit for a lab file. */
 export const labCharsMax = 1_048_576;

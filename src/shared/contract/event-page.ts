@@ -1,7 +1,8 @@
 /** Decodes a page of event records. Pure. */
+
+import type { Infer } from "../encoding/schema.ts";
 import { QuorateError } from "../errors.ts";
-import { type DecodedEvent, decodeRecord, recordLengthWord } from "../event-record.ts";
-import type { Infer } from "./schema.ts";
+import { type DecodedEvent, decodeRecord, recordLengthWord } from "../events/event-record.ts";
 import type { eventPage } from "./views.ts";
 
 export type EventPage = Infer<typeof eventPage>;

@@ -4,9 +4,9 @@
  */
 
 import { decode, encode, type PlainValue } from "../codec.ts";
+import { count, type Infer, text, z } from "../encoding/schema.ts";
 import { QuorateError } from "../errors.ts";
 import { labFrameBytesMax, windowFrameBytesMax } from "./limits.ts";
-import { count, type Infer, text, z } from "./schema.ts";
 import { errorView } from "./views.ts";
 
 const hostNames = ["electron", "web"] as const;

@@ -1,8 +1,9 @@
 /** Calls that list, read, export and simulate lessons, and fetch their chart data. Pure. */
+
+import { list, runId, text, timeUs, z } from "../encoding/schema.ts";
 import { lesson, lessonSummary } from "../lesson/lesson.ts";
 import { lessonFormats } from "../lesson/lesson-formats.ts";
 import { simulationRequest, simulationResult } from "../lesson/simulation.ts";
-import { list, runId, text, timeUs, z } from "./schema.ts";
 
 const lessonId = z.string().regex(/^[a-z][a-z0-9-]{0,62}$/);
 const language = text(35);

@@ -1,9 +1,9 @@
 /** Reply schemas for labs, sessions, notes and jobs. Pure. */
 import { checkResults } from "../check/result.ts";
+import { branchNumber, count, durationUs, index, jobId, labId, list, sessionId, text, ticket, timeUs, z } from "../encoding/schema.ts";
 import type { LabDescription } from "../lab/describe.ts";
 import { labTopics } from "../lab/topics.ts";
 import { couplingReport } from "./coupling.ts";
-import { branchNumber, count, durationUs, index, jobId, labId, list, sessionId, text, ticket, timeUs, z } from "./schema.ts";
 import { detail, errorView } from "./views.ts";
 
 export const thumbnailNodesMax = 100;

@@ -4,10 +4,10 @@
  */
 
 import { bandKinds } from "../drawing/bands.ts";
-import { kind } from "../event-kind.ts";
+import { bytes, count, index, list, nodeIndex, runId, text, timeUs, z } from "../encoding/schema.ts";
+import { kind } from "../events/event-kind.ts";
 import { coneMessageSides, coneSides } from "../projection/causal-cone.ts";
 import { queryEntriesMax } from "../projection/latest-facts.ts";
-import { bytes, count, index, list, nodeIndex, runId, text, timeUs, z } from "./schema.ts";
 import { stepReply } from "./step-views.ts";
 import { arrowView, eventPage, factEntryView, nodesMax, spanView, stateView, traceSummary } from "./views.ts";
 

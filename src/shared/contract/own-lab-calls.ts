@@ -1,5 +1,5 @@
 /** Calls for user-supplied lab files, which are opened like sessions and may change while open. Pure. */
-import { bytes, count, type Infer, labId, text, z } from "./schema.ts";
+import { bytes, count, type Infer, labId, text, z } from "../encoding/schema.ts";
 
 /** Assigned by the lab service and valid until it exits. */
 export const ownLabId = z.string().regex(/^o[1-9]\d{0,9}$/);

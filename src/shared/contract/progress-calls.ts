@@ -1,9 +1,9 @@
 /** Learners and their lesson logs, as the library stores them. See docs/progress.md. Pure. */
 import { assignmentId } from "../assignment/assignment.ts";
 import { studentSchema } from "../assignment/hand-in.ts";
+import { count, emptyObject, type Infer, list, text, ticket, uploadId, z } from "../encoding/schema.ts";
 import { actionLog, codeSyncRequest, codeSyncResult } from "../lesson/action-log.ts";
 import { lessonLimits } from "../lesson/lesson.ts";
-import { count, emptyObject, type Infer, list, text, ticket, uploadId, z } from "./schema.ts";
 
 export const progressLimits = {
 	learners: 10_000,

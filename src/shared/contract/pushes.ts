@@ -1,9 +1,10 @@
 /** Notifications that the lab service pushes to the window. Pure. */
-import { menuEntries } from "../window-actions.ts";
+
+import { count, emptyObject, type Infer, list, runId, sessionId, text, timeUs, z } from "../encoding/schema.ts";
 import { jobView } from "./library-views.ts";
 import { ownLabView } from "./own-lab-calls.ts";
-import { count, emptyObject, type Infer, list, runId, sessionId, text, timeUs, z } from "./schema.ts";
 import { errorView, lineView, runView, speed, stateView } from "./views.ts";
+import { menuEntries } from "./window-actions.ts";
 
 /** Minimum interval between two status pushes of a run. */
 export const statusIntervalMs = 50;

@@ -1,6 +1,7 @@
 /** Schemas that describe the steps of users' programs. A step is one cause and everything that the program did in response. Pure. */
-import { dropReasons } from "../event-schema.ts";
-import { count, type Infer, index, list, nodeIndex, text, timeUs, z } from "./schema.ts";
+
+import { count, type Infer, index, list, nodeIndex, text, timeUs, z } from "../encoding/schema.ts";
+import { dropReasons } from "../events/event-schema.ts";
 import { messageType, nodesMax } from "./views.ts";
 
 /** Length limit of a state or a message body, as JSON text. */

@@ -1,17 +1,17 @@
 /** Schemas for the replies and pushes that describe runs. Pure. */
 
-import { type MessageShapes, shapeDepthMax } from "../body-shape.ts";
 import { historyCallsMax } from "../check/call-history.ts";
 import { checkResults } from "../check/result.ts";
+import { branchNumber, bytes, count, durationUs, index, list, nodeIndex, runId, sessionId, signedUs, text, timeUs, z } from "../encoding/schema.ts";
 import { errorCodes } from "../errors.ts";
-import { kind } from "../event-kind.ts";
-import { dropReasons } from "../event-schema.ts";
-import type { Plan } from "../plan.ts";
+import { kind } from "../events/event-kind.ts";
+import { dropReasons } from "../events/event-schema.ts";
+import { messageTypeCharsMax } from "../events/program-messages.ts";
+import { type MessageShapes, shapeDepthMax } from "../plan/body-shape.ts";
+import type { Plan } from "../plan/plan.ts";
 import type { FactEntry } from "../projection/latest-facts.ts";
-import { messageTypeCharsMax } from "../projection/program-messages.ts";
 import type { ProjectionSnapshot } from "../projection/snapshot.ts";
-import { sessionDetails } from "../session.ts";
-import { branchNumber, bytes, count, durationUs, index, list, nodeIndex, runId, sessionId, signedUs, text, timeUs, z } from "./schema.ts";
+import { sessionDetails } from "../session/session.ts";
 
 export const nodesMax = 1_024;
 /** Maximum size of the records in one event page. */

@@ -1,7 +1,7 @@
 /** Short labels for the magnitude of a fault, shown on fault bands. Pure. */
-import { type LinkProperty, linkProperties } from "../command.ts";
-import type { LinkModel } from "../plan.ts";
-import { formatBitsPerSecond } from "../quantities.ts";
+import { type LinkProperty, linkProperties } from "../command/command.ts";
+import type { LinkModel } from "../plan/plan.ts";
+import { formatBitsPerSecond } from "../text/quantities.ts";
 import { shortDuration } from "./time-scale.ts";
 
 /** @param factorMilli CPU slowdown in thousandths */

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { encode } from "../codec.ts";
-import type { EventKind } from "../event-schema.ts";
-import type { LinkModel, Plan } from "../plan.ts";
+import type { EventKind } from "../events/event-schema.ts";
+import type { LinkModel, Plan } from "../plan/plan.ts";
 import { type Band, BandFold } from "./bands.ts";
 
 const linkModel = { floorUs: 500, jitter: { kind: "constant", us: 0 }, lossRatio: 0, bitsPerSecond: 0 } as unknown as LinkModel;

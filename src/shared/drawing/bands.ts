@@ -3,12 +3,12 @@
  * that is cut, clogged (holding its messages) or changed in one or both directions. They are built from the whole log, so a band is
  * known however early it began. Pure.
  */
-import type { LinkDirection } from "../command.ts";
-import type { DecodedEvent } from "../event-record.ts";
-import type { EventKind } from "../event-schema.ts";
-import { describeFaults, faultChangeOf } from "../node-faults.ts";
-import type { Plan } from "../plan.ts";
-import { decodeOrNull } from "../projection/preview.ts";
+import type { LinkDirection } from "../command/command.ts";
+import type { DecodedEvent } from "../events/event-record.ts";
+import type { EventKind } from "../events/event-schema.ts";
+import { describeFaults, faultChangeOf } from "../events/node-faults.ts";
+import { decodeOrNull } from "../events/preview.ts";
+import type { Plan } from "../plan/plan.ts";
 import { changeText, driftText, factorText, isPlannedValue, parseLinkProperty } from "./band-amounts.ts";
 
 export const bandKinds = ["down", "paused", "slow", "drift", "partition", "cut", "clogged", "changed"] as const;

@@ -1,8 +1,8 @@
 /** Positions and icons of in-flight messages on the topology, shared by the window and SVG exports. Pure; routes are cached. */
 
-import type { Plan } from "../plan.ts";
-import { planIndexOf } from "../plan-index.ts";
-import { isReplyType, messageLabel } from "../projection/program-messages.ts";
+import { isReplyType, messageLabel } from "../events/program-messages.ts";
+import type { Plan } from "../plan/plan.ts";
+import { planIndexOf } from "../plan/plan-index.ts";
 import { distance, offsetFromLine, type Point, pointAlong, progressOf, Routes } from "./message-path.ts";
 
 /** An in-flight message, as reported by the lab service. */

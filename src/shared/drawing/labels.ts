@@ -1,5 +1,5 @@
 /** All user-facing text of the drawings. */
-import { nodeStatusLabels } from "../common-labels.ts";
+import { nodeStatusLabels } from "../projection/common-labels.ts";
 import type { BandKind } from "./bands.ts";
 import type { LinkState, NodeState } from "./node-state.ts";
 

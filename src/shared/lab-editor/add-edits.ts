@@ -1,6 +1,6 @@
 /** Adds parts, services, parameters, checks and commands, with defaults that work. Each function returns the new entry's path. Pure. */
 import type { PlainValue } from "../codec.ts";
-import { stripListBullet } from "../command-grammar.ts";
+import { stripListBullet } from "../command/command-grammar.ts";
 import type { Path } from "../lab/problems.ts";
 import { tryParseDurationUs } from "../units.ts";
 import type { Draft } from "./draft.ts";

@@ -3,7 +3,7 @@ import { compileLab } from "../lab/compile.ts";
 import { type LabProblem as CompilerProblem, LabProblemsError } from "../lab/problems.ts";
 import { entriesMax } from "../lab/schema.ts";
 import type { ServiceInfo } from "../lab/services.ts";
-import type { Plan } from "../plan.ts";
+import type { Plan } from "../plan/plan.ts";
 import { detachFiles } from "../program/attached-files.ts";
 import { findOverloads } from "./load-trap.ts";
 import type { LabProblem, Outline } from "./model.ts";

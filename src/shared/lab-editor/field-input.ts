@@ -1,6 +1,6 @@
 /** Converts between a value in a lab and the text of its form field. Input that does not fit the type stays text, for the compiler to report. Pure. */
 import type { PlainValue } from "../codec.ts";
-import { isAmbiguousNumber, normaliseLine } from "../typed-text.ts";
+import { isAmbiguousNumber, normaliseLine } from "../text/typed-text.ts";
 import type { FieldType } from "./model.ts";
 import { asMap, isRawList, isRawMap } from "./raw-data.ts";
 import { formatInline } from "./yaml-format.ts";

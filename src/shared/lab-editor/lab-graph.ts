@@ -6,8 +6,8 @@ import type { PlainValue } from "../codec.ts";
 import { referencePattern } from "../lab/parameters.ts";
 import type { Path } from "../lab/problems.ts";
 import { entriesMax } from "../lab/schema.ts";
-import { nodesMax } from "../plan.ts";
-import { globMatches } from "../plan-index.ts";
+import { nodesMax } from "../plan/plan.ts";
+import { globMatches } from "../plan/plan-index.ts";
 import type { OutlineEdge, OutlineVertex, Point } from "./model.ts";
 import { asList, asMap, asText, type Located, mapsAt, type RawMap, rawAt, stringsAt } from "./raw-data.ts";
 

@@ -2,8 +2,8 @@
 import { selectNodes } from "../check/check-nodes.ts";
 import type { PlainValue } from "../codec.ts";
 import type { Path } from "../lab/problems.ts";
-import type { NodePlan } from "../plan.ts";
-import { tryParseRatio } from "../quantities.ts";
+import type { NodePlan } from "../plan/plan.ts";
+import { tryParseRatio } from "../text/quantities.ts";
 import { formatThousands, tryParseDurationUs, usPerSecond } from "../units.ts";
 import { readGraph } from "./lab-graph.ts";
 import { asMap, asText, mapsAt, stringsWithin } from "./raw-data.ts";

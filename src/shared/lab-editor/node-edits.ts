@@ -1,6 +1,6 @@
 /** Removes entries, resizes groups and moves nodes in the drawing. Pure. */
 import type { Path } from "../lab/problems.ts";
-import { nodesMax } from "../plan.ts";
+import { nodesMax } from "../plan/plan.ts";
 import type { Draft } from "./draft.ts";
 import { isGroupName, type LabGraph, matching, membersAt, toPoint } from "./lab-graph.ts";
 import { expandRegionEnds, leaveRegion, pruneLinks } from "./link-edits.ts";

@@ -1,7 +1,7 @@
 /** Builds a plan from an outline, for drawing and completion. It has default hardware and no configuration, so it cannot be run. Pure. */
 import { toDiskPlan, toLinkModel } from "../lab/hardware-settings.ts";
 import { isProgramReference } from "../lab/program-references.ts";
-import type { LinkModel, NodePlan, Plan } from "../plan.ts";
+import type { LinkModel, NodePlan, Plan } from "../plan/plan.ts";
 import { programService } from "../program/program.ts";
 import { tryParseDurationUs } from "../units.ts";
 import type { Catalogue, Outline } from "./model.ts";

@@ -1,6 +1,6 @@
 /** Finds the places where a lab refers to nodes, switches and regions by name. Pure. */
 import type { PlainValue } from "../codec.ts";
-import { commandVerbs } from "../command-grammar.ts";
+import { commandVerbs } from "../command/command-grammar.ts";
 import type { Path } from "../lab/problems.ts";
 import type { Catalogue, TextRange } from "./model.ts";
 import { asMap, type Located, mapsAt, type RawMap, rawAt, stringsAt } from "./raw-data.ts";

@@ -1,5 +1,5 @@
 /** Finds services that cannot start because the lab lacks a service that they depend on. Pure. */
-import type { NodePlan, ServicePlan } from "../plan.ts";
+import type { NodePlan, ServicePlan } from "../plan/plan.ts";
 import { readGraph } from "./lab-graph.ts";
 import { asMap } from "./raw-data.ts";
 import type { Trap, TrapContext } from "./traps.ts";

@@ -1,13 +1,13 @@
 /** Finds valid settings that rarely do what their author expects. Pure. */
-import { parseScheduled } from "../command-grammar.ts";
-import { isHiddenFault, parseHiddenFault } from "../hidden-fault.ts";
+import { parseScheduled } from "../command/command-grammar.ts";
+import { isHiddenFault, parseHiddenFault } from "../command/hidden-fault.ts";
 import { lateCommandWarnings } from "../lab/compile.ts";
 import { referencePattern } from "../lab/parameters.ts";
 import type { Path } from "../lab/problems.ts";
 import type { ServiceInfo } from "../lab/services.ts";
-import type { JitterModel, Plan } from "../plan.ts";
-import { planIndexOf } from "../plan-index.ts";
-import { GrammarError } from "../scanner.ts";
+import type { JitterModel, Plan } from "../plan/plan.ts";
+import { planIndexOf } from "../plan/plan-index.ts";
+import { GrammarError } from "../text/scanner.ts";
 import { formatDurationText } from "../units.ts";
 import { type LabGraph, readGraph } from "./lab-graph.ts";
 import type { Outline } from "./model.ts";

@@ -3,9 +3,9 @@
 import { operators } from "../check/check.ts";
 import { checkSubjects } from "../check/check-grammar.ts";
 import { timeWords } from "../check/check-nodes.ts";
-import { completeCommand } from "../command-completion.ts";
-import { commandUsage } from "../command-grammar.ts";
-import { dropReasons, eventKinds } from "../event-schema.ts";
+import { completeCommand } from "../command/command-completion.ts";
+import { commandUsage } from "../command/command-grammar.ts";
+import { dropReasons, eventKinds } from "../events/event-schema.ts";
 import type { Path } from "../lab/problems.ts";
 import type { Setting } from "../lab/settings.ts";
 import { isOfferedService } from "../program/program.ts";

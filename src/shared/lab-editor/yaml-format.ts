@@ -1,7 +1,7 @@
 /** Writes values as YAML in the style of the shipped labs. Strings are quoted whenever they could be read as anything else. Pure. */
 import { parseDocument, type Scalar } from "yaml";
 import type { PlainValue } from "../codec.ts";
-import { normaliseText } from "../typed-text.ts";
+import { normaliseText } from "../text/typed-text.ts";
 import { asMap, isRawList, isRawMap } from "./raw-data.ts";
 import { parserOptions } from "./yaml-tree.ts";
 

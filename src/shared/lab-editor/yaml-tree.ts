@@ -4,8 +4,8 @@ import type { PlainValue } from "../codec.ts";
 import { readLabSource } from "../lab/lab-source.ts";
 import type { Path } from "../lab/problems.ts";
 import { repairLabText } from "../lab/text-repair.ts";
-import { findIgnoringCase } from "../nearest.ts";
-import { type NormalisedText, normaliseText } from "../typed-text.ts";
+import { findIgnoringCase } from "../text/nearest.ts";
+import { type NormalisedText, normaliseText } from "../text/typed-text.ts";
 import type { TextRange } from "./model.ts";
 import { asList, isRawMap } from "./raw-data.ts";
 

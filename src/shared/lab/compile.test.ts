@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { basicLab, compile, compileError, labHeader, labWithParameters } from "../../../test/support/lab-text.ts";
 import { QuorateError } from "../errors.ts";
-import type { Plan } from "../plan.ts";
+import type { Plan } from "../plan/plan.ts";
 import { describeLab } from "./compile.ts";
 
 describe("a plan", () => {

@@ -5,15 +5,15 @@
 
 import { parseCheck } from "../check/check-grammar.ts";
 import type { PlainValue } from "../codec.ts";
-import { parseScheduled } from "../command-grammar.ts";
-import { describeLateness } from "../command-rule.ts";
+import { parseScheduled } from "../command/command-grammar.ts";
+import { describeLateness } from "../command/command-rule.ts";
+import { formatHiddenFault, isHiddenFault, parseHiddenFault } from "../command/hidden-fault.ts";
 import { QuorateError } from "../errors.ts";
-import { formatHiddenFault, isHiddenFault, parseHiddenFault } from "../hidden-fault.ts";
-import { suggestionHint } from "../nearest.ts";
-import type { CheckPlan, HiddenFault, NodePlan, Plan, ScheduledCommand } from "../plan.ts";
+import type { CheckPlan, HiddenFault, NodePlan, Plan, ScheduledCommand } from "../plan/plan.ts";
 import type { Program } from "../program/program.ts";
-import { GrammarError } from "../scanner.ts";
-import { contentLines } from "../typed-text.ts";
+import { suggestionHint } from "../text/nearest.ts";
+import { GrammarError } from "../text/scanner.ts";
+import { contentLines } from "../text/typed-text.ts";
 import { formatDurationUs } from "../units.ts";
 import { describeSections, type LabDescription } from "./describe.ts";
 import { findInvariantProblem, invariantCheck } from "./invariant-names.ts";

@@ -1,5 +1,5 @@
 /** Converts the validated link, clock and disk settings of a lab file to their plan models, filling in defaults. Pure. */
-import type { ClockModel, DiskPlan, JitterModel, LinkModel } from "../plan.ts";
+import type { ClockModel, DiskPlan, JitterModel, LinkModel } from "../plan/plan.ts";
 import { parseDurationUs } from "../units.ts";
 import type { ClockFile, DiskFile, LinkSettingsFile } from "./schema.ts";
 

@@ -1,8 +1,8 @@
 /** Checks the name in `holds NAME` against the invariants of the lab's services, which a plan does not list. Pure. */
 import { QuorateError } from "../errors.ts";
-import { closestMatch, suggestionHint } from "../nearest.ts";
-import type { CheckPlan, Plan } from "../plan.ts";
-import { normaliseDashes } from "../typed-text.ts";
+import type { CheckPlan, Plan } from "../plan/plan.ts";
+import { closestMatch, suggestionHint } from "../text/nearest.ts";
+import { normaliseDashes } from "../text/typed-text.ts";
 import type { ServiceInfo } from "./services.ts";
 
 export interface InvariantProblem {

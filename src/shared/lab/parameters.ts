@@ -4,9 +4,9 @@
  */
 import type { PlainValue } from "../codec.ts";
 import { QuorateError } from "../errors.ts";
-import { findIgnoringCase, suggestionHint } from "../nearest.ts";
-import { tryParseRatio } from "../quantities.ts";
-import { isAmbiguousNumber, normaliseDashes, normaliseLine, tryParseNumber, typoHint } from "../typed-text.ts";
+import { findIgnoringCase, suggestionHint } from "../text/nearest.ts";
+import { tryParseRatio } from "../text/quantities.ts";
+import { isAmbiguousNumber, normaliseDashes, normaliseLine, tryParseNumber, typoHint } from "../text/typed-text.ts";
 import { formatDurationUs, tryParseDurationUs } from "../units.ts";
 import type { Path } from "./problems.ts";
 import type { ParameterFile } from "./schema.ts";

@@ -1,7 +1,7 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: lab files use this syntax for parameters
 import { describe, expect, test } from "vitest";
 import { registry } from "../../os/registry.ts";
-import { toProgramPlan } from "../plan.ts";
+import { toProgramPlan } from "../plan/plan.ts";
 import { attachFiles, detachFiles } from "../program/attached-files.ts";
 import { type CompiledLab, compileLab, describeLab, type LabOverrides } from "./compile.ts";
 

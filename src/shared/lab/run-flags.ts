@@ -2,7 +2,7 @@
  * Parses the `quorate run` flags that appear in guides (`--variant no-sync --at "9s crash web-4"`), so that the window can set up
  * that run. Pure.
  */
-import { normaliseLine } from "../typed-text.ts";
+import { normaliseLine } from "../text/typed-text.ts";
 import { parseDurationUs } from "../units.ts";
 
 /** Overrides of the lab's default run. */

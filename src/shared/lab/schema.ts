@@ -3,8 +3,8 @@
  * docs/lab-format.md documents them. Semantic checks (known names, reachable nodes) are in compile.ts. Pure.
  */
 import { z } from "zod";
-import { drivesMax, nodesMax } from "../plan.ts";
-import { normaliseQuantity } from "../typed-text.ts";
+import { drivesMax, nodesMax } from "../plan/plan.ts";
+import { normaliseQuantity } from "../text/typed-text.ts";
 import { searchSchema } from "./search-section.ts";
 import { labTopics } from "./topics.ts";
 import {

@@ -1,11 +1,11 @@
 /** The `search` section of a lab: the defaults of a search or a test of that lab. It is not part of the plan. Pure. */
 import { z } from "zod";
-import { faultKindInfo, faultKinds, parseFaultKinds } from "../batch/fault-kinds.ts";
-import { type SearchSpec, searchLimits } from "../batch/search-spec.ts";
-import { takeTargets } from "../command-targets.ts";
-import { suggestionHint } from "../nearest.ts";
-import type { Plan } from "../plan.ts";
-import { Cursor, GrammarError } from "../scanner.ts";
+import { takeTargets } from "../command/command-targets.ts";
+import type { Plan } from "../plan/plan.ts";
+import { faultKindInfo, faultKinds, parseFaultKinds } from "../search/fault-kinds.ts";
+import { type SearchSpec, searchLimits } from "../search/search-spec.ts";
+import { suggestionHint } from "../text/nearest.ts";
+import { Cursor, GrammarError } from "../text/scanner.ts";
 import { readShape, valueAt } from "./shape.ts";
 import type { LabSource } from "./source.ts";
 import { duration, fields, wholeNumber } from "./values.ts";

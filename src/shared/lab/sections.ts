@@ -4,7 +4,7 @@
  */
 import type { z } from "zod";
 import type { PlainValue } from "../codec.ts";
-import { suggestionHint, unknownKeyHint } from "../nearest.ts";
+import { suggestionHint, unknownKeyHint } from "../text/nearest.ts";
 import { checkParameters } from "./parameters.ts";
 import type { Path } from "./problems.ts";
 import {

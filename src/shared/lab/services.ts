@@ -3,11 +3,11 @@
  * the caller supplies. Pure.
  */
 import type { PlainValue } from "../codec.ts";
-import { findIgnoringCase, suggestionHint } from "../nearest.ts";
-import type { NodePlan, ServicePlan } from "../plan.ts";
-import { globMatches } from "../plan-index.ts";
+import type { NodePlan, ServicePlan } from "../plan/plan.ts";
+import { globMatches } from "../plan/plan-index.ts";
 import { isOfferedService, type ProgramConfig, programService } from "../program/program.ts";
-import { normaliseDashes } from "../typed-text.ts";
+import { findIgnoringCase, suggestionHint } from "../text/nearest.ts";
+import { normaliseDashes } from "../text/typed-text.ts";
 import { formatDurationUs, tryParseDurationUs } from "../units.ts";
 import { type LabContext, SettingError, SettingErrors } from "./lab-context.ts";
 import type { Path, Problems } from "./problems.ts";

@@ -1,6 +1,6 @@
 /** Validates plain data against a zod schema and reports each issue with its location and the expected and actual value. Pure. */
 import type { z } from "zod";
-import { numberHint } from "../typed-text.ts";
+import { numberHint } from "../text/typed-text.ts";
 import type { Path } from "./problems.ts";
 import type { LabSource } from "./source.ts";
 import { otherReadings } from "./value-repair.ts";

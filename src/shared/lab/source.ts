@@ -4,7 +4,7 @@
  */
 import { isAlias, isMap, isScalar, isSeq, Lexer, type Node, type Pair, parseDocument, type Scalar } from "yaml";
 import type { PlainValue } from "../codec.ts";
-import { findTypo, isAmbiguousNumber, normaliseLineEnds, normaliseText, type Typo } from "../typed-text.ts";
+import { findTypo, isAmbiguousNumber, normaliseLineEnds, normaliseText, type Typo } from "../text/typed-text.ts";
 import { type Path, Problems, type SourceLocation, type SourceRange } from "./problems.ts";
 import { controlTokens, scalarMarker } from "./text-repair.ts";
 import { findCommaInList, findDecimalComma, findTypoInLine, yamlAdvice } from "./yaml-hints.ts";

@@ -3,7 +3,7 @@
  * commas within braces. Each repair swaps one character for another, so offsets stay valid. Prose is left alone. Pure.
  */
 import { Lexer } from "yaml";
-import { normaliseNumber } from "../typed-text.ts";
+import { normaliseNumber } from "../text/typed-text.ts";
 
 /** The lexer emits this token before a plain or block scalar. */
 export const scalarMarker = "\u001f";

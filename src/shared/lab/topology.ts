@@ -5,9 +5,9 @@
 
 import type { z } from "zod";
 import type { PlainValue } from "../codec.ts";
-import { suggestionHint } from "../nearest.ts";
-import { type LinkModel, type LinkPlan, type NodePlan, nodesMax, type SwitchPlan, totalDrivesMax } from "../plan.ts";
-import { globMatches } from "../plan-index.ts";
+import { type LinkModel, type LinkPlan, type NodePlan, nodesMax, type SwitchPlan, totalDrivesMax } from "../plan/plan.ts";
+import { globMatches } from "../plan/plan-index.ts";
+import { suggestionHint } from "../text/nearest.ts";
 import { findLinkSettingsConflict, overrideLinkModel, toClockModel, toDiskPlan, toLinkModel } from "./hardware-settings.ts";
 import type { Path } from "./problems.ts";
 import type { LinkFile, LinkSettingsFile, NodeFile, regionSchema, switchSchema } from "./schema.ts";

@@ -3,8 +3,8 @@
  * such as `0,5s` or `MeanWork` are read as meant. Valid values are never changed, so the plan of a valid lab stays the same. Pure.
  */
 import type { PlainValue } from "../codec.ts";
-import { findIgnoringCase } from "../nearest.ts";
-import { normaliseDashes, normaliseNumber, tryParseNumber } from "../typed-text.ts";
+import { findIgnoringCase } from "../text/nearest.ts";
+import { normaliseDashes, normaliseNumber, tryParseNumber } from "../text/typed-text.ts";
 import { type ConfigMap, isConfigMap, type Setting, type SettingType } from "./settings.ts";
 
 /** Parses `true`, `yes` and `on` and their opposites, in any case. */

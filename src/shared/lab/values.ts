@@ -3,10 +3,10 @@
  * names, ids and texts stay strings. An error message states what was expected, and the caller appends what was found. Pure.
  */
 import { z } from "zod";
-import { unknownKeyHint } from "../nearest.ts";
-import { namePattern } from "../plan-index.ts";
-import { driftPpmMax, driftPpmMin, tryParseBitsPerSecond, tryParseBytes, tryParseBytesPerSecond, tryParsePpm, tryParseRatio } from "../quantities.ts";
-import { normaliseQuantity } from "../typed-text.ts";
+import { namePattern } from "../plan/plan-index.ts";
+import { unknownKeyHint } from "../text/nearest.ts";
+import { driftPpmMax, driftPpmMin, tryParseBitsPerSecond, tryParseBytes, tryParseBytesPerSecond, tryParsePpm, tryParseRatio } from "../text/quantities.ts";
+import { normaliseQuantity } from "../text/typed-text.ts";
 import { formatDurationUs, tryParseDurationUs } from "../units.ts";
 
 /** A strict object schema that suggests the closest key for an unknown one. */

@@ -3,7 +3,7 @@
  * setting up a run. Pure.
  */
 import type { PlainValue } from "../codec.ts";
-import { globMatches } from "../plan-index.ts";
+import { globMatches } from "../plan/plan-index.ts";
 import type { ParameterValues } from "./parameters.ts";
 
 export interface VariantValues {

@@ -1,6 +1,6 @@
 /** Hints for common YAML syntax errors. Independent of the lab format. Pure. */
 import { isScalar, isSeq, type Node } from "yaml";
-import { findTypo, type Typo } from "../typed-text.ts";
+import { findTypo, type Typo } from "../text/typed-text.ts";
 
 /** The line that contains an offset, and its start. */
 function lineAt(text: string, offset: number): { readonly line: string; readonly start: number } {

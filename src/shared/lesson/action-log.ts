@@ -6,7 +6,7 @@
  * a simulation run until a goal is reached. "Format 1" is the legacy progress format, which stored a snapshot instead of a log.
  * Pure.
  */
-import { type Infer, list, sessionId, text, timeUs, z } from "../contract/schema.ts";
+import { type Infer, list, sessionId, text, timeUs, z } from "../encoding/schema.ts";
 import { lessonLimits } from "./lesson.ts";
 
 /** `hands` is the largest vote count for one option. `codeVersions` is the number of `code` actions that are stored per block. */

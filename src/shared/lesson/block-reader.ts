@@ -4,9 +4,9 @@
  * commands and expressions against the simulated lab, and reports errors at their file offset (`at`). See docs/lesson-format.md.
  * Pure.
  */
-import type { EventKind } from "../event-schema.ts";
+import type { EventKind } from "../events/event-schema.ts";
 import { readShape } from "../lab/shape.ts";
-import { suggestionHint } from "../nearest.ts";
+import { suggestionHint } from "../text/nearest.ts";
 import { type ContainerParts, readOptions, splitContainer } from "./container-parts.ts";
 import { parseDelayedCommand } from "./delay.ts";
 import {

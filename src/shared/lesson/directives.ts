@@ -3,7 +3,7 @@
  * (`::run`) is one line; a container directive (`:::choice`) has a body. docs/lesson-format.md describes every key. Pure.
  */
 import { z } from "zod";
-import { eventKinds } from "../event-schema.ts";
+import { eventKinds } from "../events/event-schema.ts";
 import { duration, fields } from "../lab/values.ts";
 import { teacherNotes } from "./teacher-notes.ts";
 

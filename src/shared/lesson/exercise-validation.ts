@@ -1,6 +1,7 @@
 /** Validates what is specific to a `:::program` directive: its files, and its place in a step. Pure. */
-import { suggestionHint } from "../nearest.ts";
+
 import { detachFiles } from "../program/attached-files.ts";
+import { suggestionHint } from "../text/nearest.ts";
 import type { ProgramBlock } from "./exercise.ts";
 import { type LessonBlock, lessonLimits } from "./lesson.ts";
 

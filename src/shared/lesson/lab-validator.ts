@@ -4,10 +4,10 @@
  */
 import { parseNodes } from "../check/check-nodes.ts";
 import { parseValueExpression } from "../check/value-expression.ts";
-import { parseRule } from "../command-rule.ts";
+import { parseRule } from "../command/command-rule.ts";
 import { QuorateError } from "../errors.ts";
-import type { Plan } from "../plan.ts";
-import { GrammarError } from "../scanner.ts";
+import type { Plan } from "../plan/plan.ts";
+import { GrammarError } from "../text/scanner.ts";
 import { formatDurationUs } from "../units.ts";
 import { findFileProblem } from "./exercise-validation.ts";
 import { parseSelectionCondition } from "./selection.ts";

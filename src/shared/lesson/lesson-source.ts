@@ -10,8 +10,8 @@ import type { PlainValue } from "../codec.ts";
 import { QuorateError } from "../errors.ts";
 import type { Path } from "../lab/problems.ts";
 import { type LabSource, readSource } from "../lab/source.ts";
-import { suggestionHint } from "../nearest.ts";
-import { normaliseLine, normaliseLineEnds, normaliseText } from "../typed-text.ts";
+import { suggestionHint } from "../text/nearest.ts";
+import { normaliseLine, normaliseLineEnds, normaliseText } from "../text/typed-text.ts";
 import { lessonLimits } from "./lesson.ts";
 
 export type Markdown = ReturnType<typeof fromMarkdown>;

@@ -7,8 +7,8 @@
  * - `{errors of visit}` is a value of the run, evaluated at the time that the run has reached before the text;
  * - a link to `#6s` seeks to that time: `[6 s](#6s) web-3 crashes.`
  */
-import { type Infer, list, text, timeUs, z } from "../contract/schema.ts";
-import { kind } from "../event-kind.ts";
+import { type Infer, list, text, timeUs, z } from "../encoding/schema.ts";
+import { kind } from "../events/event-kind.ts";
 
 export const lessonLimits = {
 	fileChars: 65_536,

@@ -4,8 +4,8 @@
  * expressions against the lab that each block uses. Runs no simulation. "Head" is the file's YAML front matter. Pure.
  */
 import { readShape } from "../lab/shape.ts";
-import { suggestionHint } from "../nearest.ts";
 import { normaliseSource } from "../program/source-path.ts";
+import { suggestionHint } from "../text/nearest.ts";
 import { BlockReader } from "./block-reader.ts";
 import { containerNames, headSchema, type LessonHead, leafNames } from "./directives.ts";
 import { programBlocksOf } from "./exercise.ts";

@@ -13,12 +13,12 @@ import type { Subject } from "../check/check.ts";
 import { parseValue } from "../check/check-grammar.ts";
 import { parseNodes } from "../check/check-nodes.ts";
 import { matchesFields } from "../check/fact-fields.ts";
-import type { DecodedEvent } from "../event-record.ts";
-import { candidateNodes } from "../hidden-fault.ts";
-import type { Plan } from "../plan.ts";
-import { planIndexOf } from "../plan-index.ts";
-import { decodeOrNull } from "../projection/preview.ts";
-import { GrammarError } from "../scanner.ts";
+import { candidateNodes } from "../command/hidden-fault.ts";
+import type { DecodedEvent } from "../events/event-record.ts";
+import { decodeOrNull } from "../events/preview.ts";
+import type { Plan } from "../plan/plan.ts";
+import { planIndexOf } from "../plan/plan-index.ts";
+import { GrammarError } from "../text/scanner.ts";
 import type { LessonBlock } from "./lesson.ts";
 
 /** An event filter from the check grammar: `count` matches events by kind, `facts` matches published facts by name and fields. */

@@ -3,7 +3,7 @@
  * Engine functions are generators that yield queries: the command line executes them synchronously, and the UI sends them to the lab
  * service (the simulation backend). Pure.
  */
-import { type Infer, list, text, timeUs, z } from "../contract/schema.ts";
+import { type Infer, list, text, timeUs, z } from "../encoding/schema.ts";
 import { timedCommands } from "./action-log.ts";
 import { expressionsInTexts } from "./expressions.ts";
 import { eventBreakpoint, labSetup, lessonLimits } from "./lesson.ts";

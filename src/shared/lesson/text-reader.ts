@@ -4,7 +4,7 @@
  * are reported at the file offset (`at`) where the expression is written. Pure.
  */
 
-import { suggestionHint } from "../nearest.ts";
+import { suggestionHint } from "../text/nearest.ts";
 import type { LessonHead } from "./directives.ts";
 import type { LabValidator } from "./lab-validator.ts";
 import { lessonLimits } from "./lesson.ts";

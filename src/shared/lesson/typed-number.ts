@@ -2,7 +2,7 @@
  * Parses numbers as students type them into an answer field, which may have a unit: `0,125`, `.125`, `1/8`, `two`, `10 000`, `0.5
  * s`. Rejects ambiguous input. Pure.
  */
-import { normaliseLine } from "../typed-text.ts";
+import { normaliseLine } from "../text/typed-text.ts";
 
 export interface TypedNumber {
 	readonly value: number;

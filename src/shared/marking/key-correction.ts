@@ -6,10 +6,10 @@
 import { type AssignmentKey, assignmentLimits } from "../assignment/assignment.ts";
 import { defaultPoints } from "../assignment/points.ts";
 import { type GradableBlock, isGradable, qualifiedQuestionId, questionsOf } from "../assignment/questions.ts";
-import { type Infer, text, z } from "../contract/schema.ts";
+import { type Infer, text, z } from "../encoding/schema.ts";
 import { QuorateError } from "../errors.ts";
 import type { Lesson, LessonBlock } from "../lesson/lesson.ts";
-import { suggestionHint } from "../nearest.ts";
+import { suggestionHint } from "../text/nearest.ts";
 import { parsePoints } from "./records.ts";
 
 /** The changes to one question, as the teacher typed them. */

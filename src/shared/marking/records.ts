@@ -4,7 +4,7 @@
  * Pure.
  */
 import { markedHandIn } from "../assignment/marked-hand-in.ts";
-import { type Infer, list, text, z } from "../contract/schema.ts";
+import { type Infer, list, text, z } from "../encoding/schema.ts";
 
 export const markingLimits = {
 	files: 20_000,

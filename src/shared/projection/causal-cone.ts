@@ -3,8 +3,8 @@
  * concurrent. Pure; the caller walks the log and feeds a `ConeBuilder`.
  * @source Lamport: Time, Clocks, and the Ordering of Events in a Distributed System (CACM 1978)
  */
-import type { Plan } from "../plan.ts";
-import { planIndexOf } from "../plan-index.ts";
+import type { Plan } from "../plan/plan.ts";
+import { planIndexOf } from "../plan/plan-index.ts";
 
 /** `both`: the node or link is involved in both the past and the future. */
 export const coneSides = ["past", "future", "both"] as const;

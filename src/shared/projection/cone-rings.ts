@@ -3,7 +3,7 @@
  * everything is in an event's causal past and future, which would make highlighting useless; the cone is then narrowed to the
  * nearest nodes. Pure.
  */
-import type { Plan } from "../plan.ts";
+import type { Plan } from "../plan/plan.ts";
 import type { CausalCone, ConeMessageSide, ConeSide } from "./causal-cone.ts";
 
 /** `dim`: entirely concurrent. Null: drawn normally, because narrowing excluded it or the cone is empty. */

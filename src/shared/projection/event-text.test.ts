@@ -2,10 +2,10 @@ import { describe, expect, test } from "vitest";
 import { frontPlan } from "../../../test/support/plans.ts";
 import { LogBuilder } from "../../../test/support/records.ts";
 import { encode, type PlainValue } from "../codec.ts";
-import { type DecodedEvent, decodeRecord } from "../event-record.ts";
-import { type EventKind, eventKinds, eventSchema, type FieldType } from "../event-schema.ts";
+import { type DecodedEvent, decodeRecord } from "../events/event-record.ts";
+import { type EventKind, eventKinds, eventSchema, type FieldType } from "../events/event-schema.ts";
+import { decodeOrNull, oneLine, preview } from "../events/preview.ts";
 import { eventText, formatTime } from "./event-text.ts";
-import { decodeOrNull, oneLine, preview } from "./preview.ts";
 
 const plan = frontPlan();
 const nodeIndexOf = (name: string): number => plan.nodes.findIndex((candidate) => candidate.name === name);

@@ -3,19 +3,19 @@
  * in a damaged file, is shown as a number. The texts are not meant to be parsed. Pure.
  */
 
-import { labelBody, type MessageShapes } from "../body-shape.ts";
 import type { PlainValue } from "../codec.ts";
-import { diskStopCause } from "../disk-stop.ts";
-import type { DecodedEvent } from "../event-record.ts";
-import type { DropReason, EventKind } from "../event-schema.ts";
-import type { Plan } from "../plan.ts";
-import { planIndexOf } from "../plan-index.ts";
-import { playbackStopPattern } from "../playback-stop.ts";
-import { powerCutPattern } from "../power-cut.ts";
-import { formatFactorMilli } from "../quantities.ts";
+import { diskStopCause } from "../events/disk-stop.ts";
+import type { DecodedEvent } from "../events/event-record.ts";
+import type { DropReason, EventKind } from "../events/event-schema.ts";
+import { playbackStopPattern } from "../events/playback-stop.ts";
+import { powerCutPattern } from "../events/power-cut.ts";
+import { decodeOrNull, oneLine, preview } from "../events/preview.ts";
+import { eventName, isProgramSend, programMessageIndex, readMessageFields } from "../events/program-messages.ts";
+import { labelBody, type MessageShapes } from "../plan/body-shape.ts";
+import type { Plan } from "../plan/plan.ts";
+import { planIndexOf } from "../plan/plan-index.ts";
+import { formatFactorMilli } from "../text/quantities.ts";
 import { formatCount, formatDurationText } from "../units.ts";
-import { decodeOrNull, oneLine, preview } from "./preview.ts";
-import { eventName, isProgramSend, programMessageIndex, readMessageFields } from "./program-messages.ts";
 import { isMissingProgramValue } from "./program-nodes.ts";
 
 /** Maximum number of partition groups, and of nodes per group, in one text. */

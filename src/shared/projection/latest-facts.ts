@@ -3,8 +3,8 @@
  * of the value, if any; `gone: true` removes that entry. Bounded: the least recently published entries are evicted. Pure.
  */
 import type { PlainValue } from "../codec.ts";
-import { bodyOf, kindId, offsetOf, readUs, recordAtWord, recordNodeWord } from "../event-record.ts";
-import { decodeOrNull } from "./preview.ts";
+import { bodyOf, kindId, offsetOf, readUs, recordAtWord, recordNodeWord } from "../events/event-record.ts";
+import { decodeOrNull } from "../events/preview.ts";
 
 export interface FactEntry {
 	/** Index into the plan's nodes. */

@@ -2,9 +2,9 @@
  * Remembers the type of each program message in a log, because only its send event has a body. Takes two bytes per message. Entries
  * never change, so readers at different positions of one log can share an index. Pure.
  */
-import { bodyOf, kindId, offsetOf, recordKindWord, recordNodeWord } from "../event-record.ts";
-import type { Plan } from "../plan.ts";
-import { programMessageIndex, readMessageType } from "./program-messages.ts";
+import { bodyOf, kindId, offsetOf, recordKindWord, recordNodeWord } from "../events/event-record.ts";
+import { programMessageIndex, readMessageType } from "../events/program-messages.ts";
+import type { Plan } from "../plan/plan.ts";
 
 const [sentId, deliveredId] = [kindId("messageSent"), kindId("messageDelivered")];
 const sentNameOffset = offsetOf("messageSent", "name");

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import type { DecodedEvent } from "../event-record.ts";
-import type { Plan } from "../plan.ts";
+import type { DecodedEvent } from "../events/event-record.ts";
+import type { Plan } from "../plan/plan.ts";
 import { NameResolver } from "./named-fields.ts";
 
 const plan = {

@@ -1,10 +1,10 @@
 /** Resolves the indices in event fields to the plan's names, for exports and the inspector. Pure. */
 
-import type { DecodedEvent } from "../event-record.ts";
-import { eventSchema, type FieldType } from "../event-schema.ts";
-import type { Plan } from "../plan.ts";
-import { planIndexOf } from "../plan-index.ts";
-import { eventName } from "./program-messages.ts";
+import type { DecodedEvent } from "../events/event-record.ts";
+import { eventSchema, type FieldType } from "../events/event-schema.ts";
+import { eventName } from "../events/program-messages.ts";
+import type { Plan } from "../plan/plan.ts";
+import { planIndexOf } from "../plan/plan-index.ts";
 
 /** A resolved field value; null for the index -1. */
 export type NamedValue = string | number | null;

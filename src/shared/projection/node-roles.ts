@@ -3,7 +3,7 @@
  * Pure.
  */
 import type { FactName } from "../fact.ts";
-import type { Plan } from "../plan.ts";
+import type { Plan } from "../plan/plan.ts";
 import type { FactEntry } from "./latest-facts.ts";
 import type { ProjectionSnapshot } from "./snapshot.ts";
 

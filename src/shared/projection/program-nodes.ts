@@ -1,9 +1,9 @@
 /** Finds the nodes that run users' programs. Pure. */
 
-import type { DecodedEvent } from "../event-record.ts";
-import type { NodePlan, Plan } from "../plan.ts";
+import type { DecodedEvent } from "../events/event-record.ts";
+import { programMessageIndex } from "../events/program-messages.ts";
+import type { NodePlan, Plan } from "../plan/plan.ts";
 import { type ProgramConfig, programService } from "../program/program.ts";
-import { programMessageIndex } from "./program-messages.ts";
 
 /** The stand-in for a program that runs as a real process. */
 const processService = "process";

@@ -6,7 +6,7 @@ import { registryOf, service, tinyPlan } from "../../../test/support/tiny-plan.t
 import { InlineExecutor } from "../../core/inline-executor.ts";
 import { Kernel } from "../../core/kernel.ts";
 import type { Message, NodeContext } from "../../core/node-api.ts";
-import { RecordBuffer, recordLengthWord } from "../event-record.ts";
+import { RecordBuffer, recordLengthWord } from "../events/event-record.ts";
 import { Projection } from "./projection.ts";
 import type { ProjectionSnapshot } from "./snapshot.ts";
 

@@ -3,15 +3,15 @@
  * its memory depends on the plan, not on the length of the run. Independent of kernel and views. Pure.
  */
 
-import { linkProperties } from "../command.ts";
-import { decodeRecord, offsetOf, readUs, recordAtWord, recordKindWord, recordNodeWord } from "../event-record.ts";
-import { directions, dropReasons, type EventKind, eventSchema, logLevels } from "../event-schema.ts";
-import { faultChangeOf, type NodeFaults, noNodeFaults } from "../node-faults.ts";
-import type { Plan } from "../plan.ts";
-import { planIndexOf } from "../plan-index.ts";
+import { linkProperties } from "../command/command.ts";
+import { decodeRecord, offsetOf, readUs, recordAtWord, recordKindWord, recordNodeWord } from "../events/event-record.ts";
+import { directions, dropReasons, type EventKind, eventSchema, logLevels } from "../events/event-schema.ts";
+import { faultChangeOf, type NodeFaults, noNodeFaults } from "../events/node-faults.ts";
+import { decodeOrNull, oneLine } from "../events/preview.ts";
+import type { Plan } from "../plan/plan.ts";
+import { planIndexOf } from "../plan/plan-index.ts";
 import { usPerSecond } from "../units.ts";
 import { eventText } from "./event-text.ts";
-import { decodeOrNull, oneLine } from "./preview.ts";
 import { isMissingProgramValue } from "./program-nodes.ts";
 import { type FaultView, type LinkView, linkStatuses, type MessageCounts, type NodeView, nodeStatuses, type ProjectionSnapshot } from "./snapshot.ts";
 import { TumblingSeconds } from "./tumbling.ts";

@@ -1,5 +1,5 @@
 /** Building blocks shared by the clusters under test. */
-import type { LinkModel } from "../../../src/shared/plan.ts";
+import type { LinkModel } from "../../../src/shared/plan/plan.ts";
 import { plainDisk, type TinyNode } from "../../support/tiny-plan.ts";
 
 /** Links that lose, duplicate and reorder messages, at rates that depend on the seed. */

@@ -1,8 +1,8 @@
 /** Serialises a program's state or message body within a length limit. Pure. */
 import type { PlainValue } from "../../../shared/codec.ts";
 import { stepJsonCharsMax } from "../../../shared/contract/step-views.ts";
-import { preview } from "../../../shared/projection/preview.ts";
-import { hasFields } from "../../../shared/projection/program-messages.ts";
+import { preview } from "../../../shared/events/preview.ts";
+import { hasFields } from "../../../shared/events/program-messages.ts";
 import { formatCount } from "../../../shared/units.ts";
 
 /** Tried in turn. */

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { encode } from "../../../shared/codec.ts";
-import type { DecodedEvent } from "../../../shared/event-record.ts";
+import type { DecodedEvent } from "../../../shared/events/event-record.ts";
 import { diskText } from "./disk-text.ts";
 
 test.each([

@@ -1,7 +1,7 @@
 /** Describes a finished disk operation as the call that the program made. Pure. */
-import type { DecodedEvent } from "../../../shared/event-record.ts";
+import type { DecodedEvent } from "../../../shared/events/event-record.ts";
+import { decodeOrNull } from "../../../shared/events/preview.ts";
 import { programPathPrefix } from "../../../shared/program/disk-path.ts";
-import { decodeOrNull } from "../../../shared/projection/preview.ts";
 
 /** @returns null for the operations of other services, and for failures of the drive */
 export function diskText({ kind, fields, body }: DecodedEvent): string | null {

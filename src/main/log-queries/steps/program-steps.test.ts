@@ -5,9 +5,9 @@ import { registryOf, service, tinyPlan } from "../../../../test/support/tiny-pla
 import type { ServiceRegistry } from "../../../core/node-api.ts";
 import { type StepReply, stepJsonCharsMax, stepReply } from "../../../shared/contract/step-views.ts";
 import { QuorateError } from "../../../shared/errors.ts";
-import type { Plan } from "../../../shared/plan.ts";
+import type { Plan } from "../../../shared/plan/plan.ts";
 import { programMessageName } from "../../../shared/program/message.ts";
-import type { SessionDetail } from "../../../shared/session.ts";
+import type { SessionDetail } from "../../../shared/session/session.ts";
 import type { LogLocation } from "../../session-store/log-location.ts";
 import { OpenLogs } from "../open-logs.ts";
 import { toBoundedJson } from "./bounded-json.ts";

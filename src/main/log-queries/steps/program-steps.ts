@@ -3,7 +3,7 @@ import type { ServiceRegistry } from "../../../core/node-api.ts";
 import type { CallRequest } from "../../../shared/contract/calls.ts";
 import type { EventPlace, StepReply } from "../../../shared/contract/step-views.ts";
 import { QuorateError } from "../../../shared/errors.ts";
-import type { Plan } from "../../../shared/plan.ts";
+import type { Plan } from "../../../shared/plan/plan.ts";
 import { runsProcess } from "../../../shared/projection/program-nodes.ts";
 import { externalCommands } from "../../run/external-commands.ts";
 import { atUsOf, nodeOf, type OpenLog } from "../../session-store/log-location.ts";

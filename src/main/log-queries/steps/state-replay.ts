@@ -6,7 +6,7 @@ import { InlineExecutor } from "../../../core/inline-executor.ts";
 import { Kernel, type RecordedCommand } from "../../../core/kernel.ts";
 import type { ServiceRegistry } from "../../../core/node-api.ts";
 import type { PlainValue } from "../../../shared/codec.ts";
-import { RecordBuffer, readUs, recordAtWord, recordKindWord, recordLengthWord, recordNodeWord } from "../../../shared/event-record.ts";
+import { RecordBuffer, readUs, recordAtWord, recordKindWord, recordLengthWord, recordNodeWord } from "../../../shared/events/event-record.ts";
 import { programService } from "../../../shared/program/program.ts";
 import { externalCommands } from "../../run/external-commands.ts";
 import { atUsOf, idOf, type OpenLog } from "../../session-store/log-location.ts";

@@ -1,9 +1,9 @@
 /** Reads one step from the log: its cause, its output, and the outcome of each message that it sent. */
 import { type StepCause, type StepMessage, type StepView, stepLinesMax, stepMessagesMax, stepTextCharsMax } from "../../../shared/contract/step-views.ts";
-import { bodyOf } from "../../../shared/event-record.ts";
+import { bodyOf } from "../../../shared/events/event-record.ts";
+import { decodeOrNull } from "../../../shared/events/preview.ts";
+import { eventName, normaliseType, readMessageFields } from "../../../shared/events/program-messages.ts";
 import { eventText } from "../../../shared/projection/event-text.ts";
-import { decodeOrNull } from "../../../shared/projection/preview.ts";
-import { eventName, normaliseType, readMessageFields } from "../../../shared/projection/program-messages.ts";
 import { decodeEvent } from "../../export/source.ts";
 import { atUsOf, idOf, kindOf, nodeOf, type OpenLog } from "../../session-store/log-location.ts";
 import type { StoredEvent } from "../../session-store/reader.ts";

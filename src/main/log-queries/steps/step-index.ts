@@ -1,7 +1,7 @@
 /** Divides the events of program nodes into steps. It reads only the log, so it works for runs that cannot be repeated. */
-import { kindId, offsetOf } from "../../../shared/event-record.ts";
-import { crashReasons, type EventKind } from "../../../shared/event-schema.ts";
-import type { NodePlan, Plan } from "../../../shared/plan.ts";
+import { kindId, offsetOf } from "../../../shared/events/event-record.ts";
+import { crashReasons, type EventKind } from "../../../shared/events/event-schema.ts";
+import type { NodePlan, Plan } from "../../../shared/plan/plan.ts";
 import { programNodesOf, runsProcess } from "../../../shared/projection/program-nodes.ts";
 import { atUsOf, idOf, kindOf, nodeOf, type OpenLog } from "../../session-store/log-location.ts";
 import type { StoredEvent } from "../../session-store/reader.ts";

@@ -8,8 +8,8 @@ import type { BootInput, Delivery, Executor, NodeControl, NodeInspection, Window
 import { type RingRegion, ringFootprintBytes } from "../../../core/ring-buffer.ts";
 import { RingReceiver, RingSender } from "../../../core/ring-channel.ts";
 import { QuorateError } from "../../../shared/errors.ts";
-import { RecordBuffer } from "../../../shared/event-record.ts";
-import type { Plan } from "../../../shared/plan.ts";
+import { RecordBuffer } from "../../../shared/events/event-record.ts";
+import type { Plan } from "../../../shared/plan/plan.ts";
 import { HandlerProgress } from "../handler-progress.ts";
 import type { GroupThreadData } from "./group-thread.ts";
 import {

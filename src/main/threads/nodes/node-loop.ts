@@ -9,9 +9,9 @@
 import type { ServiceSource } from "../../../core/node-api.ts";
 import { NodeRuntime } from "../../../core/node-runtime.ts";
 import { RingReceiver, RingSender } from "../../../core/ring-channel.ts";
-import { ByteArena } from "../../../shared/byte-range.ts";
+import { ByteArena } from "../../../shared/encoding/byte-range.ts";
 import { assert } from "../../../shared/errors.ts";
-import type { ProgramPlan } from "../../../shared/plan.ts";
+import type { ProgramPlan } from "../../../shared/plan/plan.ts";
 import { encodeInspection, encodeRecords, encodeResult, messageTags, readBoot, readControl, readDeliver, readRun } from "./node-protocol.ts";
 import { idle, inspecting, reporting, type ThreadMemory, threadStates } from "./thread-memory.ts";
 import type { WindowBarrier } from "./window-barrier.ts";

@@ -5,10 +5,10 @@
 import type { BootInput, Delivery, NodeControl, NodeFailure, NodeInspection, NodeSequences, WindowResult } from "../../../core/executor.ts";
 import { copyWords } from "../../../core/ring-buffer.ts";
 import type { RingReceiver, RingSender } from "../../../core/ring-channel.ts";
-import { type ByteArena, type ByteRange, copyBytes, lengthOf } from "../../../shared/byte-range.ts";
 import { decodeRange, encode, type PlainValue } from "../../../shared/codec.ts";
+import { type ByteArena, type ByteRange, copyBytes, lengthOf } from "../../../shared/encoding/byte-range.ts";
 import { assert } from "../../../shared/errors.ts";
-import { type RecordBuffer, readUs, writeUs } from "../../../shared/event-record.ts";
+import { type RecordBuffer, readUs, writeUs } from "../../../shared/events/event-record.ts";
 
 /** Message type, stored in the first word. */
 export const messageTags = {

@@ -4,7 +4,7 @@
  */
 import type { BootInput, NodeFailure, NodeInspection } from "../../../core/executor.ts";
 import { assert } from "../../../shared/errors.ts";
-import { RecordBuffer, recordLamportWord, recordLengthWord } from "../../../shared/event-record.ts";
+import { RecordBuffer, recordLamportWord, recordLengthWord } from "../../../shared/events/event-record.ts";
 import { appendRecords, messageTags, type ReusableResult, readInspection, readRecordsStep, readResult } from "./node-protocol.ts";
 import { reportedStep, sealed } from "./thread-memory.ts";
 import type { NodeThread } from "./thread-pool.ts";

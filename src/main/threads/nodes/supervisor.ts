@@ -5,7 +5,7 @@
  * Threads are asked to exit first, and terminated only if they hang or time out.
  */
 import { type MessagePort, SHARE_ENV, type Worker } from "node:worker_threads";
-import type { ProgramPlan } from "../../../shared/plan.ts";
+import type { ProgramPlan } from "../../../shared/plan/plan.ts";
 import { NodeProgram } from "./node-program.ts";
 import { type RingSizes, ThreadMemory, threadStates } from "./thread-memory.ts";
 import type { WindowBarrier } from "./window-barrier.ts";

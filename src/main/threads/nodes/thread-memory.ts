@@ -8,7 +8,7 @@
 
 import type { NodeSequences } from "../../../core/executor.ts";
 import { type RingRegion, ringFootprintBytes } from "../../../core/ring-buffer.ts";
-import { readUs, writeUs } from "../../../shared/event-record.ts";
+import { readUs, writeUs } from "../../../shared/events/event-record.ts";
 
 const progressWord = 0;
 const stateWord = 16;

@@ -5,7 +5,7 @@
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from "node:worker_threads";
 import { RingReceiver, RingSender } from "../../../core/ring-channel.ts";
 import { assert } from "../../../shared/errors.ts";
-import { type Plan, toProgramPlan } from "../../../shared/plan.ts";
+import { type Plan, toProgramPlan } from "../../../shared/plan/plan.ts";
 import type { SupervisorCommand, SupervisorData, ThreadErrorReport } from "./supervisor.ts";
 import { type RingSizes, ThreadMemory, threadStates } from "./thread-memory.ts";
 import type { WindowBarrier } from "./window-barrier.ts";

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { labIds, labPlan } from "../../../../test/support/lab-run.ts";
 import type { PlainValue } from "../../../shared/codec.ts";
 import type { ServiceInfo } from "../../../shared/lab/services.ts";
-import type { Plan } from "../../../shared/plan.ts";
+import type { Plan } from "../../../shared/plan/plan.ts";
 import { registry } from "../../registry.ts";
 
 type Config = { readonly [key: string]: PlainValue };

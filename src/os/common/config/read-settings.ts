@@ -5,7 +5,7 @@
 import type { PlainValue } from "../../../shared/codec.ts";
 import { type LabContext, SettingError, SettingErrors } from "../../../shared/lab/lab-context.ts";
 import { type ConfigMap, isConfigMap, type Setting, type SettingValues } from "../../../shared/lab/settings.ts";
-import { closestMatch } from "../../../shared/nearest.ts";
+import { closestMatch } from "../../../shared/text/nearest.ts";
 import { formatDurationUs } from "../../../shared/units.ts";
 import { findUnknownNames, findUnknownNodes } from "./setting-names.ts";
 import { parseSettingValue, type SettingRule, type SettingValue, shown } from "./setting-value.ts";

@@ -3,8 +3,8 @@ import type { PlainValue } from "../../../shared/codec.ts";
 import { type LabContext, SettingError } from "../../../shared/lab/lab-context.ts";
 import type { Path } from "../../../shared/lab/problems.ts";
 import { isConfigMap } from "../../../shared/lab/settings.ts";
-import { suggestionHint } from "../../../shared/nearest.ts";
-import { globMatches } from "../../../shared/plan-index.ts";
+import { globMatches } from "../../../shared/plan/plan-index.ts";
+import { suggestionHint } from "../../../shared/text/nearest.ts";
 import { type SettingRule, shown } from "./setting-value.ts";
 
 export interface NameRule {

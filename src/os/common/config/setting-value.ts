@@ -3,9 +3,9 @@ import type { PlainValue } from "../../../shared/codec.ts";
 import { SettingError } from "../../../shared/lab/lab-context.ts";
 import type { Path } from "../../../shared/lab/problems.ts";
 import { isConfigMap, type Setting, type Weights } from "../../../shared/lab/settings.ts";
-import { closestMatch } from "../../../shared/nearest.ts";
-import { tryParseRatio } from "../../../shared/quantities.ts";
-import { numberHint, typoHint } from "../../../shared/typed-text.ts";
+import { closestMatch } from "../../../shared/text/nearest.ts";
+import { tryParseRatio } from "../../../shared/text/quantities.ts";
+import { numberHint, typoHint } from "../../../shared/text/typed-text.ts";
 import { formatDurationUs, tryParseDurationUs, usMax } from "../../../shared/units.ts";
 
 /** The part of a declaration that validation needs. */

@@ -5,9 +5,9 @@
  * Must not know: names of files, other copies, which steward is active (orders contain its term).
  */
 import type { Inspection, Message, NodeContext, Service, ServiceDefinition, Task } from "../../../core/node-api.ts";
-import type { MessageShapes } from "../../../shared/body-shape.ts";
 import type { FactValue } from "../../../shared/fact.ts";
-import { suggestionHint } from "../../../shared/nearest.ts";
+import type { MessageShapes } from "../../../shared/plan/body-shape.ts";
+import { suggestionHint } from "../../../shared/text/nearest.ts";
 import { type BlocksConfig, blocksSettings, readBlocksConfig } from "../config.ts";
 import { allFilesFacts, copyMoving, drivesStated } from "../fact-names.ts";
 import {

@@ -1,10 +1,10 @@
 /** The layout of both dialogs: the form with its start and cancel button at the side of the results and the equivalent command. */
 import { Copy, Play, Square } from "lucide-react";
 import { Fragment, type ReactElement, type ReactNode, useEffect, useRef, useState } from "react";
-import { canonicalJson } from "../../../shared/canonical-json.ts";
 import type { SweepView } from "../../../shared/contract/batch-calls.ts";
+import { canonicalJson } from "../../../shared/encoding/canonical-json.ts";
 import { QuorateError } from "../../../shared/errors.ts";
-import { joinShellWords } from "../../../shared/shell-words.ts";
+import { joinShellWords } from "../../../shared/text/shell-words.ts";
 import { useApp } from "../../parts/context.ts";
 import { Scroll } from "../../parts/Scroll.tsx";
 import { errorText, type FormReading } from "../../state/batch/batch-form.ts";

@@ -1,9 +1,9 @@
 /** The "Find a failure" dialog: searches the open run's lab for faults that make a check fail. */
 import { type ReactElement, useEffect, useMemo, useState } from "react";
-import { type FaultKind, faultKindInfo, faultKinds } from "../../../shared/batch/fault-kinds.ts";
-import type { SearchSpec } from "../../../shared/batch/search-spec.ts";
 import { labSearchSpec } from "../../../shared/batch/test-spec.ts";
 import type { CallReply } from "../../../shared/contract/calls.ts";
+import { type FaultKind, faultKindInfo, faultKinds } from "../../../shared/search/fault-kinds.ts";
+import type { SearchSpec } from "../../../shared/search/search-spec.ts";
 import { useApp, useRun } from "../../parts/context.ts";
 import { Dialog } from "../../parts/Dialog.tsx";
 import { readSettings, runFields } from "../../state/batch/batch-form.ts";

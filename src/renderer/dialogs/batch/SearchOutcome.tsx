@@ -1,9 +1,9 @@
 /** The progress of a search, the failure that it found, or what it tried. */
 import type { ReactElement } from "react";
-import { faultKindInfo, faultKindWords } from "../../../shared/batch/fault-kinds.ts";
-import type { SearchFailure, SearchResult } from "../../../shared/batch/search-spec.ts";
 import type { SearchView } from "../../../shared/contract/batch-calls.ts";
 import { formatTime } from "../../../shared/projection/event-text.ts";
+import { faultKindInfo, faultKindWords } from "../../../shared/search/fault-kinds.ts";
+import type { SearchFailure, SearchResult } from "../../../shared/search/search-spec.ts";
 import { formatThousands } from "../../../shared/units.ts";
 import { useApp } from "../../parts/context.ts";
 import { Scroll } from "../../parts/Scroll.tsx";

@@ -1,7 +1,7 @@
 /** The sweep dialog: runs the open run's lab with many seeds and parameter values. */
 import { Plus } from "lucide-react";
 import { type ReactElement, useMemo } from "react";
-import { contentLines } from "../../../shared/typed-text.ts";
+import { contentLines } from "../../../shared/text/typed-text.ts";
 import { useApp, useRun } from "../../parts/context.ts";
 import { Dialog } from "../../parts/Dialog.tsx";
 import { runFields } from "../../state/batch/batch-form.ts";

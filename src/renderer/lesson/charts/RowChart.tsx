@@ -4,7 +4,7 @@
  */
 import type { CSSProperties, ReactElement } from "react";
 import type { BlockOf } from "../../../shared/lesson/lesson.ts";
-import { planIndexOf } from "../../../shared/plan-index.ts";
+import { planIndexOf } from "../../../shared/plan/plan-index.ts";
 import { timeText } from "../../parts/time-text.ts";
 import type { RunController } from "../../state/run-controller.ts";
 import { useStore } from "../../state/store.ts";

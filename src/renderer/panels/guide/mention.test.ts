@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Plan } from "../../../shared/plan.ts";
+import type { Plan } from "../../../shared/plan/plan.ts";
 import { resolveMention } from "./mention.ts";
 
 const plan = { labId: "front-door", nodes: [{ name: "crowd" }, { name: "web-3" }], checks: [{ id: "eased-in" }] } as unknown as Plan;

@@ -1,6 +1,6 @@
 /** Resolves a code span in a guide to the run, check or node that it refers to. Pure. */
 import { type RunOptions, readRunFlags, readRunLine } from "../../../shared/lab/run-flags.ts";
-import type { Plan } from "../../../shared/plan.ts";
+import type { Plan } from "../../../shared/plan/plan.ts";
 
 export type Mention =
 	/** A new run of the same lab. */

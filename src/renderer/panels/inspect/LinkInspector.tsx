@@ -2,9 +2,9 @@
 import type { ReactElement } from "react";
 import { linkStateOf } from "../../../shared/drawing/node-state.ts";
 import { shortDuration } from "../../../shared/drawing/time-scale.ts";
-import type { JitterModel, LinkModel } from "../../../shared/plan.ts";
-import { planIndexOf } from "../../../shared/plan-index.ts";
-import { formatBitsPerSecond, formatRatio } from "../../../shared/quantities.ts";
+import type { JitterModel, LinkModel } from "../../../shared/plan/plan.ts";
+import { planIndexOf } from "../../../shared/plan/plan-index.ts";
+import { formatBitsPerSecond, formatRatio } from "../../../shared/text/quantities.ts";
 import { targetName } from "../../actions/ActionMenu.tsx";
 import { useRun, useRunState } from "../../parts/context.ts";
 import { LinkStateText } from "../../parts/Icons.tsx";

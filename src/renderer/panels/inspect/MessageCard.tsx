@@ -4,7 +4,7 @@
  */
 import { type ReactElement, useEffect, useState } from "react";
 import { type PagedEvent, readEventPage } from "../../../shared/contract/event-page.ts";
-import type { EventKind } from "../../../shared/event-schema.ts";
+import type { EventKind } from "../../../shared/events/event-schema.ts";
 import { decodeEventBody, eventText } from "../../../shared/projection/event-text.ts";
 import { useRun } from "../../parts/context.ts";
 import type { RunController } from "../../state/run-controller.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { tinyPlan } from "../../../../test/support/tiny-plan.ts";
 import { encode } from "../../../shared/codec.ts";
-import type { DecodedEvent } from "../../../shared/event-record.ts";
+import type { DecodedEvent } from "../../../shared/events/event-record.ts";
 import { eventTitle } from "./event-title.ts";
 
 const plan = { ...tinyPlan({ nodes: { a: { services: [] }, b: { services: [] } }, links: [] }, new Map()), names: ["what.was"] };

@@ -1,9 +1,9 @@
 /** An event's description without its body preview, because the inspector shows the full body below. Pure. */
 import { encode } from "../../../shared/codec.ts";
-import type { DecodedEvent } from "../../../shared/event-record.ts";
-import type { Plan } from "../../../shared/plan.ts";
+import type { DecodedEvent } from "../../../shared/events/event-record.ts";
+import { decodeOrNull, preview } from "../../../shared/events/preview.ts";
+import type { Plan } from "../../../shared/plan/plan.ts";
 import { decodeEventBody, eventText } from "../../../shared/projection/event-text.ts";
-import { decodeOrNull, preview } from "../../../shared/projection/preview.ts";
 
 /** The first line of an error. */
 function titleBody(body: Uint8Array): Uint8Array {

@@ -1,8 +1,8 @@
 /** The whole error that stopped a node. For a user's program it has the file, the line and the message being handled. */
 import type { ReactElement } from "react";
-import type { DecodedEvent } from "../../../shared/event-record.ts";
+import type { DecodedEvent } from "../../../shared/events/event-record.ts";
+import { decodeOrNull } from "../../../shared/events/preview.ts";
 import { parseProgramError } from "../../../shared/program/program-error.ts";
-import { decodeOrNull } from "../../../shared/projection/preview.ts";
 import { strings } from "../../strings.ts";
 import "./program.css";
 

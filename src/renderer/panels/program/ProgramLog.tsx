@@ -1,8 +1,8 @@
 /** The programs' latest log lines, crashes and lost writes up to the displayed time of the run in `RunContext`. Fills its parent. */
 import { type ReactElement, useEffect, useMemo, useRef, useState } from "react";
 import { type PagedEvent, readEventPage } from "../../../shared/contract/event-page.ts";
+import { decodeOrNull } from "../../../shared/events/preview.ts";
 import { eventText, formatTime } from "../../../shared/projection/event-text.ts";
-import { decodeOrNull } from "../../../shared/projection/preview.ts";
 import { useRun, useRunState } from "../../parts/context.ts";
 import { Scroll } from "../../parts/Scroll.tsx";
 import { LatestRequest } from "../../state/latest-request.ts";

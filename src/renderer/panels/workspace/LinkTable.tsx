@@ -2,7 +2,7 @@
 import { memo, type ReactElement } from "react";
 import { type LinkState, linkStateOf } from "../../../shared/drawing/node-state.ts";
 import { shortDuration } from "../../../shared/drawing/time-scale.ts";
-import { planIndexOf } from "../../../shared/plan-index.ts";
+import { planIndexOf } from "../../../shared/plan/plan-index.ts";
 import type { LinkView } from "../../../shared/projection/snapshot.ts";
 import { useRun, useRunState } from "../../parts/context.ts";
 import { LinkStateText } from "../../parts/Icons.tsx";

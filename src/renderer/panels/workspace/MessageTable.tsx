@@ -1,7 +1,7 @@
 /** Table of messages in flight. Collapsed by default, because it changes constantly. */
 
 import { type ReactElement, useState } from "react";
-import { messageLabel } from "../../../shared/projection/program-messages.ts";
+import { messageLabel } from "../../../shared/events/program-messages.ts";
 import { useRun, useRunState } from "../../parts/context.ts";
 import type { FlightView } from "../../state/contract-types.ts";
 import { isSameFlight } from "../../state/run-state.ts";

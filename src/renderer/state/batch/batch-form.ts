@@ -3,7 +3,7 @@ import type { SweepSpec } from "../../../shared/batch/sweep-spec.ts";
 import type { CallReply } from "../../../shared/contract/calls.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import type { LabDescription } from "../../../shared/lab/describe.ts";
-import { contentLines, normaliseLine } from "../../../shared/typed-text.ts";
+import { contentLines, normaliseLine } from "../../../shared/text/typed-text.ts";
 import { formatDurationUs, tryParseDurationUs } from "../../../shared/units.ts";
 import { strings } from "../../strings.ts";
 

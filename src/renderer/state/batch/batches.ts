@@ -2,10 +2,11 @@
  * Follows the latest sweep and search of a run's lab, and opens the runs behind their results. The lab service owns both, so they
  * outlive the dialog and the page. No rendering.
  */
-import type { SearchSpec } from "../../../shared/batch/search-spec.ts";
+
 import { rowResult, type SweepRow } from "../../../shared/batch/sweep-row.ts";
 import { runAt, type SweepSpec } from "../../../shared/batch/sweep-spec.ts";
 import type { SearchView, SweepView } from "../../../shared/contract/batch-calls.ts";
+import type { SearchSpec } from "../../../shared/search/search-spec.ts";
 import { initialSpeed } from "../../maths/speed-scale.ts";
 import { strings } from "../../strings.ts";
 import type { AppHost } from "../app-host.ts";

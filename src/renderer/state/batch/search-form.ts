@@ -1,10 +1,11 @@
 /** The search form: its initial values, and the search that it describes. Pure. */
-import { type FaultKind, faultKindInfo } from "../../../shared/batch/fault-kinds.ts";
-import type { SearchSpec } from "../../../shared/batch/search-spec.ts";
+
 import { labSearchSpec } from "../../../shared/batch/test-spec.ts";
 import { requireSearchFitsWindow } from "../../../shared/batch/window-limits.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import type { LabDescription } from "../../../shared/lab/describe.ts";
+import { type FaultKind, faultKindInfo } from "../../../shared/search/fault-kinds.ts";
+import type { SearchSpec } from "../../../shared/search/search-spec.ts";
 import { strings } from "../../strings.ts";
 import {
 	type BatchForm,

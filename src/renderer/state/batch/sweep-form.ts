@@ -4,8 +4,8 @@ import { requireSweepFitsWindow } from "../../../shared/batch/window-limits.ts";
 import { parseValueExpression } from "../../../shared/check/value-expression.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import type { LabDescription } from "../../../shared/lab/describe.ts";
-import type { Plan } from "../../../shared/plan.ts";
-import { contentLines } from "../../../shared/typed-text.ts";
+import type { Plan } from "../../../shared/plan/plan.ts";
+import { contentLines } from "../../../shared/text/typed-text.ts";
 import { strings } from "../../strings.ts";
 import {
 	type BatchForm,

@@ -1,6 +1,6 @@
 /** Identifies an open editor in a browser history entry. Pure. */
 import { draftId, editorCalls } from "../../../shared/contract/editor-calls.ts";
-import { type Infer, text, z } from "../../../shared/contract/schema.ts";
+import { type Infer, text, z } from "../../../shared/encoding/schema.ts";
 
 const labSource = z.union([editorCalls["editor.read"].request.shape.origin, z.object({ kind: z.literal("template"), template: text(64) })]);
 export type LabSource = Infer<typeof labSource>;

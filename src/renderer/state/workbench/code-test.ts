@@ -1,11 +1,12 @@
 /** Runs the workbench's test as a job of the lab service, and follows its progress. No rendering. */
-import type { SearchFailure, SearchProgress } from "../../../shared/batch/search-spec.ts";
+
 import { testSpec } from "../../../shared/batch/test-spec.ts";
 import { type TestVerdict, testVerdict } from "../../../shared/batch/test-verdict.ts";
 import type { SearchView } from "../../../shared/contract/batch-calls.ts";
 import type { LabClient } from "../../../shared/contract/client.ts";
 import { errorSentences, isUnloggedBug, QuorateError } from "../../../shared/errors.ts";
-import type { Plan } from "../../../shared/plan.ts";
+import type { Plan } from "../../../shared/plan/plan.ts";
+import type { SearchFailure, SearchProgress } from "../../../shared/search/search-spec.ts";
 import { ignoreRejection } from "../ignore-rejection.ts";
 import { Store } from "../store.ts";
 import type { CodeSource } from "./code-source.ts";

@@ -1,10 +1,10 @@
 /** Turns scenario lines and the explanations of failures into sentences. Pure. */
-import type { CommandTemplate, Target } from "../../../shared/command.ts";
-import { formatTarget } from "../../../shared/command-format.ts";
-import { parseScheduled } from "../../../shared/command-grammar.ts";
-import { parseRule } from "../../../shared/command-rule.ts";
+import type { CommandTemplate, Target } from "../../../shared/command/command.ts";
+import { formatTarget } from "../../../shared/command/command-format.ts";
+import { parseScheduled } from "../../../shared/command/command-grammar.ts";
+import { parseRule } from "../../../shared/command/command-rule.ts";
 import { isUnloggedBug, QuorateError } from "../../../shared/errors.ts";
-import type { Plan } from "../../../shared/plan.ts";
+import type { Plan } from "../../../shared/plan/plan.ts";
 import { strings } from "../../strings.ts";
 
 const labels = strings.workbench.faults;

@@ -2,8 +2,9 @@
  * Keeps the workbench's seed, faults and test result across a reload of the tab. Without them, code that has just failed would seem to
  * pass.
  */
-import { searchResult } from "../../../shared/batch/search-spec.ts";
+
 import { detachFiles } from "../../../shared/program/attached-files.ts";
+import { searchResult } from "../../../shared/search/search-spec.ts";
 import type { CodeSource } from "./code-source.ts";
 import type { FinishedTest } from "./code-test.ts";
 import type { Scenario } from "./workbench-run.ts";

@@ -1,5 +1,5 @@
 /** Connects the workbench's files, run and test: Save repeats the run, and a failed test replaces its scenario. No rendering. */
-import { scenarioLine } from "../../../shared/command-grammar.ts";
+import { scenarioLine } from "../../../shared/command/command-grammar.ts";
 import { attachFiles, detachFiles, isSameFiles } from "../../../shared/program/attached-files.ts";
 import { initialSpeed } from "../../maths/speed-scale.ts";
 import { strings } from "../../strings.ts";

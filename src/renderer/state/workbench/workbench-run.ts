@@ -1,9 +1,9 @@
 /** One scratch run of the workbench. It runs to the lab's end at full speed, and the user then moves through its recording. No rendering. */
 
 import { readEventPage } from "../../../shared/contract/event-page.ts";
+import { decodeOrNull } from "../../../shared/events/preview.ts";
 import type { SourceFiles } from "../../../shared/program/attached-files.ts";
 import { type ProgramError, parseProgramError } from "../../../shared/program/program-error.ts";
-import { decodeOrNull } from "../../../shared/projection/preview.ts";
 import type { CheckResultView } from "../contract-types.ts";
 import { firstViolation, type Violation } from "../first-violation.ts";
 import { ignoreRejection } from "../ignore-rejection.ts";

@@ -1,7 +1,7 @@
 /** Lesson drawing of each node's clock and writes; the write with the latest timestamp wins. */
 import { Check, Clock, X } from "lucide-react";
 import { type ReactElement, useMemo } from "react";
-import { planIndexOf } from "../../../shared/plan-index.ts";
+import { planIndexOf } from "../../../shared/plan/plan-index.ts";
 import { timeText } from "../../parts/time-text.ts";
 import { shownUs } from "../../state/run-state.ts";
 import { useStore } from "../../state/store.ts";

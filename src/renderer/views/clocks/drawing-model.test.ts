@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { noteKept, noteWritten } from "../../../os/logical-clocks/fact-names.ts";
 import type { PlainValue } from "../../../shared/codec.ts";
-import type { Plan } from "../../../shared/plan.ts";
+import type { Plan } from "../../../shared/plan/plan.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 import { buildClocksModel, clocksModelFacts } from "./drawing-model.ts";
 

@@ -1,6 +1,6 @@
 /** View model for the clocks lesson drawing: each clock's error, and the writes with the timestamps that decide which one wins. Pure. */
 import { noteKept, noteWritten } from "../../../os/logical-clocks/fact-names.ts";
-import type { Plan } from "../../../shared/plan.ts";
+import type { Plan } from "../../../shared/plan/plan.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 import { selectFacts } from "../parts/members.ts";
 import { readList, readNumber, readString } from "../parts/values.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { workBegun, workDone } from "../../../os/coupling/fact-names.ts";
-import type { Plan } from "../../../shared/plan.ts";
+import type { Plan } from "../../../shared/plan/plan.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 import { buildCouplingModel } from "./drawing-model.ts";
 

@@ -2,7 +2,7 @@
  * View model for the coupling lesson drawing: workload durations with shared memory ("box") and message passing ("many") on one
  * scale. Pure.
  */
-import type { Plan } from "../../../shared/plan.ts";
+import type { Plan } from "../../../shared/plan/plan.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 import { readWorkloadRuns, type WorkloadRun } from "./model.ts";
 

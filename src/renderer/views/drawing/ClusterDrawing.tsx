@@ -11,7 +11,7 @@ import { estimateWidth } from "../../../shared/drawing/topology/item-sizes.ts";
 import type { TopologyLayout } from "../../../shared/drawing/topology/topology-layout.ts";
 import { paintTopology } from "../../../shared/drawing/topology/topology-painter.ts";
 import type { NodeLook, TopologyScene } from "../../../shared/drawing/topology/topology-scene.ts";
-import { planIndexOf } from "../../../shared/plan-index.ts";
+import { planIndexOf } from "../../../shared/plan/plan-index.ts";
 import { Painted } from "../../drawing/Painted.tsx";
 import { isPlaying } from "../../state/run-state.ts";
 import { useStore } from "../../state/store.ts";

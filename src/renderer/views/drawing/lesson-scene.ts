@@ -1,8 +1,8 @@
 /** The topology's scene as a lesson shows it: with captions and highlights, and without latencies and queues. Pure. */
 import { type LinkState, shapeForRole } from "../../../shared/drawing/node-state.ts";
 import { describeScene, isBlocked, type NodeLook, type TopologyScene } from "../../../shared/drawing/topology/topology-scene.ts";
-import type { Plan } from "../../../shared/plan.ts";
-import { planIndexOf } from "../../../shared/plan-index.ts";
+import type { Plan } from "../../../shared/plan/plan.ts";
+import { planIndexOf } from "../../../shared/plan/plan-index.ts";
 import { formatThousands } from "../../../shared/units.ts";
 import type { RunState } from "../../state/run-state.ts";
 import { strings } from "../../strings.ts";

@@ -1,5 +1,5 @@
 /** Lists the nodes that run a service, with the status to draw. Pure. */
-import type { Plan } from "../../../shared/plan.ts";
+import type { Plan } from "../../../shared/plan/plan.ts";
 import type { ProjectionSnapshot } from "../../../shared/projection/snapshot.ts";
 
 export interface NodeModel {

@@ -1,6 +1,6 @@
 /** View model for a grid of web servers: individual and mean load. Pure. */
 import { loadTone } from "../../../shared/drawing/node-state.ts";
-import type { Plan } from "../../../shared/plan.ts";
+import type { Plan } from "../../../shared/plan/plan.ts";
 import type { NodeView } from "../../../shared/projection/snapshot.ts";
 import { lessonServersStrings as labels } from "../../strings/views/lesson-servers.ts";
 import { strings } from "../../strings.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Plan } from "../../../shared/plan.ts";
+import type { Plan } from "../../../shared/plan/plan.ts";
 import { aggregateTraffic } from "./traffic.ts";
 
 const forward = { floorUs: 1 };

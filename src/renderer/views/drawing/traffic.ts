@@ -1,8 +1,8 @@
 /** Aggregates recent messages into counts per link, direction and kind. Individual messages are too fast to see. Pure. */
 import { looksLikeReply } from "../../../shared/drawing/flights.ts";
 import { Routes } from "../../../shared/drawing/message-path.ts";
-import type { Plan } from "../../../shared/plan.ts";
-import { planIndexOf } from "../../../shared/plan-index.ts";
+import type { Plan } from "../../../shared/plan/plan.ts";
+import { planIndexOf } from "../../../shared/plan/plan-index.ts";
 
 export interface TrafficMessage {
 	readonly from: number;

@@ -1,6 +1,6 @@
 /** View model for the drives lesson drawing: the racks of each region, and data health. Pure. */
 import { stateSampled } from "../../../os/drives/fact-names.ts";
-import type { Plan } from "../../../shared/plan.ts";
+import type { Plan } from "../../../shared/plan/plan.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 import type { ProjectionSnapshot } from "../../../shared/projection/snapshot.ts";
 import { nodesRunning } from "../drawing/node-models.ts";

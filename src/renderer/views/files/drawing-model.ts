@@ -1,7 +1,7 @@
 /** View model for the files lesson drawing: which servers in which regions hold a replica, and what the user sees. Pure. */
 import { openingEnded } from "../../../os/files/fact-names.ts";
 import { lineTyped } from "../../../os/shell/fact-names.ts";
-import type { Plan } from "../../../shared/plan.ts";
+import type { Plan } from "../../../shared/plan/plan.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 import type { ProjectionSnapshot } from "../../../shared/projection/snapshot.ts";
 import { type NodeModel, nodesRunning } from "../drawing/node-models.ts";

@@ -1,7 +1,7 @@
 /** Lesson drawing of two servers that share a database: which one writes, and what happens to a record that both write. */
 import { Check, X } from "lucide-react";
 import { type ReactElement, useMemo } from "react";
-import { planIndexOf } from "../../../shared/plan-index.ts";
+import { planIndexOf } from "../../../shared/plan/plan-index.ts";
 import { timeText } from "../../parts/time-text.ts";
 import type { RunController } from "../../state/run-controller.ts";
 import { useStore } from "../../state/store.ts";

@@ -8,7 +8,7 @@ import {
 	serverState,
 	snapshotInstalled,
 } from "../../../os/raft/fact-names.ts";
-import type { Plan } from "../../../shared/plan.ts";
+import type { Plan } from "../../../shared/plan/plan.ts";
 import { latestByNode, selectFacts } from "../parts/members.ts";
 import { readList, readNumber, readNumbers, readString, readStrings, type TypedEntry } from "../parts/values.ts";
 import type { ViewProps } from "../view.ts";

@@ -2,7 +2,7 @@
 import { type CSSProperties, type ReactElement, useEffect, useState } from "react";
 import type { CallReply } from "../../../shared/contract/calls.ts";
 import { shortDuration } from "../../../shared/drawing/time-scale.ts";
-import type { Plan } from "../../../shared/plan.ts";
+import type { Plan } from "../../../shared/plan/plan.ts";
 import { useRun } from "../../parts/context.ts";
 import { shellStrings as labels } from "../../strings/views/shell.ts";
 import { Grid } from "../parts/Grid.tsx";

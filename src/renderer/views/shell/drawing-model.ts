@@ -1,6 +1,6 @@
 /** View model for the shell lesson drawing: the laptop's commands, and captions for the nodes that hold a file. Pure. */
 import { copyStored } from "../../../os/store/fact-names.ts";
-import type { Plan } from "../../../shared/plan.ts";
+import type { Plan } from "../../../shared/plan/plan.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 import { lessonShellStrings as labels } from "../../strings/views/lesson-shell.ts";
 import { selectFacts } from "../parts/members.ts";

@@ -2,7 +2,7 @@
  * View model for the streaming lesson drawing: a timeline of played parts, stalls and buffered parts, each with its source city.
  * Pure.
  */
-import type { Plan } from "../../../shared/plan.ts";
+import type { Plan } from "../../../shared/plan/plan.ts";
 import type { ProjectionSnapshot } from "../../../shared/projection/snapshot.ts";
 import type { PlayerState } from "./model.ts";
 

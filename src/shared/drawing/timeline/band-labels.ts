@@ -1,6 +1,6 @@
 /** Labels of fault bands: a short one for lanes, and longer ones that name the affected nodes. Pure. */
-import type { Plan } from "../../plan.ts";
-import { planIndexOf } from "../../plan-index.ts";
+import type { Plan } from "../../plan/plan.ts";
+import { planIndexOf } from "../../plan/plan-index.ts";
 import type { Band, BandKind } from "../bands.ts";
 import { drawingLabels } from "../labels.ts";
 import { shortDuration } from "../time-scale.ts";

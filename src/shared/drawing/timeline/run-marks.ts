@@ -1,5 +1,5 @@
 /** Selects the events to mark on the overview of a run: faults and repairs. Pure. */
-import { eventKinds, eventSchema } from "../../event-schema.ts";
+import { eventKinds, eventSchema } from "../../events/event-schema.ts";
 
 export type RunMark = "fault" | "repair";
 

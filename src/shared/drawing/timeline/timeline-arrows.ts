@@ -1,5 +1,5 @@
 /** Draws the timeline's messages as arrows styled by outcome, and indirect links through hidden lanes. Pure. */
-import { messageLabel, programMessageIndex } from "../../projection/program-messages.ts";
+import { messageLabel, programMessageIndex } from "../../events/program-messages.ts";
 import { doubleLineOffsetPx } from "../duplicate-icon.ts";
 import { isCopy } from "../flights.ts";
 import { arrowheadStroke, crossStrokes, type ShapeStyle, type Stroke, type Surface, textWithBackground } from "../surface.ts";

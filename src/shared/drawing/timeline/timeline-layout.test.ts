@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import type { EventKind } from "../../event-schema.ts";
+import type { EventKind } from "../../events/event-schema.ts";
 import { LocalClocks } from "./local-clocks.ts";
 import { TimelineLayout, type TimelineLayoutInput } from "./timeline-layout.ts";
 import { nameColumnPx } from "./timeline-scene.ts";

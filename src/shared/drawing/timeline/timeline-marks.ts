@@ -2,7 +2,7 @@
  * Draws the timeline's events: one mark each, groups of local events as a circle with a count, and vector clocks in vector time.
  * With too many events, draws a density histogram instead. Pure.
  */
-import { eventSchema } from "../../event-schema.ts";
+import { eventSchema } from "../../events/event-schema.ts";
 import { withOpacity } from "../palette.ts";
 import { crossStrokes, diamond, type Surface, textWithBackground, triangle } from "../surface.ts";
 import { stripHeightPx } from "./band-strip.ts";

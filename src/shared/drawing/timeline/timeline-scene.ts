@@ -1,5 +1,5 @@
 /** The surface-independent description of a timeline to draw, and the dimensions that its parts share. */
-import type { Plan } from "../../plan.ts";
+import type { Plan } from "../../plan/plan.ts";
 import type { Band } from "../bands.ts";
 import type { DrawingPalette } from "../palette.ts";
 import type { TimeScale } from "../time-scale.ts";

@@ -1,6 +1,6 @@
 /** The input types of the timeline: events, messages, faults and event density. */
-import type { EventKind } from "../../event-schema.ts";
-import type { Plan } from "../../plan.ts";
+import type { EventKind } from "../../events/event-schema.ts";
+import type { Plan } from "../../plan/plan.ts";
 import type { Band } from "../bands.ts";
 import type { DrawingPalette } from "../palette.ts";
 import type { Heading } from "../svg.ts";

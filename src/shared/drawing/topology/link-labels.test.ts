@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Plan } from "../../plan.ts";
+import type { Plan } from "../../plan/plan.ts";
 import type { LinkView } from "../../projection/snapshot.ts";
 import { commonLinkLabel, linkTexts } from "./link-labels.ts";
 

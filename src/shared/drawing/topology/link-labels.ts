@@ -1,5 +1,5 @@
 /** Label texts of links: current latency and loss ratio. Pure. */
-import type { Plan } from "../../plan.ts";
+import type { Plan } from "../../plan/plan.ts";
 import type { LinkView } from "../../projection/snapshot.ts";
 import { shortDuration } from "../time-scale.ts";
 

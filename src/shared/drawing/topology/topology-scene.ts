@@ -1,6 +1,6 @@
 /** What a topology shows at one time: the state of each node and link, independent of the layout. Plain data. Pure. */
 
-import type { Plan } from "../../plan.ts";
+import type { Plan } from "../../plan/plan.ts";
 import type { ConeSide } from "../../projection/causal-cone.ts";
 import type { NodeRoles } from "../../projection/node-roles.ts";
 import { programNodesOf } from "../../projection/program-nodes.ts";

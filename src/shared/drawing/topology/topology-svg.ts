@@ -1,5 +1,5 @@
 /** Renders the cluster at one point in time as an SVG document, with a heading, the messages in flight and a legend. Pure. */
-import type { Plan } from "../../plan.ts";
+import type { Plan } from "../../plan/plan.ts";
 import { type FlightInfo, InFlightPositions, isCopy, type MessageForm } from "../flights.ts";
 import { drawingLabels } from "../labels.ts";
 import type { Point } from "../message-path.ts";

@@ -1,0 +1,28 @@
+/** Users copy the examples in docs/faults.md, so they must work. */
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { frontPlan } from "../../../test/support/plans.ts";
+import { linkProperties } from "./command.ts";
+import { commandVerbs, parseScheduled } from "./command-grammar.ts";
+import { parseRule } from "./command-rule.ts";
+
+const page = readFileSync(new URL("../../../docs/faults.md", import.meta.url), "utf8");
+const plan = frontPlan({ names: ["raft.server", "visit"] });
+
+function codeLines(language: string): readonly string[] {
+	return [...page.matchAll(new RegExp(`^\`\`\`${language}\\n([\\s\\S]*?)^\`\`\``, "gm"))].flatMap(([, text = ""]) => text.trim().split("\n"));
+}
+
+test.each(codeLines("command"))("command %s", (line) => {
+	expect(() => parseRule(line, plan)).not.toThrow();
+});
+
+test.each(codeLines("scenario"))("scenario line %s", (line) => {
+	expect(() => parseScheduled(line, plan)).not.toThrow();
+});
+
+test("every command and link property is documented", () => {
+	const verbs = new Set(codeLines("command").map((line) => line.split(" ")[0]));
+	expect(commandVerbs.filter((verb) => !verbs.has(verb))).toEqual([]);
+	expect(linkProperties.filter((property) => !page.includes(`\`${property}\``))).toEqual([]);
+});

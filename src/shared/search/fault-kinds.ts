@@ -1,0 +1,60 @@
+/** The kinds of faults that a search can draw, and a drawn fault as a command. Pure. */
+import { count, type Infer, text, timeUs, z } from "../encoding/schema.ts";
+import { QuorateError } from "../errors.ts";
+import { suggestionHint } from "../text/nearest.ts";
+import { formatDurationUs } from "../units.ts";
+
+/** `word` is the name that users see and type. */
+export const faultKindInfo = {
+	crash: { word: "crash", summary: "A node crashes and restarts." },
+	powerCut: { word: "power-cut", summary: "All nodes crash at once and restart." },
+	pause: { word: "pause", summary: "A node pauses and resumes." },
+	partition: { word: "partition", summary: "The nodes are split into two groups." },
+	isolate: { word: "isolate", summary: "One node cannot reach any other." },
+	cut: { word: "cut", summary: "A link is cut." },
+	oneWay: { word: "one-way", summary: "One direction of a link is cut." },
+	clog: { word: "hold", summary: "A link holds its messages." },
+	loss: { word: "loss", summary: "A link loses some of its messages." },
+	clock: { word: "clock", summary: "A clock jumps by up to 5 s." },
+	drift: { word: "drift", summary: "A clock runs up to 10% too fast or too slow." },
+	slow: { word: "slow", summary: "A processor is slow." },
+	wipe: { word: "wipe", summary: "One node crashes and loses its disk." },
+	delay: { word: "delay", summary: "Single messages arrive very late." },
+	drop: { word: "drop", summary: "Single messages are lost." },
+	duplicate: { word: "duplicate", summary: "A link duplicates some of its messages." },
+	slowDisk: { word: "slow-disk", summary: "A disk is slow." },
+	fullDisk: { word: "full-disk", summary: "A disk is full." },
+	failRequests: { word: "fail-requests", summary: "A node answers requests with errors." },
+} as const;
+export type FaultKind = keyof typeof faultKindInfo;
+export const faultKinds = Object.keys(faultKindInfo) as [FaultKind, ...FaultKind[]];
+
+export const faultKindWords = (kinds: readonly FaultKind[]): string => kinds.map((kind) => faultKindInfo[kind].word).join(", ");
+
+/** Parses `crash,cut` or `all`. @throws QuorateError `usage` */
+export function parseFaultKinds(list: string): FaultKind[] {
+	const words = list.split(",").map((word) => word.trim());
+	const known: readonly string[] = [...faultKinds.map((kind) => faultKindInfo[kind].word), "all"];
+	const unknown = words.find((word) => !known.includes(word));
+	if (unknown !== undefined)
+		throw new QuorateError("usage", `unknown kind of fault: "${unknown}"${suggestionHint(unknown, known)}`, { advice: `Use ${known.join(", ")}.` });
+	return faultKinds.filter((kind) => words.includes("all") || words.includes(faultKindInfo[kind].word));
+}
+
+/** One command. It includes the recovery, so that a shrinker cannot turn a temporary fault into a permanent one. */
+export const fault = z.strictObject({
+	/** Null for an administrative command. */
+	kind: z.enum(faultKinds).nullable(),
+	atUs: timeUs,
+	/** Without time and duration. */
+	line: text(100_000),
+	/** 0 if the command is not undone. */
+	durationUs: count,
+});
+export type Fault = Infer<typeof fault>;
+
+/** `cut a b for 2s` */
+export const faultLine = ({ line, durationUs }: Fault): string => (durationUs === 0 ? line : `${line} for ${formatDurationUs(durationUs)}`);
+
+/** `5s cut a b for 2s`, as in a scenario or `--at`. */
+export const scheduledFaultLine = (drawn: Fault): string => `${formatDurationUs(drawn.atUs)} ${faultLine(drawn)}`;

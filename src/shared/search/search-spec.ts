@@ -1,0 +1,142 @@
+/** The specification of a search for a failure, and its results. Pure. */
+import { count, type Infer, list, text, timeUs, z } from "../encoding/schema.ts";
+import { fault, faultKinds } from "./fault-kinds.ts";
+
+export const searchLimits = { seeds: 1_000_000, faults: 200 } as const;
+export const searchDefaults = { seeds: 200, faultsMax: 100 } as const;
+
+export const searchSpec = z.strictObject({
+	/** Empty for the base lab. */
+	variant: text(200),
+	/** One value for each parameter, as `--set` accepts it. */
+	settings: list(z.strictObject({ name: text(200), value: text(100_000) }), 200),
+	/** Commands added to the scenario of every run. They are never removed. */
+	story: list(text(100_000), 10_000),
+	withoutScenario: z.boolean(),
+	untilUs: timeUs.nullable(),
+	exploreRaces: z.boolean(),
+	firstSeed: z.int().min(0),
+	seeds: z.int().min(1).max(searchLimits.seeds),
+	/** Check ids and invariant names. Empty: all of both. */
+	checks: list(text(200), 1_000),
+	/** Empty: the usual kinds that are inside the fault models of the checked invariants. */
+	kinds: list(z.enum(faultKinds), faultKinds.length),
+	/** Targets such as `server-*` or `role:web`. Empty: all nodes except clients. */
+	nodes: list(text(1_000), 1_024),
+	/** For each run. */
+	faultsMax: z.int().min(1).max(searchLimits.faults),
+	/** Null: an eighth of the run. */
+	faultDurationUsMax: timeUs.nullable(),
+	/** Targets whose links and messages no fault hits, and which are in no group of a partition. */
+	spared: list(text(1_000), 1_024).optional(),
+	/** The time by which all faults have ended. Default: two thirds of the run. */
+	faultsUntilUs: timeUs.optional(),
+	/** Makes the search a test (`test-spec.ts`), which ends at the first seed that does not finish within this many events per run. */
+	testEventsMax: z.int().min(1).optional(),
+});
+export type SearchSpec = Infer<typeof searchSpec>;
+
+export const isTest = (spec: SearchSpec): boolean => spec.testEventsMax !== undefined;
+
+export const searchSpecDefault: SearchSpec = {
+	variant: "",
+	settings: [],
+	story: [],
+	withoutScenario: false,
+	untilUs: null,
+	exploreRaces: false,
+	firstSeed: 1,
+	checks: [],
+	kinds: [],
+	nodes: [],
+	faultDurationUsMax: null,
+	...searchDefaults,
+};
+
+const checkIds = list(text(200), 10_000);
+const faultCounts = list(z.strictObject({ kind: z.enum(faultKinds), count }), faultKinds.length);
+
+/** The outcome of one seed, which may take several runs. */
+export const seedResult = z.discriminatedUnion("status", [
+	z.strictObject({
+		status: z.literal("finished"),
+		runs: count,
+		faults: faultCounts,
+		undecidedRuns: count,
+		/** The checks that none of the seed's runs decided. */
+		undecided: checkIds,
+		failure: z.strictObject({ check: text(200), faults: list(fault, searchLimits.faults) }).nullable(),
+	}),
+	/** `error` is a bug in Quorate. `faults`: in a test, those of the run that had too many events. */
+	z.strictObject({ status: z.enum(["overLimit", "error"]), reason: z.string(), faults: list(fault, searchLimits.faults).optional() }),
+]);
+export type SeedResult = Infer<typeof seedResult>;
+
+export const hasFailure = (result: SeedResult): boolean => result.status === "finished" && result.failure !== null;
+
+/** A search skips a seed that does not finish, whereas a test has failed by then. */
+export const endsSearch = (spec: SearchSpec, result: SeedResult): boolean => hasFailure(result) || (isTest(spec) && result.status !== "finished");
+
+/** Counts the seeds up to the first failure, and neither the run without faults nor those of the shrinker. */
+const searchTried = z.strictObject({
+	seeds: count,
+	runs: count,
+	faults: faultCounts,
+	/** Runs in which no check failed and at least one was not decided. */
+	undecidedRuns: count,
+	/** The checks that no run decided. */
+	neverDecided: checkIds,
+	/** Seeds that were given up at a limit. */
+	overLimit: count,
+	/** Seeds that hit a bug in Quorate. */
+	errors: count,
+	/** The first seed that went over a limit or hit a bug, with the reason; otherwise empty. */
+	firstProblem: text(100_000),
+	/** In a test that ended at the event limit: the faults of that run as scenario lines. They are not shrunk. */
+	overLimitCommands: list(text(100_000), searchLimits.faults).optional(),
+});
+export type SearchTried = Infer<typeof searchTried>;
+
+const searchFailure = z.strictObject({
+	seed: count,
+	/** The id of the failed check, or the name of an invariant. */
+	check: text(200),
+	/** True if the lab has no check for this invariant, so that a run needs it as an added check. */
+	isAddedInvariant: z.boolean(),
+	/** The sentence of the check. */
+	shows: text(100_000),
+	expression: text(100_000),
+	observed: text(100_000),
+	/** The first event of the evidence, if it says more than `observed`. */
+	evidence: text(100_000).optional(),
+	/** The time of the first evidence, or else the end of the run. */
+	atUs: timeUs,
+	eventIndex: count.nullable(),
+	/** Scenario lines, none of which can be removed. Empty if the check fails without an added fault. */
+	commands: list(text(100_000), searchLimits.faults),
+	/** The number of faults before shrinking. */
+	drawnFaults: count,
+	/** The kinds among `commands` under which the service does not promise this invariant. */
+	outsideModel: list(z.enum(faultKinds), faultKinds.length),
+	digest: text(200),
+});
+export type SearchFailure = Infer<typeof searchFailure>;
+
+export const searchResult = z.strictObject({
+	/** `partFailed`: a seed of this part fails, and the merge will shrink the lowest of all parts. */
+	status: z.enum(["found", "notFound", "partFailed", "cancelled"]),
+	/** Set if the status is `found`. */
+	failure: searchFailure.nullable(),
+	/** The checks that were watched. */
+	checks: checkIds,
+	/** Invariants that the lab does not check and that are violated without any added fault. They were left out. */
+	alreadyViolated: checkIds,
+	kinds: list(z.enum(faultKinds), faultKinds.length),
+	nodes: list(text(200), 1_024),
+	tried: searchTried,
+});
+export type SearchResult = Infer<typeof searchResult>;
+
+/** While shrinking, `done` is the number of faults removed so far, out of `total`. */
+export const searchProgress = z.strictObject({ phase: z.enum(["searching", "shrinking"]), done: count, total: count });
+export type SearchProgress = Infer<typeof searchProgress>;
