@@ -45,7 +45,7 @@ describe("the import rules", () => {
 				"src/os/echo/echo.ts": `import type { Api } from "../../core/node-api.ts"; import "../../shared/units.ts";`,
 				"src/main/cli.ts": `import "../core/kernel.ts"; import "../os/echo/echo.ts"; import "node:fs"; import "./threads/host.ts"; import "./session-store/database.ts";`,
 				"src/main/threads/host.ts": `import { Worker } from "node:worker_threads";`,
-				"src/main/session-store/database.ts": `import Database from "better-sqlite3";`,
+				"src/main/database/database.ts": `import Database from "better-sqlite3";`,
 				"src/main/electron.ts": `import { app } from "electron";`,
 				"src/preload/index.ts": `import { contextBridge } from "electron";`,
 				"src/renderer/main.tsx": `import "react"; import "../shared/units.ts";`,
@@ -149,7 +149,7 @@ describe("the import rules", () => {
 		const files = {
 			"src/main/simulation/cluster-thread.ts": `import "./wire.ts";`,
 			"src/main/simulation/wire.ts": `import { open } from "../session-store/database.ts";`,
-			"src/main/session-store/database.ts": `import Database from "better-sqlite3";`,
+			"src/main/database/database.ts": `import Database from "better-sqlite3";`,
 		};
 		expect(findViolations(files)).toEqual([
 			expect.stringMatching(/cluster-thread\.ts transitively loads better-sqlite3.*wire\.ts.*database\.ts.*-> better-sqlite3/s),

@@ -1,7 +1,7 @@
 /** The order of system calls in an atomic write: a file with its final name must survive a power failure. */
 import { closeSync, fsyncSync, openSync, renameSync, writeSync } from "node:fs";
 import { afterAll, beforeEach, expect, test, vi } from "vitest";
-import { writeFileAtomically } from "../../src/main/export/atomic-file.ts";
+import { writeFileAtomically } from "../../src/main/files/atomic-file.ts";
 import { TempFolder } from "../support/command-line.ts";
 
 vi.mock("node:fs", async (original) => {

@@ -6,9 +6,9 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "n
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { writeFileAtomically } from "../../src/main/export/atomic-file.ts";
 import { exportFormats, exportSession } from "../../src/main/export/export.ts";
 import { progressSource } from "../../src/main/export/progress-source.ts";
+import { writeFileAtomically } from "../../src/main/files/atomic-file.ts";
 import type { Session } from "../../src/main/session-store/reader.ts";
 import { exportText } from "../support/export-helpers.ts";
 import { MemorySource } from "../support/memory-source.ts";

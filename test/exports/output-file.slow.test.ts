@@ -2,11 +2,11 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { writeFileAtomically, writeFully } from "../../src/main/export/atomic-file.ts";
 import { exportFormats, exportSession } from "../../src/main/export/export.ts";
 import { progressSource } from "../../src/main/export/progress-source.ts";
-import { FileTransfers } from "../../src/main/lab-service/file-transfers.ts";
-import { Jobs } from "../../src/main/lab-service/jobs.ts";
+import { writeFileAtomically, writeFully } from "../../src/main/files/atomic-file.ts";
+import { Jobs } from "../../src/main/lab-service/jobs/jobs.ts";
+import { FileTransfers } from "../../src/main/lab-service/transfers/file-transfers.ts";
 import { QuorateError, serialiseError } from "../../src/shared/errors.ts";
 import { CliProcess, quorate, TempFolder } from "../support/command-line.ts";
 import { exportBytes, exportEvents, recordFaultySession, withSession } from "../support/export-helpers.ts";

@@ -1,6 +1,6 @@
 /** Validation, rate limits and backpressure of a window's connection. Invalid requests never reach the handler. */
 import { describe, expect, test } from "vitest";
-import { Connection } from "../../src/main/lab-service/connection.ts";
+import { Connection } from "../../src/main/lab-service/connection/connection.ts";
 import { encode, type PlainValue } from "../../src/shared/codec.ts";
 import { contractVersion } from "../../src/shared/contract/calls.ts";
 import { type LabFrame, readLabFrame, writeFrame } from "../../src/shared/contract/frames.ts";

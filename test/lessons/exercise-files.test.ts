@@ -1,6 +1,6 @@
 /** Tests reading and exporting a lesson with a `program` block. */
 import { afterAll, expect, test } from "vitest";
-import { loadAssignedLessons } from "../../src/main/lab-service/assignments.ts";
+import { loadAssignedLessons } from "../../src/main/lab-service/marking/assignments.ts";
 import { exportLessons } from "../../src/main/lesson-export/export-lessons.ts";
 import { listLessons, parseWithLabs, readLessonFile, readNamedLessonText } from "../../src/main/run/lesson-catalog.ts";
 import { readExercise } from "../../src/main/run/lesson-exercise.ts";

@@ -1,8 +1,8 @@
 /** Tampers with hand-in files, for tests of tamper detection: by editing the database, or by rewriting the file with a valid seal. */
 import { renameSync } from "node:fs";
 import { blockEvents } from "../../src/core/log-sink.ts";
+import { Database } from "../../src/main/database/database.ts";
 import { packRecords } from "../../src/main/session-store/compression.ts";
-import { Database } from "../../src/main/session-store/database.ts";
 import { openSession } from "../../src/main/session-store/reader.ts";
 import { SessionWriter } from "../../src/main/session-store/writer.ts";
 import { handInField } from "../../src/shared/assignment/hand-in.ts";

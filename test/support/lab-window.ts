@@ -2,8 +2,8 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { HostCapabilities } from "../../src/main/lab-service/host-capabilities.ts";
 import { LabService, type LabServiceOptions } from "../../src/main/lab-service/lab-service.ts";
+import type { HostCapabilities } from "../../src/main/lab-service/transfers/host-capabilities.ts";
 import type { CallRequest } from "../../src/shared/contract/calls.ts";
 import { type ByteTransport, LabClient } from "../../src/shared/contract/client.ts";
 import type { Push, PushName } from "../../src/shared/contract/pushes.ts";

@@ -3,7 +3,7 @@
  * directory.
  */
 import { tmpdir } from "node:os";
-import { Database } from "../../src/main/session-store/database.ts";
+import { Database } from "../../src/main/database/database.ts";
 
 export function sqliteError(code: string): Error {
 	try {

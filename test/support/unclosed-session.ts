@@ -1,6 +1,6 @@
 /** Turns a session file into the states that an unclean shutdown leaves behind. */
 import { copyFileSync, renameSync, rmSync } from "node:fs";
-import { Database } from "../../src/main/session-store/database.ts";
+import { Database } from "../../src/main/database/database.ts";
 import { openSession } from "../../src/main/session-store/reader.ts";
 import { tables } from "../../src/main/session-store/schema.ts";
 import { SessionWriter } from "../../src/main/session-store/writer.ts";

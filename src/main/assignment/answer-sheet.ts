@@ -16,8 +16,8 @@ import { QuorateError } from "../../shared/errors.ts";
 import { lessonLimits } from "../../shared/lesson/lesson.ts";
 import { normaliseSource } from "../../shared/program/source-path.ts";
 import { suggestionHint } from "../../shared/text/nearest.ts";
+import { readTextFile } from "../files/text-file.ts";
 import { mayBeFile } from "../run/catalog-folders.ts";
-import { readTextFile } from "../run/text-file.ts";
 import { parseAnswerSheet, type SheetAnswer, type SheetAnswers } from "./answer-sheet-syntax.ts";
 
 const sheetBytesMax = 1_048_576;

@@ -12,10 +12,10 @@ import type { Lesson } from "../../shared/lesson/lesson.ts";
 import { readNumberRows, substituteNumbers } from "../../shared/lesson/numbers.ts";
 import { suggestionHint } from "../../shared/text/nearest.ts";
 import { checkFileSize } from "../../shared/text/text-decoding.ts";
+import { programVersion } from "../files/program-folder.ts";
 import { readLab } from "../run/lab-catalog.ts";
 import { type LessonText, parseWithLabs } from "../run/lesson-catalog.ts";
 import type { Finding } from "../run/lesson-walk.ts";
-import { programVersion } from "../run/program-folder.ts";
 import type { WorkPool } from "./work-pool.ts";
 
 export interface AssignedLesson {

@@ -1,8 +1,8 @@
 /** Writes the files of `quorate assignment`. A file that is replaced is kept as a numbered backup. */
 import { constants, copyFileSync, existsSync, mkdirSync } from "node:fs";
 import { QuorateError } from "../../shared/errors.ts";
-import { writeFileAtomically } from "../export/atomic-file.ts";
-import { translateFileSystemError } from "../session-store/file-errors.ts";
+import { writeFileAtomically } from "../files/atomic-file.ts";
+import { translateFileSystemError } from "../files/file-errors.ts";
 
 /** @throws QuorateError */
 export function makeOutputFolder(path: string): void {

@@ -4,7 +4,7 @@ import { engineVersion } from "../../core/event-log.ts";
 import { registry } from "../../os/registry.ts";
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import { type Infer, z } from "../../shared/encoding/schema.ts";
-import { programVersion } from "../run/program-folder.ts";
+import { programVersion } from "../files/program-folder.ts";
 
 /** Separate hashes, so that a message can name the difference. */
 export const batchIdentity = z.strictObject({ kind: z.string(), lab: z.string(), options: z.string(), simulator: z.string() });

@@ -9,8 +9,8 @@ import { parseScheduled } from "../../shared/command/command-grammar.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { type Fault, scheduledFaultLine } from "../../shared/search/fault-kinds.ts";
 import { isTest, type SeedResult } from "../../shared/search/search-spec.ts";
+import { toQuorateError } from "../files/unknown-error.ts";
 import { compile } from "../run/lab-catalog.ts";
-import { toQuorateError } from "../session-store/unknown-error.ts";
 import { executeHeadless, type RunSequence } from "./headless-run.ts";
 import { labOverridesOf, type SearchSetup } from "./search-setup.ts";
 

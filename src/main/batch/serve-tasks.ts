@@ -1,7 +1,7 @@
 /** The worker side of `TaskPool`. */
 import workerpool from "workerpool";
 import { type SerialisedError, serialiseError } from "../../shared/errors.ts";
-import { toQuorateError } from "../session-store/unknown-error.ts";
+import { toQuorateError } from "../files/unknown-error.ts";
 
 /** Functions of one argument, by name. Arguments and results must survive structured cloning. */
 export type TaskTable = { readonly [name: string]: (input: never) => unknown };

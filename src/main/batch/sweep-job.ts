@@ -9,8 +9,8 @@ import { type ParsedValue, parseValueExpression } from "../../shared/check/value
 import { QuorateError } from "../../shared/errors.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { formatThousands } from "../../shared/units.ts";
+import { toQuorateError } from "../files/unknown-error.ts";
 import { compile, type LabText } from "../run/lab-catalog.ts";
-import { toQuorateError } from "../session-store/unknown-error.ts";
 import { type RunLimits, runHeadless } from "./headless-run.ts";
 
 export interface SweepSetup {

@@ -3,8 +3,8 @@ import { rowResult, rowResultLabels, type SweepLayout, type SweepRow } from "../
 import { combinationAt, runAt, runCount } from "../../shared/batch/sweep-spec.ts";
 import { SweepSummary } from "../../shared/batch/sweep-summary.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { writeFileAtomically } from "../export/atomic-file.ts";
 import { csvTextCell } from "../export/csv-cells.ts";
+import { writeFileAtomically } from "../files/atomic-file.ts";
 
 type Cell = string | number | null | undefined;
 

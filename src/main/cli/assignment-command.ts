@@ -17,10 +17,10 @@ import { backUp, makeOutputFolder, writeJson } from "../assignment/output-files.
 import { saveHandIn } from "../assignment/save-hand-in.ts";
 import { WorkPool } from "../assignment/work-pool.ts";
 import { applyAnswerSheet } from "../assignment/work-through.ts";
+import { programVersion } from "../files/program-folder.ts";
+import { readTextFile } from "../files/text-file.ts";
 import { createPlanCache, lessonIds } from "../run/lesson-catalog.ts";
 import { LessonSimulator } from "../run/lesson-simulator.ts";
-import { programVersion } from "../run/program-folder.ts";
-import { readTextFile } from "../run/text-file.ts";
 import { type ExitCode, exitCodes } from "./exit-codes.ts";
 import { type LibraryFlag, readLessonArgument } from "./library-flag.ts";
 import { Progress } from "./progress.ts";

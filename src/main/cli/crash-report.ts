@@ -3,7 +3,7 @@ import { mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { engineVersion } from "../../core/event-log.ts";
-import { toQuorateError } from "../session-store/unknown-error.ts";
+import { toQuorateError } from "../files/unknown-error.ts";
 import { printError } from "./errors.ts";
 import { type ExitCode, exitCodeOf } from "./exit-codes.ts";
 import type { Terminal } from "./terminal.ts";

@@ -2,8 +2,8 @@
 import { join } from "node:path";
 import type { Command } from "commander";
 import { joinShellWords } from "../../shared/text/shell-words.ts";
-import { starterFiles, writeNewFiles } from "../maelstrom/exercise-files.ts";
 import { listExercises, readExercise } from "../run/lesson-exercise.ts";
+import { starterFiles, writeNewFiles } from "./exercise-files.ts";
 import { type ExitCode, exitCodes } from "./exit-codes.ts";
 import { printable } from "./format.ts";
 import { type LibraryFlag, libraryOf, libraryOption } from "./library-flag.ts";

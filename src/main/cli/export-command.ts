@@ -8,11 +8,11 @@ import { isSearchError, parseSearch } from "../../shared/events/search-query.ts"
 import type { Plan } from "../../shared/plan/plan.ts";
 import { type ExportFormat, exportFormatInfo, exportFormats } from "../../shared/session/export-formats.ts";
 import { parseDurationUs } from "../../shared/units.ts";
-import type { ByteSink } from "../export/atomic-file.ts";
-import { writeFileAtomically } from "../export/atomic-file.ts";
 import { type DrawingOptions, type ExportSource, exportSession } from "../export/export.ts";
 import { progressSource } from "../export/progress-source.ts";
 import type { ExportFilter } from "../export/source.ts";
+import type { ByteSink } from "../files/atomic-file.ts";
+import { writeFileAtomically } from "../files/atomic-file.ts";
 import type { Session } from "../session-store/reader.ts";
 import { type ExitCode, exitCodes } from "./exit-codes.ts";
 import { Interrupts } from "./interrupts.ts";

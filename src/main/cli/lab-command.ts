@@ -10,7 +10,7 @@ import { attachFiles, detachFiles } from "../../shared/program/attached-files.ts
 import { guideFile } from "../../shared/session/session.ts";
 import { suggestionHint } from "../../shared/text/nearest.ts";
 import { formatCount } from "../../shared/units.ts";
-import { labIdFor } from "../lab-service/lab-files.ts";
+import { labIdFor } from "../lab-service/editor/lab-files.ts";
 import { editorSupportFiles } from "../run/editor-support.ts";
 import { type LabText, labFile, readLab, resolveLabName } from "../run/lab-catalog.ts";
 import { type ExitCode, exitCodes } from "./exit-codes.ts";

@@ -1,7 +1,7 @@
 /** `quorate lessons --format`: exports teacher pages or LMS question banks to a file or standard output. */
 import { QuorateError } from "../../shared/errors.ts";
 import { lessonFormatInfo, lessonFormats } from "../../shared/lesson/lesson-formats.ts";
-import { writeFileAtomically } from "../export/atomic-file.ts";
+import { writeFileAtomically } from "../files/atomic-file.ts";
 import { exportLessons } from "../lesson-export/export-lessons.ts";
 import { listLessons, parseWithLabs, readLesson } from "../run/lesson-catalog.ts";
 import { type ExitCode, exitCodes } from "./exit-codes.ts";

@@ -1,5 +1,5 @@
 /** The `--library` option of the commands that find labs and lessons by name. */
-import { defaultLibraryFolder } from "../lab-service/library.ts";
+import { defaultLibraryFolder } from "../lab-service/library/library.ts";
 import { type LessonText, readNamedLessonText, takenLessonNameWarnings } from "../run/lesson-catalog.ts";
 import type { Terminal } from "./terminal.ts";
 

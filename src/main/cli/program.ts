@@ -2,8 +2,8 @@
 import { Command, CommanderError, Help } from "commander";
 import { lessonFormatInfo, lessonFormats } from "../../shared/lesson/lesson-formats.ts";
 import { exportFormatInfo, exportFormats } from "../../shared/session/export-formats.ts";
+import { programVersion } from "../files/program-folder.ts";
 import { requireAnswersOn } from "../run/answer-policy.ts";
-import { programVersion } from "../run/program-folder.ts";
 import { addAssignmentCommands } from "./assignment-program.ts";
 import { collect } from "./batch-flags.ts";
 import { benchCommand } from "./bench-command.ts";

@@ -18,7 +18,7 @@ const portMax = 65_535;
 export async function serveCommand(files: readonly string[], { port, address, library, executor, open }: ServeFlags, terminal: Terminal): Promise<ExitCode> {
 	// Imported lazily, so that other commands do not load the server.
 	const { serve } = await import("../web/serve.ts");
-	const { validateFileArgs } = await import("../lab-service/session-files.ts");
+	const { validateFileArgs } = await import("../lab-service/library/session-files.ts");
 	await serve({
 		open,
 		files: validateFileArgs(files, process.cwd()),

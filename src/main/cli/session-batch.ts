@@ -5,8 +5,8 @@
 import { readdirSync, statSync } from "node:fs";
 import { basename, dirname, join, relative, resolve } from "node:path";
 import { QuorateError } from "../../shared/errors.ts";
+import { toQuorateError } from "../files/unknown-error.ts";
 import { openSession, type Session } from "../session-store/reader.ts";
-import { toQuorateError } from "../session-store/unknown-error.ts";
 import { reportCrash } from "./crash-report.ts";
 import { type ExitCode, exitCodeOf, exitCodes } from "./exit-codes.ts";
 import { type ReadFlags, withSession } from "./sessions.ts";

@@ -1,10 +1,10 @@
 /** Exports a log to a file and reports progress. Runs on a reader thread. */
 import { QuorateError } from "../../shared/errors.ts";
 import { isSearchError, parseSearch, type SearchQuery } from "../../shared/events/search-query.ts";
-import { writeFileAtomically } from "../export/atomic-file.ts";
 import { type DrawingOptions, exportSession } from "../export/export.ts";
 import { progressSource } from "../export/progress-source.ts";
 import type { ExportFilter } from "../export/source.ts";
+import { writeFileAtomically } from "../files/atomic-file.ts";
 import type { OpenLog } from "../session-store/log-location.ts";
 import type { ProgressListener, QueryParams } from "./reader-protocol.ts";
 

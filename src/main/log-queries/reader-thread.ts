@@ -5,7 +5,7 @@
 import { parentPort } from "node:worker_threads";
 import { registry } from "../../os/registry.ts";
 import { assert, serialiseError } from "../../shared/errors.ts";
-import { translateFileSystemError } from "../session-store/file-errors.ts";
+import { translateFileSystemError } from "../files/file-errors.ts";
 import { installSandbox } from "../threads/install-sandbox.ts";
 import { LogReader } from "./log-reader.ts";
 import type { FromReader, ReaderRequest, ToReader } from "./reader-protocol.ts";

@@ -16,7 +16,7 @@ import { parseUploader } from "../../shared/marking/platform-names.ts";
 import { type MarkingRecords, type ReceivedFile, type Roster, receivedFile, type TotalChange } from "../../shared/marking/records.ts";
 import type { WorkPool } from "../assignment/work-pool.ts";
 import { runBatch } from "../batch/runner.ts";
-import { hashContent, readCached, replaceFile } from "./durable-file.ts";
+import { hashContent, readCached, replaceFile } from "../files/durable-file.ts";
 import { belongsToOtherAssignment } from "./manifest.ts";
 import { ProgramMarker } from "./program-marks.ts";
 import { ResultCache } from "./result-cache.ts";

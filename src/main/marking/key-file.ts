@@ -13,9 +13,9 @@ import type { Lesson } from "../../shared/lesson/lesson.ts";
 import { parseSelectionCondition } from "../../shared/lesson/selection.ts";
 import { correctKey, type KeyCorrection } from "../../shared/marking/key-correction.ts";
 import { GrammarError } from "../../shared/text/scanner.ts";
+import { replaceFile } from "../files/durable-file.ts";
+import { readTextFile } from "../files/text-file.ts";
 import { createPlanCache } from "../run/lesson-catalog.ts";
-import { readTextFile } from "../run/text-file.ts";
-import { replaceFile } from "./durable-file.ts";
 
 const bytesMax = 67_108_864;
 

@@ -4,7 +4,7 @@
  */
 import { basename, join } from "node:path";
 import { type Infer, z } from "../../shared/encoding/schema.ts";
-import { readCached, replaceFile } from "./durable-file.ts";
+import { readCached, replaceFile } from "../files/durable-file.ts";
 
 /** Paths are relative to the output folder. */
 const schema = z.strictObject({ database: z.string(), hashes: z.record(z.string(), z.string()) });

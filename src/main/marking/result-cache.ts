@@ -10,7 +10,7 @@ import type { AssignmentKey } from "../../shared/assignment/assignment.ts";
 import { type MarkedHandIn, markedHandIn } from "../../shared/assignment/marked-hand-in.ts";
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import { simulatorVersions } from "../batch/identity.ts";
-import { hashContent, parseCached } from "./durable-file.ts";
+import { hashContent, parseCached } from "../files/durable-file.ts";
 
 /** The legacy format 1 has one result for each path. Its files are read, never written. */
 const format1NamePattern = /^results(?:-\d+-of-\d+)?\.jsonl$/;

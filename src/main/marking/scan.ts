@@ -7,10 +7,10 @@ import { basename, dirname, join, resolve } from "node:path";
 import { QuorateError } from "../../shared/errors.ts";
 import { parseUploader } from "../../shared/marking/platform-names.ts";
 import { markingLimits, type ReceivedFile } from "../../shared/marking/records.ts";
-import { sanitiseText } from "../session-store/database.ts";
+import { sanitiseText } from "../database/database.ts";
+import { hashFile } from "../files/durable-file.ts";
 import { applicationId } from "../session-store/schema.ts";
 import { type ArchiveEntry, withArchive } from "./archives.ts";
-import { hashFile } from "./durable-file.ts";
 
 const gibibyte = 2 ** 30;
 const depthMax = 4;

@@ -3,7 +3,7 @@ import { parse } from "csv-parse/sync";
 import { QuorateError } from "../../shared/errors.ts";
 import type { Table } from "../../shared/marking/platform-tables.ts";
 import { escapeFormulas, formulaStart, quoteIfNeeded } from "../export/csv-cells.ts";
-import { readTextFile } from "../run/text-file.ts";
+import { readTextFile } from "../files/text-file.ts";
 
 const bytesMax = 67_108_864;
 /** Spreadsheets need it to recognise UTF-8. */

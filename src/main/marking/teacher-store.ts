@@ -6,8 +6,8 @@ import { randomBytes } from "node:crypto";
 import { type Infer, z } from "../../shared/encoding/schema.ts";
 import { mergeEdit } from "../../shared/marking/mark-merge.ts";
 import { type Decision, decision, type MarkEdit, markValue, roster, type TeacherMark, teacherMark } from "../../shared/marking/records.ts";
-import type { Database, Row } from "../session-store/database.ts";
-import { type DatabaseFormat, TransactionalDatabase } from "../session-store/transactional-database.ts";
+import type { Database, Row } from "../database/database.ts";
+import { type DatabaseFormat, TransactionalDatabase } from "../database/transactional-database.ts";
 
 const format: DatabaseFormat = {
 	/** "QMRK". */

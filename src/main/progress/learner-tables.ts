@@ -7,8 +7,8 @@ import { type LearnerView, type LogKey, learnerView, progressLimits } from "../.
 import { QuorateError } from "../../shared/errors.ts";
 import { logLimits } from "../../shared/lesson/action-log.ts";
 import { foldLog } from "../../shared/lesson/lesson-work.ts";
-import type { Database, Row } from "../session-store/database.ts";
-import { savedWorkIsSafe } from "../session-store/transactional-database.ts";
+import type { Database, Row } from "../database/database.ts";
+import { savedWorkIsSafe } from "../database/transactional-database.ts";
 import type { LearnerRecord, LessonLogs } from "./learner-record.ts";
 import { entryId, type LogEntry, logEntry, wallMsMax } from "./log-entries.ts";
 

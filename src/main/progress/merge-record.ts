@@ -3,7 +3,7 @@ import { randomBytes } from "node:crypto";
 import { identityOf } from "../../shared/assignment/student.ts";
 import type { LearnerView } from "../../shared/contract/progress-calls.ts";
 import { isProgramAction } from "../../shared/lesson/action-log.ts";
-import type { Database } from "../session-store/database.ts";
+import type { Database } from "../database/database.ts";
 import { allLogs, type LearnerRecord, type LessonLogs } from "./learner-record.ts";
 import { activateWork, findLearner, findWork, getLearner, putLearner, putWork, readRecord, updateLog } from "./learner-tables.ts";
 import { entryId, type LogEntry, mergeEntries } from "./log-entries.ts";

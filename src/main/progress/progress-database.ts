@@ -1,6 +1,6 @@
 /** The schema of the library's progress database. */
 import { join } from "node:path";
-import { TransactionalDatabase } from "../session-store/transactional-database.ts";
+import { TransactionalDatabase } from "../database/transactional-database.ts";
 
 /** "QPRG". */
 const applicationId = 0x51505247;

@@ -2,7 +2,7 @@
 import { randomBytes } from "node:crypto";
 import type { CallReply, CallRequest } from "../../shared/contract/calls.ts";
 import type { LearnerView, LogKey } from "../../shared/contract/progress-calls.ts";
-import type { Database } from "../session-store/database.ts";
+import type { Database } from "../database/database.ts";
 import { deleteFormat1File } from "./format-1-folder.ts";
 import {
 	activateWork,

@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { type LearnerView, progressLimits, type UnreadableFile } from "../../shared/contract/progress-calls.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import type { Database } from "../session-store/database.ts";
+import type { Database } from "../database/database.ts";
 import { type Format1File, shortHash } from "./format-1.ts";
 import { format1Folder, readFormat1Folder } from "./format-1-folder.ts";
 import { convertWithRuns, findOtherStudentsSessions } from "./format-1-runs.ts";

@@ -5,7 +5,7 @@
 import { existsSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { QuorateError } from "../../shared/errors.ts";
-import { programFolder } from "./program-folder.ts";
+import { programFolder } from "../files/program-folder.ts";
 
 /** Windows hides known extensions, so a new text file easily gets two. */
 const markerNames = ["answers-off.txt", "answers-off", "answers-off.txt.txt"];

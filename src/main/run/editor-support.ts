@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { SourceFiles } from "../../shared/program/attached-files.ts";
-import { programFolder } from "./program-folder.ts";
+import { programFolder } from "../files/program-folder.ts";
 
 const typesFile = "quorate.d.ts";
 

@@ -7,7 +7,7 @@ import { appendFileSync, mkdirSync, renameSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { QuorateError, type SerialisedError, serialiseError } from "../../shared/errors.ts";
-import { translateFileSystemError } from "../session-store/file-errors.ts";
+import { translateFileSystemError } from "../files/file-errors.ts";
 
 const fileName = "quorate-errors.log";
 /** A larger log is rotated to `.old`. */

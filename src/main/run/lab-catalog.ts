@@ -9,9 +9,9 @@ import { isScriptPath } from "../../shared/program/source-path.ts";
 import { guideFile } from "../../shared/session/session.ts";
 import { suggestionHint } from "../../shared/text/nearest.ts";
 import { normaliseText } from "../../shared/text/typed-text.ts";
+import { readTextFile } from "../files/text-file.ts";
 import { type CatalogFolders, folderNameProblem, foldersWith, type InvalidFile, listEntries, mayBeFile, takenNameProblem } from "./catalog-folders.ts";
 import { attachProgramFiles } from "./program-files.ts";
-import { readTextFile } from "./text-file.ts";
 
 export const labFile = "lab.yaml";
 export const labBytesMax = 8_388_608;

@@ -15,12 +15,12 @@ import { type EarlierQuestionLookup, type LessonFile, type ParsedLesson, parseLe
 import type { Plan } from "../../shared/plan/plan.ts";
 import { suggestionHint } from "../../shared/text/nearest.ts";
 import { normaliseText } from "../../shared/text/typed-text.ts";
+import { readTextFile } from "../files/text-file.ts";
 import { type CatalogFolders, folderNameProblem, foldersWith, type InvalidFile, listEntries, takenNameProblem } from "./catalog-folders.ts";
 import { FileSummaries } from "./file-summaries.ts";
 import { compile, type LabText, labFile, labsFolder, libraryLabIds, libraryLabsFolder, readLab } from "./lab-catalog.ts";
 import { lessonFileBytesMax, readLessonLab, readSiblingFiles } from "./lesson-lab-files.ts";
 import type { PreparedLab } from "./options.ts";
-import { readTextFile } from "./text-file.ts";
 
 const filePattern = /^lesson(?:\.([a-z]{2,3}(?:-[A-Za-z0-9]{2,8})*))?\.md$/;
 const idPattern = /^[a-z][a-z0-9-]{0,62}$/;

@@ -7,8 +7,8 @@ import type { LabFiles } from "../../shared/lesson/lab-validator.ts";
 import { lessonLimits } from "../../shared/lesson/lesson.ts";
 import { attachFiles } from "../../shared/program/attached-files.ts";
 import { normaliseText } from "../../shared/text/typed-text.ts";
+import { readTextFile } from "../files/text-file.ts";
 import { attachProgramFiles, collectProgramFiles } from "./program-files.ts";
-import { readTextFile } from "./text-file.ts";
 
 export const lessonFileBytesMax = 4 * lessonLimits.fileChars;
 

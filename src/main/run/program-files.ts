@@ -13,7 +13,7 @@ import { caseRefusal, type FindSource, type Refusal } from "../../shared/program
 import { findPathProblem, folderOf, isJsonPath, isTypeScriptPath, programLimits } from "../../shared/program/source-path.ts";
 import { stripTypes } from "../../shared/program/transform-module.ts";
 import { joinShellWords } from "../../shared/text/shell-words.ts";
-import { readTextFile } from "./text-file.ts";
+import { readTextFile } from "../files/text-file.ts";
 
 /** UTF-16 takes two bytes for a character. */
 export const sourceBytesMax = 2 * programLimits.chars + 2;

@@ -2,8 +2,8 @@
 import { canonicalJson, type JsonValue } from "../../shared/encoding/canonical-json.ts";
 import { assert } from "../../shared/errors.ts";
 import { type NoteChange, type SessionAnswer, type SessionFieldKey, type SessionNote, sessionLimits } from "../../shared/session/session.ts";
+import type { Database } from "../database/database.ts";
 import { deleteAnnotation, findNoteId, insertAnswer, insertNote, putField } from "./annotations.ts";
-import type { Database } from "./database.ts";
 
 /**
  * Runs a change inside the writer's transaction.

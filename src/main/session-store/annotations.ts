@@ -5,7 +5,7 @@
 import { sameBytes } from "../../shared/encoding/bytes.ts";
 import { canonicalJson, type JsonValue } from "../../shared/encoding/canonical-json.ts";
 import { type LabFile, type SessionAnswer, type SessionFieldKey, type SessionNote, sessionLimits } from "../../shared/session/session.ts";
-import type { Database, Row } from "./database.ts";
+import type { Database, Row } from "../database/database.ts";
 import { anyNaN, isHash, isIntegerInRange, isText, readIntegerColumn, storedBranch } from "./rows.ts";
 import { SealHash, sha256 } from "./seal.ts";
 

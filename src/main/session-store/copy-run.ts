@@ -3,7 +3,7 @@
  * header, lab and plan, not in the file. Notes, answers and fields get new ids.
  */
 import { sessionLimits } from "../../shared/session/session.ts";
-import type { Database, SqlValue } from "./database.ts";
+import type { Database, SqlValue } from "../database/database.ts";
 import { allBranches, insertBranch, storedBranch } from "./rows.ts";
 
 interface RunLocation {

@@ -7,8 +7,8 @@ import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { DirectRecorder } from "../../../test/support/direct-recorder.ts";
 import { playSyntheticRun, syntheticLog, syntheticSession } from "../../../test/support/synthetic-run.ts";
 import { leaveUnclosed } from "../../../test/support/unclosed-session.ts";
+import { Database } from "../database/database.ts";
 import { copySession } from "./copy.ts";
-import { Database } from "./database.ts";
 import { openSession } from "./reader.ts";
 
 let folder = "";

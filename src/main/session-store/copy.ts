@@ -5,8 +5,8 @@
 import { constants, copyFileSync, existsSync, rmSync } from "node:fs";
 import { basename } from "node:path";
 import { QuorateError } from "../../shared/errors.ts";
-import { Database, isCorruptionError, needsCopy, translateError } from "./database.ts";
-import { sidecarSuffixes } from "./identity.ts";
+import { Database, isCorruptionError, needsCopy, translateError } from "../database/database.ts";
+import { sidecarSuffixes } from "../files/identity.ts";
 
 /**
  * Produces a single file: a journal or WAL left by a killed run is applied to the copy. Falls back to a byte copy if SQLite cannot

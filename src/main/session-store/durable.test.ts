@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterAll, afterEach, expect, test, vi } from "vitest";
 import { sqliteError } from "../../../test/support/sqlite-error.ts";
 import { syntheticSession } from "../../../test/support/synthetic-run.ts";
-import { Database, translateError } from "./database.ts";
+import { Database, translateError } from "../database/database.ts";
 import { SessionWriter } from "./writer.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-durable-"));

@@ -11,9 +11,9 @@ import { catchQuorateError, expectSameEvents, play, readAll, record, withIndices
 import { sqliteError } from "../../../test/support/sqlite-error.ts";
 import { syntheticSession } from "../../../test/support/synthetic-run.ts";
 import { interruptCommit, leaveUnclosed } from "../../../test/support/unclosed-session.ts";
+import { Database } from "../database/database.ts";
+import { isUnclosed } from "../files/identity.ts";
 import { copySession } from "./copy.ts";
-import { Database } from "./database.ts";
-import { isUnclosed } from "./identity.ts";
 import { openSession } from "./reader.ts";
 import { recoverSession } from "./recover-session.ts";
 import { SessionWriter } from "./writer.ts";

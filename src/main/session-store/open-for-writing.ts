@@ -7,10 +7,10 @@
 import { accessSync, constants, existsSync, rmSync } from "node:fs";
 import { dirname } from "node:path";
 import { QuorateError } from "../../shared/errors.ts";
-import { Database, pageBytes, translateError } from "./database.ts";
-import { fileSizeOf } from "./identity.ts";
-import { lockSession, type SessionLock } from "./lock.ts";
-import { requireWritableName } from "./path.ts";
+import { Database, pageBytes, translateError } from "../database/database.ts";
+import { lockSession, type SessionLock } from "../database/lock.ts";
+import { fileSizeOf } from "../files/identity.ts";
+import { requireWritableName } from "../files/path.ts";
 
 /**
  * Also removes the stale sidecar files of a deleted session, unless they contain events.

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { catchQuorateError, expectSameEvents, read, record, withIndices } from "../../../test/support/recorded-run.ts";
 import { syntheticSession } from "../../../test/support/synthetic-run.ts";
-import { Database } from "./database.ts";
+import { Database } from "../database/database.ts";
 import { openSession } from "./reader.ts";
 import { SessionWriter } from "./writer.ts";
 

@@ -4,8 +4,8 @@
  */
 import { QuorateError } from "../../shared/errors.ts";
 import type { NoteChange, RecordedCommand } from "../../shared/session/session.ts";
+import { translateError } from "../database/database.ts";
 import { packRecords } from "./compression.ts";
-import { translateError } from "./database.ts";
 import type { BlockInput, RecordingEnd, RecordingTarget } from "./recording.ts";
 import { SessionWriter } from "./writer.ts";
 

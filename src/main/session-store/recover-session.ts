@@ -5,11 +5,11 @@
  * Thread: any that may block on disk I/O.
  */
 import { existsSync } from "node:fs";
-import type { Database } from "./database.ts";
-import { isUnclosed } from "./identity.ts";
-import { leaveWal } from "./leave-wal.ts";
+import type { Database } from "../database/database.ts";
+import { leaveWal } from "../database/leave-wal.ts";
+import { isUnclosed } from "../files/identity.ts";
+import { checkedPath } from "../files/path.ts";
 import { withDatabase, withLock } from "./open-for-writing.ts";
-import { checkedPath } from "./path.ts";
 import { applicationId } from "./schema.ts";
 
 /**

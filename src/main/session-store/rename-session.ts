@@ -1,7 +1,7 @@
 /** Renames the file of an open session and builds the related errors. Independent of the database. */
 import { renameSync } from "node:fs";
 import { QuorateError } from "../../shared/errors.ts";
-import { readFileIdentity } from "./identity.ts";
+import { readFileIdentity } from "../files/identity.ts";
 
 const kept = "Its name was not changed, and the run continues.";
 

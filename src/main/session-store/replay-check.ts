@@ -7,8 +7,8 @@
 import { blockEvents } from "../../core/log-sink.ts";
 import { sameBytes } from "../../shared/encoding/bytes.ts";
 import { assert, QuorateError } from "../../shared/errors.ts";
+import type { Database } from "../database/database.ts";
 import { type PackedBlock, unpack } from "./compression.ts";
-import type { Database } from "./database.ts";
 import { type BlockRow, partRecords } from "./rows.ts";
 
 /** @throws QuorateError `verify-differs` */

@@ -8,8 +8,8 @@
 import { blockEvents } from "../../core/log-sink.ts";
 import { type CommandOrigin, commandOrigins } from "../../shared/events/event-schema.ts";
 import { type RecordedCommand, sessionLimits } from "../../shared/session/session.ts";
+import type { Database, Row } from "../database/database.ts";
 import type { PackedPart } from "./compression.ts";
-import type { Database, Row } from "./database.ts";
 import type { BranchRow, SealedBlock, SealedPart } from "./seal.ts";
 
 export function isIntegerInRange(value: unknown, min: number, max: number = Number.MAX_SAFE_INTEGER): value is number {

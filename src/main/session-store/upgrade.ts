@@ -2,8 +2,9 @@
  * Migrates a file to the current format in one transaction. Existing data is unchanged: the migration adds tables and recomputes the
  * seal.
  */
+
+import type { Database } from "../database/database.ts";
 import { annotationsDigest } from "./annotations.ts";
-import type { Database } from "./database.ts";
 import { allBranches } from "./rows.ts";
 import { schemaVersion, tablesAddedInFormat2 } from "./schema.ts";
 import { computeSessionSeal } from "./seal.ts";

@@ -17,7 +17,7 @@ import {
 } from "../../../test/support/recorded-run.ts";
 import { logEvent, playSyntheticRun, syntheticLog, syntheticSession } from "../../../test/support/synthetic-run.ts";
 import { sessionDetails, storedKinds } from "../../shared/session/session.ts";
-import { Database } from "./database.ts";
+import { Database } from "../database/database.ts";
 import { openSession } from "./reader.ts";
 import type { RecordingTarget } from "./recording.ts";
 import { SessionWriter } from "./writer.ts";

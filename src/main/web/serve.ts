@@ -4,8 +4,8 @@
  */
 
 import type { LabService } from "../lab-service/lab-service.ts";
-import { defaultLibraryFolder } from "../lab-service/library.ts";
-import { isLabFile } from "../lab-service/session-files.ts";
+import { defaultLibraryFolder } from "../lab-service/library/library.ts";
+import { isLabFile } from "../lab-service/library/session-files.ts";
 import { ErrorLog } from "../run/error-log.ts";
 import { hasDisplay, openBrowser } from "./browser.ts";
 import { openWebLab, type WebLabOptions } from "./web-lab.ts";

@@ -5,7 +5,7 @@
 import { type IpcMainEvent, ipcMain, type WebContents } from "electron";
 import { labFrameBytesMax } from "../../shared/contract/limits.ts";
 import type { Push, PushName } from "../../shared/contract/pushes.ts";
-import type { Connection } from "../lab-service/connection.ts";
+import type { Connection } from "../lab-service/connection/connection.ts";
 import type { LabService } from "../lab-service/lab-service.ts";
 
 const frameChannel = "quorate:frame";

@@ -1,0 +1,73 @@
+/**
+ * Enforces one writer per session with an exclusive lock on an empty sidecar database, `name.quorate-lock`. The operating system
+ * releases the lock however the process ends, so a killed writer blocks nobody. Readers never touch it. SQLite's exclusive mode on
+ * the session itself would lock readers out of a running session.
+ *
+ * The writer removes the lock file on close. A stale one is harmless and is reused.
+ */
+import { rmSync } from "node:fs";
+import { QuorateError } from "../../shared/errors.ts";
+import { readFileIdentity } from "../files/identity.ts";
+import { Database } from "./database.ts";
+
+export interface SessionLock {
+	release(): void;
+}
+
+const attemptsMax = 8;
+
+/**
+ * @returns the connection that holds the lock; "busy" if another writer holds it; "retry" if the lock file was created, deleted or
+ * replaced during the attempt
+ */
+function tryLock(path: string): Database | "busy" | "retry" {
+	const identityBefore = readFileIdentity(path);
+	const database = Database.open(path, "create");
+	try {
+		database.execute("PRAGMA journal_mode = MEMORY; BEGIN EXCLUSIVE");
+	} catch (error) {
+		database.close();
+		if ((error as { code?: string }).code?.startsWith("SQLITE_BUSY")) return "busy";
+		throw error;
+	}
+	// The previous holder may have deleted the file between our open and our lock.
+	if (identityBefore !== "" && readFileIdentity(path) === identityBefore) return database;
+	database.close();
+	return "retry";
+}
+
+function release(path: string, database: Database): void {
+	try {
+		rmSync(path, { force: true }); // delete while still locked, so that no other writer can own it
+	} catch {
+		// Windows cannot delete an open file; retried below
+	}
+	database.close();
+	if (process.platform !== "win32") return;
+	try {
+		rmSync(path, { force: true });
+	} catch {
+		// another writer has already opened it
+	}
+}
+
+/** @throws QuorateError `session-locked` when another writer holds the session */
+export function lockSession(sessionPath: string): SessionLock {
+	const path = `${sessionPath}-lock`;
+	for (let attempt = 0; attempt < attemptsMax; attempt++) {
+		const outcome = tryLock(path);
+		if (outcome === "busy") break;
+		if (outcome === "retry") continue;
+		let isHeld = true;
+		return {
+			release: () => {
+				if (isHeld) release(path, outcome);
+				isHeld = false;
+			},
+		};
+	}
+	throw new QuorateError("session-locked", `${sessionPath} is being written by another program`, {
+		kept: "The file was not changed.",
+		advice: "Wait until that program has finished, or use another name. You can read the file now.",
+	});
+}

@@ -1,0 +1,174 @@
+/**
+ * Opens a session file read-only. No lock is held between queries, so the writer is never blocked for long.
+ *
+ * A temporary copy is read instead of the file if:
+ * - SQLite cannot write sidecar files or share memory there (read-only folder, full disk, network drive), or the path is too long;
+ * - the file is truncated. The copy is padded with zeros, and the hash chains show how much is intact.
+ */
+import { closeSync, copyFileSync, existsSync, mkdtempSync, openSync, readFileSync, readSync, rmSync, truncateSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { basename, join } from "node:path";
+import { QuorateError } from "../../shared/errors.ts";
+import { fileSizeOf, readFileIdentity } from "../files/identity.ts";
+import { Database, isCorruptionError, needsCopy, pageBytes } from "./database.ts";
+
+/** Describes the missing part of a file and how to recover it. */
+export interface MissingData {
+	readonly reason: string;
+	readonly advice: string;
+}
+
+export interface ReadableFile {
+	readonly database: Database;
+	/** Null if nothing is known to be missing. */
+	readonly missingData: MissingData | null;
+	/** False if a copy is being read or the file was replaced. */
+	isCurrent(): boolean;
+	close(): void;
+}
+
+/** Keeps a wrong size in the header from filling the disk or causing an endless scan of zeros. */
+const paddingFactorMax = 64;
+
+const journalSuffixes = ["-wal", "-journal"];
+
+function open(path: string, mode: "read" | "write"): Database {
+	const database = Database.open(path, mode);
+	closeOnError(database, () => database.prepare("SELECT count(*) FROM sqlite_schema").get());
+	return database;
+}
+
+function closeOnError<Result>(database: Database, action: () => Result): Result {
+	try {
+		return action();
+	} catch (error) {
+		database.close();
+		throw error;
+	}
+}
+
+/** Opens a temporary copy, which is deleted on close. */
+function openCopy(path: string, modifyCopy: (copy: string) => void): Omit<ReadableFile, "missingData"> {
+	const folder = mkdtempSync(join(tmpdir(), "quorate-"));
+	const remove = () => rmSync(folder, { recursive: true, force: true });
+	try {
+		const copy = join(folder, "copy.quorate"); // the original name may be too long for a journal suffix
+		for (const suffix of ["", ...journalSuffixes]) if (existsSync(path + suffix)) copyFileSync(path + suffix, copy + suffix);
+		modifyCopy(copy);
+		const database = open(copy, "write");
+		const close = () => {
+			database.close();
+			remove();
+		};
+		return { database, isCurrent: () => false, close };
+	} catch (error) {
+		remove();
+		const { code } = error as NodeJS.ErrnoException;
+		if (code !== "ENOSPC" && code !== "EDQUOT") throw error;
+		throw new QuorateError("disk-full", `Disk full: ${path} can only be opened as a copy in ${tmpdir()}`, {
+			kept: "The file was not changed.",
+			advice: "Free some space on that disk, then try again.",
+		});
+	}
+}
+
+interface FileHeader {
+	/** File size according to the header. */
+	readonly bytes: number;
+	/** The file is still in WAL mode, so its writer did not close it. */
+	readonly usesWal: boolean;
+}
+
+const headerBytes = 100;
+const magic = "SQLite format 3\0";
+
+/** @returns null if there is no SQLite header. https://www.sqlite.org/fileformat2.html#the_database_header */
+function readFileHeader(path: string): FileHeader | null {
+	const header = Buffer.alloc(headerBytes);
+	const file = openSync(path, "r");
+	try {
+		if (readSync(file, header, 0, headerBytes, 0) < headerBytes || header.toString("latin1", 0, 16) !== magic) return null;
+	} finally {
+		closeSync(file);
+	}
+	const pageSize = header.readUInt16BE(16);
+	return { bytes: (pageSize === 1 ? 65_536 : pageSize) * header.readUInt32BE(28), usesWal: header[19] === 2 };
+}
+
+/** @param expectedBytes null if even the header is cut off */
+function missingEnd(path: string, bytes: number, expectedBytes: number | null): MissingData {
+	return {
+		reason: `its end is missing: it has ${bytes} of ${expectedBytes ?? `at least ${pageBytes}`} bytes`,
+		advice: `Copy ${basename(path)} again from the original, and wait until the copy is complete.`,
+	};
+}
+
+function missingWal(path: string): MissingData {
+	const name = `${basename(path)}-wal`;
+	return {
+		reason: `the latest part of the run is missing. It was saved in ${name}`,
+		advice: `Copy ${name} into the same folder. Or open the original file once in Quorate, and copy it again.`,
+	};
+}
+
+export function incompleteError(path: string, { reason, advice }: MissingData, kept = ""): QuorateError {
+	return new QuorateError("session-damaged", `${path} is incomplete: ${reason}`, { kept: `${kept}The file was not changed.`, advice });
+}
+
+/** Bypassing SQLite is safe here, because no writer has such a small file open. */
+function isTruncatedHeader(path: string, bytes: number): boolean {
+	return bytes < headerBytes && magic.startsWith(readFileSync(path, "latin1").slice(0, magic.length));
+}
+
+/** Compares sizes, because SQLite reads a truncated last page as if it ended in zeros. */
+function detectTruncation(path: string, database: Database): MissingData | null {
+	return database.inReadTransaction(() => {
+		const expectedBytes = Number(database.pragma("page_count")) * Number(database.pragma("page_size"));
+		const bytes = fileSizeOf(path);
+		return bytes < expectedBytes ? missingEnd(path, bytes, expectedBytes) : null;
+	});
+}
+
+function detectMissingData(path: string, database: Database, journalBytes: number): MissingData | null {
+	if (database.pragma("journal_mode") !== "wal") return detectTruncation(path, database);
+	return journalBytes === 0 ? missingWal(path) : null;
+}
+
+/** @returns a zero-padded copy, or undefined if the file is not truncated */
+function openPadded(path: string): ReadableFile | undefined {
+	const bytes = fileSizeOf(path);
+	const expectedBytes = readFileHeader(path)?.bytes ?? 0;
+	if (expectedBytes <= bytes) return undefined;
+	const missingData = missingEnd(path, bytes, expectedBytes);
+	if (expectedBytes > bytes * paddingFactorMax) throw incompleteError(path, missingData);
+	try {
+		return { ...openCopy(path, (copy) => truncateSync(copy, expectedBytes)), missingData };
+	} catch (error) {
+		throw isCorruptionError(error) ? incompleteError(path, missingData) : error;
+	}
+}
+
+/**
+ * @throws QuorateError `session-damaged` if too little of the file is left, or `disk-full`; otherwise the raw SQLite or file system
+ * error, for the caller to translate
+ */
+export function openReadable(path: string): ReadableFile {
+	const bytes = fileSizeOf(path);
+	if (bytes === 0) throw incompleteError(path, { reason: "it is empty", advice: missingEnd(path, 0, null).advice });
+	if (isTruncatedHeader(path, bytes)) throw incompleteError(path, missingEnd(path, bytes, null));
+	const journalBytes = fileSizeOf(`${path}-wal`);
+	try {
+		const database = open(path, "read");
+		const missingData = closeOnError(database, () => detectMissingData(path, database, journalBytes));
+		const identity = readFileIdentity(path);
+		return { database, missingData, isCurrent: () => readFileIdentity(path) === identity, close: () => database.close() };
+	} catch (error) {
+		if (needsCopy(error)) {
+			const missingData = journalBytes === 0 && readFileHeader(path)?.usesWal === true ? missingWal(path) : null;
+			return { ...openCopy(path, () => {}), missingData };
+		}
+		const padded = isCorruptionError(error) ? openPadded(path) : undefined;
+		if (padded === undefined) throw error;
+		return padded;
+	}
+}

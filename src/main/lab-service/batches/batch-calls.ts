@@ -1,0 +1,144 @@
+/** Handles the window's calls for sweeps, searches and tests. Labs are compiled on a reader thread, and run on a batch pool. */
+import { combinationAt, runAt, runCount } from "../../../shared/batch/sweep-spec.ts";
+import { requireSearchFitsWindow, requireSweepFitsWindow } from "../../../shared/batch/window-limits.ts";
+import { type batchCalls, type SearchView, sweepPageRowsMax } from "../../../shared/contract/batch-calls.ts";
+import { QuorateError } from "../../../shared/errors.ts";
+import type { SearchState, SweepState } from "../../batch/saved-batch.ts";
+import { findFailure } from "../../batch/search.ts";
+import { failureOverrides } from "../../batch/search-session.ts";
+import type { SearchSetup } from "../../batch/search-setup.ts";
+import { runSweep, validateSweep } from "../../batch/sweep.ts";
+import type { SweepSetup } from "../../batch/sweep-job.ts";
+import { writeSweepCsv } from "../../batch/sweep-table.ts";
+import type { ReaderClient } from "../../log-queries/reader-client.ts";
+import type { CallHandlers } from "../connection/call-handlers.ts";
+import { toRunView } from "../runs/run-entry.ts";
+import type { Runs } from "../runs/runs.ts";
+import type { FileTransfers } from "../transfers/file-transfers.ts";
+import { BatchFiles } from "./batch-files.ts";
+import { type Batch, BatchList, type BatchListDependencies, type BatchWork, labOf } from "./batch-list.ts";
+
+type BatchCall = keyof typeof batchCalls;
+
+interface BatchDependencies extends BatchListDependencies {
+	readonly runs: Runs;
+	readonly files: FileTransfers;
+	readonly fileReader: ReaderClient;
+}
+
+const sweepWork = (fileReader: ReaderClient): BatchWork<SweepSetup, SweepState> => ({
+	kind: "sweep",
+	async prepare(lab, spec) {
+		const setup = await fileReader.query("prepareSweep", { lab, spec });
+		requireSweepFitsWindow(setup.layout.grid);
+		// A run that is opened from the sweep needs the guide.
+		return { ...setup, lab };
+	},
+	initialState: () => ({ rows: [], warnings: [] }),
+	async run(setup, state, { pool, signal, onProgress }) {
+		const { rows } = state;
+		state.warnings = await validateSweep(setup, { pool, signal });
+		await runSweep(setup, { pool, signal, resumeAt: rows.length, onRow: (row) => rows.push(row), onProgress: (_, total) => onProgress(rows.length, total) });
+	},
+});
+
+const searchWork = (fileReader: ReaderClient): BatchWork<SearchSetup, SearchState> => ({
+	kind: "search",
+	prepare(lab, spec) {
+		requireSearchFitsWindow(spec.seeds);
+		return fileReader.query("prepareSearch", { lab, spec });
+	},
+	initialState: ({ spec }) => ({ seeds: [], progress: { phase: "searching", done: 0, total: spec.seeds }, result: null }),
+	async run(setup, state, { pool, signal, onProgress }) {
+		const result = await findFailure(setup, {
+			pool,
+			signal,
+			openStore: () => ({ saved: [...state.seeds], append: (seed) => state.seeds.push(seed) }),
+			onProgress(progress) {
+				state.progress = progress;
+				onProgress(progress.done, progress.total);
+			},
+		});
+		if (result.status !== "cancelled") state.result = result;
+	},
+});
+
+function toSearchView({ id, job, setup, state }: Batch<SearchSetup, SearchState>): SearchView {
+	return { batch: id, job, spec: setup.spec, warnings: setup.warnings, progress: state.progress, result: state.result };
+}
+
+function sweepHandlers({ runs, files, fileReader, ...dependencies }: BatchDependencies): CallHandlers<BatchCall & `sweeps.${string}`> {
+	const sweeps = new BatchList(dependencies, sweepWork(fileReader));
+	return {
+		"sweeps.start": async ({ run, spec }) => ({ batch: (await sweeps.start(runs.get(run), spec)).id }),
+		"sweeps.read": async ({ run, known }) => {
+			const latest = await sweeps.latestOf(runs.get(run));
+			if (latest === undefined) return { sweep: null, rows: [] };
+			const { id, job, setup, state } = latest;
+			const from = known?.batch === id ? known.rowCount : 0;
+			return {
+				sweep: { batch: id, job, spec: setup.spec, layout: setup.layout, warnings: state.warnings, rowCount: state.rows.length },
+				rows: state.rows.slice(from, from + sweepPageRowsMax),
+			};
+		},
+		"sweeps.open": async ({ batch, index, speed }) => {
+			const { lab, spec, layout } = sweeps.get(batch).setup;
+			if (index >= runCount(layout.grid)) throw new QuorateError("usage", `This sweep has no run ${index + 1}`);
+			const { combination, seed } = runAt(layout.grid, index);
+			const overrides = {
+				variant: spec.variant,
+				parameters: combinationAt(layout.grid, combination),
+				untilUs: spec.untilUs ?? undefined,
+				story: spec.story,
+				exploreRaces: spec.exploreRaces || undefined,
+			};
+			return { run: toRunView(await runs.reproduce({ lab, overrides, seed, speed, pauseAtUs: null })) };
+		},
+		"sweeps.export": async ({ batch }) => {
+			const { setup, state } = sweeps.get(batch);
+			if (state.rows.length < runCount(setup.layout.grid)) throw new QuorateError("usage", "This sweep has not finished", { advice: "Continue it first." });
+			const path = files.newPath();
+			await writeSweepCsv(path, setup.layout, state.rows);
+			return { ticket: files.addDownload({ path, name: `${setup.lab.fileName} sweep.csv`, mediaType: "text/csv" }).ticket };
+		},
+	};
+}
+
+function searchHandlers({ runs, fileReader, ...dependencies }: BatchDependencies): CallHandlers<BatchCall & `searches.${string}`> {
+	const searches = new BatchList(dependencies, searchWork(fileReader));
+	return {
+		"searches.preview": async ({ run, spec }) => {
+			const { checks, space } = await fileReader.query("prepareSearch", { lab: labOf(runs.get(run)), spec });
+			return { checks: checks.map(({ id, shows }) => ({ id, shows })), kinds: space.kinds };
+		},
+		"searches.start": async ({ run, spec }) => ({ batch: (await searches.start(runs.get(run), spec)).id }),
+		"searches.read": async ({ run }) => {
+			const latest = await searches.latestOf(runs.get(run));
+			return { search: latest === undefined ? null : toSearchView(latest) };
+		},
+		"searches.open": async ({ batch, speed }) => {
+			const { setup, state } = searches.get(batch);
+			const failure = state.result?.failure;
+			if (failure == null) throw new QuorateError("usage", "This search has found no failure");
+			// A run that is paused at a time has not yet executed the events of that time.
+			const pauseAtUs = failure.atUs + 1;
+			return {
+				run: toRunView(await runs.reproduce({ lab: setup.lab, overrides: failureOverrides(setup.spec, failure), seed: failure.seed, speed, pauseAtUs })),
+			};
+		},
+	};
+}
+
+/** Every edit makes a new lab text, so saved tests would displace the user's saved sweeps and searches. */
+function testHandlers({ runs, fileReader, ...dependencies }: BatchDependencies): CallHandlers<BatchCall & `tests.${string}`> {
+	const tests = new BatchList({ ...dependencies, saved: null }, { ...searchWork(fileReader), kind: "test" });
+	return {
+		"tests.start": async ({ run, spec }) => ({ test: toSearchView(await tests.start(runs.get(run), spec)) }),
+		"tests.read": ({ batch }) => ({ test: toSearchView(tests.get(batch)) }),
+	};
+}
+
+export function batchHandlers({ libraryFolder, ...others }: Omit<BatchDependencies, "saved"> & { readonly libraryFolder: string }): CallHandlers<BatchCall> {
+	const dependencies = { ...others, saved: new BatchFiles(libraryFolder, others.fileReader) };
+	return { ...sweepHandlers(dependencies), ...searchHandlers(dependencies), ...testHandlers(dependencies) };
+}

@@ -1,0 +1,41 @@
+/** The library's `.batches` folder, which keeps the latest sweep and search of each lab when Quorate is closed. */
+import { readdir, rm, stat } from "node:fs/promises";
+import { join } from "node:path";
+import { hashJson } from "../../batch/identity.ts";
+import type { SavedBatch } from "../../batch/saved-batch.ts";
+import type { ReaderClient } from "../../log-queries/reader-client.ts";
+import type { BatchKind } from "../jobs/jobs.ts";
+import { makeFolder, nullIfMissing, replaceFile } from "../library/durable-files.ts";
+
+const filesMax = 32;
+const namePattern = /^(sweep|search)-[0-9a-f]{16}\.json$/;
+
+export class BatchFiles {
+	readonly #folder: string;
+	readonly #reader: ReaderClient;
+
+	constructor(libraryFolder: string, reader: ReaderClient) {
+		this.#folder = join(libraryFolder, ".batches");
+		this.#reader = reader;
+	}
+
+	read(kind: BatchKind, labText: string): Promise<SavedBatch | null> {
+		return this.#reader.query("savedBatch", { path: this.#pathOf(kind, labText) });
+	}
+
+	/** Also deletes the oldest files beyond the limit. */
+	async write(
+		labText: string,
+		batch: Pick<SavedBatch, "id" | "isDone"> & { readonly kind: BatchKind; readonly spec: unknown; readonly state: unknown },
+	): Promise<void> {
+		await makeFolder(this.#folder);
+		await replaceFile(this.#pathOf(batch.kind, labText), Buffer.from(JSON.stringify(batch)));
+		const paths = (await readdir(this.#folder)).filter((name) => namePattern.test(name)).map((name) => join(this.#folder, name));
+		const files = await Promise.all(paths.map(async (path) => ({ path, changedMs: (await stat(path).catch(nullIfMissing))?.mtimeMs ?? 0 })));
+		for (const { path } of files.sort((a, b) => b.changedMs - a.changedMs).slice(filesMax)) await rm(path, { force: true });
+	}
+
+	#pathOf(kind: BatchKind, labText: string): string {
+		return join(this.#folder, `${kind}-${hashJson(labText).slice(0, 16)}.json`);
+	}
+}

@@ -1,0 +1,138 @@
+/**
+ * The recent batches of one kind, and their jobs. A batch belongs to a lab text, not to a window or a run, so every window that shows
+ * a run of that lab finds it.
+ */
+
+import { isHiddenFault } from "../../../shared/command/hidden-fault.ts";
+import type { BatchJobView } from "../../../shared/contract/batch-calls.ts";
+import { QuorateError } from "../../../shared/errors.ts";
+import { contentLines } from "../../../shared/text/typed-text.ts";
+import { BatchPool } from "../../batch/batch-pool.ts";
+import { hashJson, identifyBatch } from "../../batch/identity.ts";
+import type { LabText } from "../../run/lab-catalog.ts";
+import type { BatchKind, JobContext, Jobs, JobView } from "../jobs/jobs.ts";
+import type { RunEntry } from "../runs/run-entry.ts";
+import type { BatchFiles } from "./batch-files.ts";
+
+interface SetupBase {
+	readonly lab: LabText;
+	readonly spec: { readonly story: readonly string[] };
+}
+
+/** `State` holds the results, which the job adds to. */
+export interface Batch<Setup, State> {
+	readonly id: string;
+	readonly setup: Setup;
+	readonly state: State;
+	job: BatchJobView;
+}
+
+export interface BatchWork<Setup extends SetupBase, State> {
+	readonly kind: BatchKind;
+	/** @throws QuorateError if the batch is invalid or too large */
+	prepare(lab: LabText, spec: Setup["spec"]): Promise<Setup>;
+	initialState(setup: Setup): State;
+	/** Continues from `state`. Returns early when the signal is aborted. */
+	run(setup: Setup, state: State, context: JobContext & { readonly pool: BatchPool }): Promise<void>;
+}
+
+export interface BatchListDependencies {
+	readonly jobs: Jobs;
+	/** Null: results are neither saved nor reused, and only a running batch is joined. */
+	readonly saved: BatchFiles | null;
+	/** A batch that could not be saved is still shown. */
+	onSaveError(error: unknown): void;
+}
+
+const retainedBatchesMax = 8;
+
+/**
+ * The lab that a run's batches work on.
+ * @throws QuorateError `usage` for a lesson's own run, whose questions may still be open
+ */
+export function labOf({ plan, labText, guide, scratch }: RunEntry): LabText & { readonly isSaved: true } {
+	if (scratch?.isWorkbench === false)
+		throw new QuorateError("usage", "The run of a lesson cannot be swept or searched", { advice: "Use “Explore with all tools” first." });
+	return { text: labText, guide, fileName: plan.labId, isSaved: true };
+}
+
+export class BatchList<Setup extends SetupBase, State> {
+	readonly #dependencies: BatchListDependencies;
+	readonly #work: BatchWork<Setup, State>;
+	/** By id, in the order of their latest start. */
+	readonly #batches = new Map<string, Batch<Setup, State>>();
+
+	constructor(dependencies: BatchListDependencies, work: BatchWork<Setup, State>) {
+		this.#dependencies = dependencies;
+		this.#work = work;
+	}
+
+	/** @throws QuorateError `job-not-found` */
+	get(id: string): Batch<Setup, State> {
+		const batch = this.#batches.get(id);
+		if (batch === undefined) throw new QuorateError("job-not-found", `This ${this.#work.kind} is no longer available`, { advice: "Start it again." });
+		return batch;
+	}
+
+	/** A batch that adds a hidden fault is found only from a run with one, which the window opens only if no lesson still asks for it. */
+	async latestOf(run: RunEntry): Promise<Batch<Setup, State> | undefined> {
+		const lab = labOf(run);
+		await this.#restore(lab);
+		return this.#batchesOf(lab).findLast(({ setup }) => run.plan.hiddenFaults !== undefined || !setup.spec.story.flatMap(contentLines).some(isHiddenFault));
+	}
+
+	/** Joins, continues or starts the batch, and makes it the latest. @throws QuorateError `too-busy`, or as `prepare` */
+	async start(run: RunEntry, spec: Setup["spec"]): Promise<Batch<Setup, State>> {
+		const lab = labOf(run);
+		const setup = await this.#work.prepare(lab, spec);
+		await this.#restore(lab);
+		const id = this.#idOf(lab, spec);
+		const listed = this.#batches.get(id);
+		const known = this.#dependencies.saved !== null || listed?.job.state === "running" ? listed : undefined;
+		const isUsable = known?.job.state === "running" || known?.job.state === "done";
+		return this.#retain(isUsable ? known : this.#startJob({ id, setup, state: known?.state ?? this.#work.initialState(setup) }));
+	}
+
+	#idOf(lab: LabText, spec: unknown): string {
+		return hashJson(identifyBatch(this.#work.kind, { labText: lab.text, options: spec }));
+	}
+
+	#batchesOf({ text }: LabText): readonly Batch<Setup, State>[] {
+		return [...this.#batches.values()].filter(({ setup }) => setup.lab.text === text);
+	}
+
+	#retain(batch: Batch<Setup, State>): Batch<Setup, State> {
+		this.#batches.delete(batch.id);
+		this.#batches.set(batch.id, batch);
+		const evictable = [...this.#batches.values()].filter(({ job }) => job.state !== "running");
+		for (const { id } of evictable.slice(0, -retainedBatchesMax)) this.#batches.delete(id);
+		return batch;
+	}
+
+	/** Loads the lab's saved batch, unless a later one is known. One from another version of Quorate has another id. */
+	async #restore(lab: LabText): Promise<void> {
+		if (this.#batchesOf(lab).length > 0) return;
+		const saved = await this.#dependencies.saved?.read(this.#work.kind, lab.text);
+		if (saved?.kind !== this.#work.kind || saved.id !== this.#idOf(lab, saved.spec)) return;
+		const setup = await this.#work.prepare(lab, saved.spec);
+		const job = { job: null, state: saved.isDone ? "done" : "cancelled", error: null } as const;
+		if (this.#batchesOf(lab).length === 0) this.#retain({ id: saved.id, setup, state: saved.state as State, job });
+	}
+
+	#startJob({ id, setup, state }: Omit<Batch<Setup, State>, "job">): Batch<Setup, State> {
+		const { jobs, saved, onSaveError } = this.#dependencies;
+		const { kind } = this.#work;
+		const work = async (context: JobContext): Promise<void> => {
+			const pool = new BatchPool();
+			context.signal.addEventListener("abort", () => void pool.close());
+			await this.#work.run(setup, state, { ...context, pool }).finally(() => pool.close());
+			await saved?.write(setup.lab.text, { kind, id, isDone: !context.signal.aborted, spec: setup.spec, state }).catch(onSaveError);
+		};
+		const summarise = (view: JobView): BatchJobView => ({ job: view.job, state: view.state, error: view.error });
+		const onChange = (view: JobView): void => {
+			batch.job = summarise(view);
+		};
+		const batch: Batch<Setup, State> = { id, setup, state, job: summarise(jobs.batch(kind, { work, onChange })) };
+		return batch;
+	}
+}

@@ -1,0 +1,200 @@
+/**
+ * The service's end of one window's connection: validates frames, applies rate limits and backpressure, and dispatches calls
+ * generically. All input is untrusted.
+ */
+
+import { type CallName, callNames, calls, contractVersion } from "../../../shared/contract/calls.ts";
+import { describeZodError, type LabFrame, readWindowFrame, type Welcome, writeFrame } from "../../../shared/contract/frames.ts";
+import { labFrameBytesMax } from "../../../shared/contract/limits.ts";
+import type { Push, PushName } from "../../../shared/contract/pushes.ts";
+import { QuorateError, type SerialisedError } from "../../../shared/errors.ts";
+
+/** The transport to one window. */
+export interface WindowPort {
+	send(frame: Uint8Array): void;
+	/** Bytes sent but not yet consumed by the window. */
+	backlogBytes(): number;
+	/** Drops a misbehaving window. */
+	close(reason: string): void;
+}
+
+export interface ConnectionDependencies {
+	readonly port: WindowPort;
+	welcome(): Omit<Welcome, "kind" | "contractVersion">;
+	/** @param signal aborted when the window cancels the call or disconnects */
+	handle(call: CallName, request: unknown, connection: Connection, signal: AbortSignal): Promise<unknown>;
+	/** Called after the handshake; pushes are delivered from then on. */
+	onGreeted(connection: Connection): void;
+	/** Converts an error to the form sent to the window. */
+	errorView(error: unknown): SerialisedError;
+	nowMs(): number;
+}
+
+/** Maximum number of concurrent calls. */
+const callsMax = 64;
+/** Refill rate of the token bucket; `framesBurst` is its capacity. */
+const framesPerSecond = 500;
+const framesBurst = 1_000;
+/** Consecutive invalid requests after which the connection is closed. */
+const invalidRequestsMax = 100_000;
+/** Status pushes are dropped while the backlog exceeds this. */
+const statusBacklogBytes = 1_048_576;
+/** The connection is closed if the backlog exceeds this. */
+const backlogBytesMax = 268_435_456;
+
+const knownCalls: ReadonlySet<string> = new Set(callNames);
+
+export class Connection {
+	/** Subscription count per run; a window may show one run twice. */
+	readonly #subscriptionCounts = new Map<string, number>();
+	readonly #dependencies: ConnectionDependencies;
+	#isGreeted = false;
+	#isClosed = false;
+	/** Calls in flight, with their ids. */
+	readonly #pendingCalls = new Map<AbortController, number>();
+	#tokens = framesBurst;
+	#refilledAtMs: number;
+	#invalidRequestCount = 0;
+
+	constructor(dependencies: ConnectionDependencies) {
+		this.#dependencies = dependencies;
+		this.#refilledAtMs = dependencies.nowMs();
+	}
+
+	get isGreeted(): boolean {
+		return this.#isGreeted;
+	}
+
+	get isClosed(): boolean {
+		return this.#isClosed;
+	}
+
+	get pendingCallCount(): number {
+		return this.#pendingCalls.size;
+	}
+
+	/** Ids of the runs that this window subscribes to. */
+	get watched(): readonly string[] {
+		return [...this.#subscriptionCounts.keys()];
+	}
+
+	watches(run: string): boolean {
+		return this.#subscriptionCounts.has(run);
+	}
+
+	watch(run: string): void {
+		this.#subscriptionCounts.set(run, (this.#subscriptionCounts.get(run) ?? 0) + 1);
+	}
+
+	/** Undoes one `watch`. */
+	unwatch(run: string): void {
+		const count = (this.#subscriptionCounts.get(run) ?? 0) - 1;
+		if (count > 0) this.#subscriptionCounts.set(run, count);
+		else this.#subscriptionCounts.delete(run);
+	}
+
+	/** Marks the connection as closed and aborts its pending calls. */
+	end(): void {
+		this.#isClosed = true;
+		for (const call of this.#pendingCalls.keys()) call.abort();
+	}
+
+	/** Handles a raw frame. Never throws. */
+	receive(bytes: Uint8Array): void {
+		if (this.#isClosed) return;
+		let id = 0;
+		try {
+			const frame = readWindowFrame(bytes);
+			if (frame.kind === "hello") {
+				this.#greet(frame.contractVersion);
+				return;
+			}
+			if (frame.kind === "cancel") {
+				this.#cancel(frame.id);
+				return;
+			}
+			id = frame.id;
+			if (!this.#isGreeted) throw new QuorateError("request-invalid", "The window sent a request before it was connected");
+			this.#takeToken();
+			this.#call(id, frame.call, frame.request);
+		} catch (error) {
+			this.#reject(id, error);
+		}
+	}
+
+	push<Name extends PushName>(push: Name, content: Push<Name>): void {
+		if (this.#isClosed || !this.#isGreeted) return;
+		const backlogBytes = this.#dependencies.port.backlogBytes();
+		if (push === "status" && backlogBytes > statusBacklogBytes) return;
+		if (backlogBytes > backlogBytesMax) {
+			this.#dependencies.port.close("the window takes nothing any more");
+			return;
+		}
+		this.#send({ kind: "push", push, content });
+	}
+
+	#greet(version: number): void {
+		if (version !== contractVersion) {
+			throw new QuorateError("version-differs", `The window has protocol version ${version}, but Quorate has version ${contractVersion}`, {
+				advice: "Reload the window.",
+			});
+		}
+		this.#isGreeted = true;
+		this.#send({ kind: "welcome", contractVersion, ...this.#dependencies.welcome() });
+		this.#dependencies.onGreeted(this);
+	}
+
+	#takeToken(): void {
+		const nowMs = this.#dependencies.nowMs();
+		this.#tokens = Math.min(framesBurst, this.#tokens + ((nowMs - this.#refilledAtMs) / 1_000) * framesPerSecond);
+		this.#refilledAtMs = nowMs;
+		if (this.#tokens < 1 || this.#pendingCalls.size >= callsMax)
+			throw new QuorateError("too-busy", "Too many requests at once", { advice: "Try again in a moment." });
+		this.#tokens--;
+	}
+
+	#call(id: number, name: string, request: unknown): void {
+		if (!knownCalls.has(name)) throw new QuorateError("request-invalid", "Unknown request");
+		const call = name as CallName;
+		const parsed = calls[call].request.safeParse(request);
+		if (!parsed.success) throw new QuorateError("request-invalid", `${call}: ${describeZodError(parsed.error)}`);
+		const controller = new AbortController();
+		this.#pendingCalls.set(controller, id);
+		this.#dependencies
+			.handle(call, parsed.data, this, controller.signal)
+			.finally(() => this.#pendingCalls.delete(controller))
+			.then(
+				(reply) => this.#send({ kind: "reply", id, reply }),
+				(error: unknown) => this.#reject(id, error),
+			);
+	}
+
+	/** Not rate-limited: cancelling an unknown id does nothing, and each pending call has already used a token. */
+	#cancel(id: number): void {
+		for (const [controller, callId] of this.#pendingCalls) if (callId === id) controller.abort();
+	}
+
+	#reject(id: number, error: unknown): void {
+		const view = this.#dependencies.errorView(error);
+		this.#send({ kind: "refusal", id, error: view });
+		this.#invalidRequestCount = view.code === "request-invalid" ? this.#invalidRequestCount + 1 : 0;
+		if (this.#invalidRequestCount > invalidRequestsMax) this.#dependencies.port.close("nothing of this is the contract");
+	}
+
+	#send(frame: LabFrame): void {
+		if (!this.#isClosed) this.#dependencies.port.send(this.#encode(frame));
+	}
+
+	/** A frame that is too large or cannot be encoded is replaced by an error for the caller. */
+	#encode(frame: LabFrame): Uint8Array {
+		const id = frame.kind === "reply" ? frame.id : 0;
+		try {
+			const bytes = writeFrame(frame);
+			if (bytes.length <= labFrameBytesMax) return bytes;
+			const error = new QuorateError("usage", "The result is too large to show", { advice: "Select a shorter period or fewer nodes." });
+			return writeFrame({ kind: "refusal", id, error: this.#dependencies.errorView(error) });
+		} catch (error) {
+			return writeFrame({ kind: "refusal", id, error: this.#dependencies.errorView(error) });
+		}
+	}
+}

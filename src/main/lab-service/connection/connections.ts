@@ -1,0 +1,22 @@
+/** The connected windows, and pushes to several of them. */
+import type { Push, PushName } from "../../../shared/contract/pushes.ts";
+import type { Connection } from "./connection.ts";
+
+export class Connections {
+	readonly all = new Set<Connection>();
+	/** The window that started each scratch run (a lesson's temporary run), by run id. */
+	readonly scratchOwners = new Map<string, Connection>();
+
+	isWatched(run: string): boolean {
+		for (const connection of this.all) if (connection.watches(run)) return true;
+		return false;
+	}
+
+	pushToWatchers<Name extends PushName>(run: string, push: Name, content: Push<Name>): void {
+		for (const connection of this.all) if (connection.watches(run)) connection.push(push, content);
+	}
+
+	broadcast<Name extends PushName>(push: Name, content: Push<Name>): void {
+		for (const connection of this.all) connection.push(push, content);
+	}
+}

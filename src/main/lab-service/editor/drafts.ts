@@ -1,0 +1,134 @@
+/** The editor's unsaved labs, one JSON file each in the library's `.drafts` folder. The format is in docs/library.md. */
+import { readdir, rm, stat } from "node:fs/promises";
+import { join } from "node:path";
+import type { CallReply, CallRequest } from "../../../shared/contract/calls.ts";
+import { draftId, type LabDocument, labDocument, listedDraftsMax, withFiles } from "../../../shared/contract/editor-calls.ts";
+import { type Infer, labId, text, z } from "../../../shared/encoding/schema.ts";
+import { QuorateError } from "../../../shared/errors.ts";
+import { makeFolder, nullIfMissing, randomSuffix, readBytes, replaceFile, syncFolder, type WriteLock } from "../library/durable-files.ts";
+import { isLabFile } from "../library/session-files.ts";
+import { versionOf } from "./lab-bytes.ts";
+import type { OwnLabs } from "./own-labs.ts";
+
+/** Text, guide and programs at their limits, with every character escaped. */
+const draftBytesMax = 20_000_000;
+const fileNamePattern = /^draft-(.+)\.json$/;
+
+const sha256 = z.string().regex(/^[0-9a-f]{64}$/);
+const storedDraft = labDocument.extend({
+	format: z.literal("quorate-draft"),
+	version: z.literal(1),
+	title: text(200),
+	/** A file outside the library is stored by path, because the id of an opened file is valid in one process only. */
+	base: z.union([z.strictObject({ lab: labId, sha256 }), z.strictObject({ path: text(32_768).refine(isLabFile), sha256 })]).nullable(),
+});
+type StoredDraft = Infer<typeof storedDraft>;
+type DraftVersion = CallReply<"drafts.write">;
+
+function parseDraft(bytes: Uint8Array): StoredDraft | null {
+	try {
+		return storedDraft.safeParse(JSON.parse(new TextDecoder().decode(bytes))).data ?? null;
+	} catch (error) {
+		if (error instanceof SyntaxError) return null;
+		throw error;
+	}
+}
+
+export interface DraftsDependencies {
+	readonly libraryFolder: string;
+	readonly ownLabs: Pick<OwnLabs, "pathOf" | "openPath">;
+	readonly lock: WriteLock;
+}
+
+export class Drafts {
+	readonly #folder: string;
+	readonly #ownLabs: DraftsDependencies["ownLabs"];
+	readonly #lock: WriteLock;
+
+	constructor({ libraryFolder, ownLabs, lock }: DraftsDependencies) {
+		this.#folder = join(libraryFolder, ".drafts");
+		this.#ownLabs = ownLabs;
+		this.#lock = lock;
+	}
+
+	/** Newest first. Leaves out files that are damaged or from a newer version, and never deletes them. */
+	async list(): Promise<CallReply<"drafts.list">["drafts"]> {
+		const files: { readonly draft: string; readonly changedMs: number }[] = [];
+		for (const name of (await readdir(this.#folder).catch(nullIfMissing)) ?? []) {
+			const { data: draft } = draftId.safeParse(fileNamePattern.exec(name)?.[1]);
+			const stats = await stat(join(this.#folder, name)).catch(() => null);
+			if (draft !== undefined && stats !== null) files.push({ draft, changedMs: stats.mtimeMs });
+		}
+		const drafts: CallReply<"drafts.list">["drafts"][number][] = [];
+		for (const file of files.sort((a, b) => b.changedMs - a.changedMs).slice(0, listedDraftsMax)) {
+			const bytes = await this.#readBytes(file.draft).catch(() => null);
+			const stored = bytes === null ? null : parseDraft(bytes);
+			if (bytes === null || stored === null) continue;
+			drafts.push({ ...file, version: versionOf(bytes), title: stored.title, lab: stored.base !== null && "lab" in stored.base ? stored.base.lab : null });
+		}
+		return drafts;
+	}
+
+	/** Null if there is no such draft. @throws QuorateError `lab-invalid` */
+	async read(draft: string): Promise<CallReply<"drafts.read">["found"]> {
+		// A page that was reloaded may have left a write in the queue.
+		await this.#lock.idle;
+		const bytes = await this.#readBytes(draft);
+		if (bytes === null) return null;
+		const stored = parseDraft(bytes);
+		if (stored === null)
+			throw new QuorateError("lab-invalid", "This draft is damaged, or from a newer version of Quorate", { kept: `Its file is ${this.#pathOf(draft)}.` });
+		const { text, guide, encoding, hasBom, base, files = [] } = stored;
+		return { draft, version: versionOf(bytes), document: withFiles({ text, guide, encoding, hasBom, base: await this.#restoreBase(base) }, files) };
+	}
+
+	/** See `drafts.write` in the contract. */
+	write({ draft, version, title, document }: CallRequest<"drafts.write">): Promise<DraftVersion> {
+		const stored: StoredDraft = { format: "quorate-draft", version: 1, title, ...document, base: this.#storeBase(document.base) };
+		const bytes = Buffer.from(`${JSON.stringify(stored)}\n`);
+		const newVersion = versionOf(bytes);
+		return this.#lock.run(async () => {
+			const current = await this.#readVersion(draft);
+			const target = current === null || current === version || current === newVersion ? draft : randomSuffix() + randomSuffix();
+			await makeFolder(this.#folder);
+			await replaceFile(this.#pathOf(target), bytes);
+			return { draft: target, version: newVersion };
+		});
+	}
+
+	discard({ draft, version }: DraftVersion): Promise<void> {
+		return this.#lock.run(async () => {
+			if ((await this.#readVersion(draft)) !== version) return;
+			await rm(this.#pathOf(draft), { force: true });
+			await syncFolder(this.#folder);
+		});
+	}
+
+	#storeBase(base: LabDocument["base"]): StoredDraft["base"] {
+		if (base === null) return null;
+		if (base.place.kind === "library") return { lab: base.place.lab, sha256: base.version };
+		const path = this.#ownLabs.pathOf(base.place.own);
+		return path === null || !isLabFile(path) ? null : { path, sha256: base.version };
+	}
+
+	/** A draft whose file is gone becomes a new lab. */
+	async #restoreBase(base: StoredDraft["base"]): Promise<LabDocument["base"]> {
+		if (base === null) return null;
+		if ("lab" in base) return { place: { kind: "library", lab: base.lab }, version: base.sha256 };
+		if ((await stat(base.path).catch(() => null))?.isFile() !== true) return null;
+		return { place: { kind: "file", own: (await this.#ownLabs.openPath(base.path)).own }, version: base.sha256 };
+	}
+
+	#pathOf(draft: string): string {
+		return join(this.#folder, `draft-${draft}.json`);
+	}
+
+	#readBytes(draft: string): Promise<Uint8Array | null> {
+		return readBytes(this.#pathOf(draft), { fileName: "The draft", bytesMax: draftBytesMax });
+	}
+
+	async #readVersion(draft: string): Promise<string | null> {
+		const bytes = await this.#readBytes(draft);
+		return bytes === null ? null : versionOf(bytes);
+	}
+}

@@ -1,0 +1,62 @@
+/** Converts between a lab file's bytes and the editor's document, so that an unchanged text gives the same bytes. */
+import { createHash } from "node:crypto";
+import { type LabDocument, labCharsMax } from "../../../shared/contract/editor-calls.ts";
+import { QuorateError } from "../../../shared/errors.ts";
+import { type DecodedText, decodeTextFile, type TextEncoding } from "../../../shared/text/text-decoding.ts";
+
+export const versionOf = (bytes: Uint8Array): string => createHash("sha256").update(bytes).digest("hex");
+
+/** @throws QuorateError `lab-invalid` if the text is too long to edit */
+export function requireEditable(text: string, fileName: string): string {
+	if (text.length > labCharsMax) throw new QuorateError("lab-invalid", `${fileName} is longer than ${labCharsMax} characters`);
+	return text;
+}
+
+/** @throws QuorateError `lab-invalid` if the file is not text or is too long */
+export function decodeLab(bytes: Uint8Array, fileName: string): DecodedText {
+	const decoded = decodeTextFile(bytes, fileName);
+	requireEditable(decoded.text, fileName);
+	return decoded;
+}
+
+/** The characters of the bytes 0 to 255. See `decodeWindows1252` for the reason to stream. */
+const windows1252 = new TextDecoder("windows-1252").decode(
+	Uint8Array.from({ length: 256 }, (_, byte) => byte),
+	{ stream: true },
+);
+const windows1252Bytes = new Map([...windows1252].map((character, byte) => [character.charCodeAt(0), byte]));
+
+const encoders: { readonly [Encoding in TextEncoding]: (text: string) => Uint8Array } = {
+	"utf-8": (text) => Buffer.from(text, "utf8"),
+	"utf-16le": (text) => Buffer.from(text, "utf16le"),
+	"utf-16be": (text) => Buffer.from(text, "utf16le").swap16(),
+	"windows-1252": (text) => new Uint8Array(text.length).map((_, index) => windows1252Bytes.get(text.charCodeAt(index)) ?? 0),
+};
+
+function readsBackAs(bytes: Uint8Array, text: string): DecodedText | null {
+	try {
+		const decoded = decodeTextFile(bytes, "");
+		return decoded.text === text ? decoded : null;
+	} catch (error) {
+		if (error instanceof QuorateError) return null;
+		throw error;
+	}
+}
+
+/**
+ * Uses the document's encoding if the text reads back from it unchanged, and otherwise UTF-8.
+ * @throws QuorateError `lab-invalid` if no text file can hold the text
+ */
+export function encodeLab({ text, encoding, hasBom }: Pick<LabDocument, "text" | "encoding" | "hasBom">): DecodedText & { readonly bytes: Uint8Array } {
+	const attempts = [() => encoders[encoding](hasBom ? `\ufeff${text}` : text), () => encoders["utf-8"](text), () => encoders["utf-8"](`\ufeff${text}`)];
+	for (const attempt of attempts) {
+		const bytes = attempt();
+		const decoded = readsBackAs(bytes, text);
+		if (decoded !== null) return { ...decoded, bytes };
+	}
+	const line = text.slice(0, text.search(/[\0\p{Surrogate}]/u)).split("\n").length;
+	throw new QuorateError("lab-invalid", `Line ${line} has a character that a text file cannot hold`, {
+		kept: "No file was changed.",
+		advice: "Delete the character, then save again.",
+	});
+}

@@ -1,0 +1,116 @@
+/** Handles the lab editor's calls. Reads and writes files asynchronously, and leaves all parsing of labs to reader threads. */
+import { zipSync } from "fflate/browser";
+import { registry } from "../../../os/registry.ts";
+import type { CallName, CallReply } from "../../../shared/contract/calls.ts";
+import { guideCharsMax, type LabDocument, type LabOrigin, newLabDocument } from "../../../shared/contract/editor-calls.ts";
+import { QuorateError } from "../../../shared/errors.ts";
+import { detachFiles } from "../../../shared/program/attached-files.ts";
+import { programMessageName } from "../../../shared/program/message.ts";
+import { translateFileSystemError } from "../../files/file-errors.ts";
+import type { ReaderClient } from "../../log-queries/reader-client.ts";
+import { labFile, libraryLabsFolder } from "../../run/lab-catalog.ts";
+import { libraryLessonsFolder } from "../../run/lesson-catalog.ts";
+import type { CallHandlers } from "../connection/call-handlers.ts";
+import { WriteLock } from "../library/durable-files.ts";
+import type { Library } from "../library/library.ts";
+import type { Runs } from "../runs/runs.ts";
+import type { FileTransfers } from "../transfers/file-transfers.ts";
+import { Drafts } from "./drafts.ts";
+import { FolderWatch } from "./folder-watch.ts";
+import { encodeLab, requireEditable } from "./lab-bytes.ts";
+import { LabChecker } from "./lab-checker.ts";
+import { LabFiles, labIdFor } from "./lab-files.ts";
+import type { OwnLabs } from "./own-labs.ts";
+
+type EditorCall = CallName & `${"editor" | "drafts"}.${string}`;
+
+export interface LabEditorDependencies {
+	readonly library: Library;
+	readonly ownLabs: OwnLabs;
+	readonly runs: Runs;
+	readonly files: FileTransfers;
+	/** Serves log queries. */
+	readonly reader: ReaderClient;
+	/** A lab or lesson of the user has changed, here or in another program. */
+	onChange(): void;
+}
+
+function describeServices(): CallReply<"editor.services">["services"] {
+	return [...registry.values()].map((service) => ({
+		name: service.name,
+		summary: service.summary,
+		settings: service.settings ?? [],
+		// Checks name the type in the body of such a message instead.
+		names: service.names.filter((name) => name !== programMessageName),
+		invariants: (service.invariants ?? []).map(({ name }) => name),
+	}));
+}
+
+/** A lab with programs is a folder, so it becomes an archive. */
+function packLab(document: LabDocument, id: string): { readonly bytes: Uint8Array; readonly name: string; readonly mediaType: string } {
+	const { bytes } = encodeLab(document);
+	if (document.files === undefined) return { bytes, name: `${id}.yaml`, mediaType: "application/yaml" };
+	const programs = document.files.map(({ path, text }) => [`${id}/${path}`, Buffer.from(text)]);
+	return { bytes: zipSync({ [`${id}/${labFile}`]: bytes, ...Object.fromEntries(programs) }), name: `${id}.zip`, mediaType: "application/zip" };
+}
+
+const rejectAsUserError = (error: unknown): Promise<never> => Promise.reject(translateFileSystemError(error) ?? error);
+
+export class LabEditor {
+	readonly #dependencies: LabEditorDependencies;
+	readonly #checker = new LabChecker();
+	readonly #lock: WriteLock;
+	readonly #labs: LabFiles;
+	readonly #drafts: Drafts;
+	readonly #watch: FolderWatch;
+
+	constructor(dependencies: LabEditorDependencies) {
+		const { library, ownLabs, onChange } = dependencies;
+		this.#dependencies = dependencies;
+		this.#lock = new WriteLock(library.folder);
+		this.#labs = new LabFiles({ library, ownLabs, lock: this.#lock });
+		this.#drafts = new Drafts({ libraryFolder: library.folder, ownLabs, lock: this.#lock });
+		this.#watch = new FolderWatch([libraryLabsFolder(library.folder), libraryLessonsFolder(library.folder)], onChange);
+	}
+
+	/** Waits for the saves and drafts that are being written. */
+	async close(): Promise<void> {
+		this.#watch.close();
+		await Promise.all([this.#checker.close(), this.#lock.idle]);
+	}
+
+	handlers(): CallHandlers<EditorCall> {
+		const { files, runs, reader, onChange } = this.#dependencies;
+		return {
+			"editor.services": () => ({ services: describeServices() }),
+			"editor.check": ({ place, ...request }, _, signal) => this.#checker.check({ ...request, folder: place && this.#labs.folderOf(place) }, signal),
+			"editor.read": async ({ origin }) => ({ document: await this.#read(origin).catch(rejectAsUserError) }),
+			"editor.save": ({ document, newName }) => this.#labs.save(document, newName).finally(onChange),
+			"editor.export": ({ document, name }) => {
+				const { bytes, ...download } = packLab(document, labIdFor(name));
+				return { ticket: files.addDownloadFromBytes(bytes, download).ticket };
+			},
+			"editor.locateProgram": async ({ place, path }) => ({ path: await this.#labs.locateProgram(place, path) }),
+			"editor.trash": async ({ lab }) => ({ trashed: await this.#labs.trash(lab).finally(onChange) }),
+			"editor.restore": async ({ trashed }) => ({ lab: await this.#labs.restore(trashed).finally(onChange) }),
+			"editor.scenario": async ({ run }, _, signal) => {
+				const { plan, labText } = runs.get(run);
+				return reader.query("scenario", { location: await runs.locateLog(run), plan, labText }, { signal });
+			},
+
+			"drafts.list": async () => ({ drafts: await this.#drafts.list().catch(rejectAsUserError) }),
+			"drafts.read": async ({ draft }) => ({ found: await this.#drafts.read(draft).catch(rejectAsUserError) }),
+			"drafts.write": (request) => this.#drafts.write(request),
+			"drafts.discard": (request) => this.#drafts.discard(request).then(() => ({})),
+		};
+	}
+
+	async #read(origin: LabOrigin): Promise<LabDocument> {
+		if (origin.kind !== "run") return this.#labs.read(origin);
+		const { scratch, labText, guide } = this.#dependencies.runs.get(origin.run);
+		// The lesson decides when its run may be explored.
+		if (scratch !== undefined) throw new QuorateError("usage", "The lab of a lesson cannot be edited", { advice: "Use “Explore with all tools” first." });
+		const { text, files } = detachFiles(labText);
+		return newLabDocument(requireEditable(text, "The lab"), guide.length > guideCharsMax ? "" : guide, files);
+	}
+}

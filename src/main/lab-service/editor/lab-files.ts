@@ -1,0 +1,213 @@
+/** Reads, saves and deletes the files that the lab editor works on. An invalid lab can be opened and saved. */
+import { constants } from "node:fs";
+import { access, lstat, mkdir, realpath, rename, rm } from "node:fs/promises";
+import { basename, dirname, join } from "node:path";
+import type { CallReply } from "../../../shared/contract/calls.ts";
+import { guideCharsMax, type LabDocument, type ProgramFile, toNewFiles, withFiles } from "../../../shared/contract/editor-calls.ts";
+import { QuorateError } from "../../../shared/errors.ts";
+import { detachFiles } from "../../../shared/program/attached-files.ts";
+import { guideFile } from "../../../shared/session/session.ts";
+import { decodeText } from "../../../shared/text/text-decoding.ts";
+import { sourceVersion } from "../../run/editor-check.ts";
+import { writeEditorSupport } from "../../run/editor-support.ts";
+import { labBytesMax, labFile, labIds, labsFolder, libraryLabsFolder, readLab } from "../../run/lab-catalog.ts";
+import { makeFolder, nullIfMissing, randomSuffix, readBytes, replaceFile, syncFolder, type WriteLock, writeNewFile } from "../library/durable-files.ts";
+import type { Library } from "../library/library.ts";
+import { decodeLab, encodeLab, versionOf } from "./lab-bytes.ts";
+import type { OwnLabs } from "./own-labs.ts";
+import { findChangedFiles, writeProgramFile } from "./program-writes.ts";
+
+type Base = NonNullable<LabDocument["base"]>;
+type Place = Base["place"];
+type SaveResult = CallReply<"editor.save">;
+
+interface NewLab {
+	readonly bytes: Uint8Array;
+	readonly guide: string;
+	readonly files: readonly ProgramFile[];
+}
+
+const idAttemptsMax = 1_000;
+/** Leaves room for a counter. */
+const idCharsMax = 58;
+
+/** `Größe 2!` becomes `grosse-2`. The result is a valid lab id, and a valid folder name on every system. */
+export function labIdFor(name: string): string {
+	const letters = name.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase().replaceAll("ß", "ss");
+	const words = letters.replace(/\.ya?ml$/, "").match(/[a-z0-9]+/g) ?? ["my", "lab"];
+	const id = words.join("-").slice(0, idCharsMax).replace(/-$/, "");
+	return /^(con|prn|aux|nul|com\d|lpt\d)$/.test(id) ? `${id}-lab` : id;
+}
+
+const labNotFound = (name: string): QuorateError =>
+	new QuorateError("lab-not-found", `Lab not found: "${name}"`, { advice: "It may have been moved, renamed or deleted." });
+
+/** Empty if the guide is missing or is not text; the lab works without it. */
+async function readGuide(labPath: string): Promise<string> {
+	try {
+		const bytes = await readBytes(join(dirname(labPath), guideFile), { fileName: guideFile, bytesMax: guideCharsMax });
+		return bytes === null ? "" : decodeText(bytes, guideFile);
+	} catch (error) {
+		if (error instanceof QuorateError) return "";
+		throw error;
+	}
+}
+
+const readLabBytes = (path: string): Promise<Uint8Array | null> => readBytes(path, { fileName: basename(path), bytesMax: labBytesMax });
+
+/** Null if the file is missing. @param place null for a file that must not be replaced */
+async function readDocument(path: string, place: Place | null): Promise<LabDocument | null> {
+	const bytes = await readLabBytes(path);
+	if (bytes === null) return null;
+	return { ...decodeLab(bytes, basename(path)), guide: await readGuide(path), base: place === null ? null : { place, version: versionOf(bytes) } };
+}
+
+export interface LabFilesDependencies {
+	readonly library: Pick<Library, "folder" | "trashFolder">;
+	readonly ownLabs: Pick<OwnLabs, "fileOf" | "pathOf">;
+	readonly lock: WriteLock;
+}
+
+export class LabFiles {
+	readonly #folder: string;
+	readonly #trashFolder: string;
+	readonly #ownLabs: LabFilesDependencies["ownLabs"];
+	readonly #lock: WriteLock;
+
+	constructor({ library, ownLabs, lock }: LabFilesDependencies) {
+		this.#folder = libraryLabsFolder(library.folder);
+		this.#trashFolder = join(library.trashFolder, "labs");
+		this.#ownLabs = ownLabs;
+		this.#lock = lock;
+	}
+
+	/** @throws QuorateError `lab-not-found`; `lab-invalid` if the file is not text or is too long */
+	async read(origin: Place | { readonly kind: "listed"; readonly lab: string }): Promise<LabDocument> {
+		if (origin.kind === "file") {
+			const file = this.#ownLabs.fileOf(origin.own);
+			if ("bytes" in file) return { ...decodeLab(file.bytes, file.name), guide: "", base: null };
+			return (await readDocument(file.path, origin)) ?? Promise.reject(labNotFound(file.name));
+		}
+		const { kind, lab } = origin;
+		const isShipped = kind === "listed" && labIds().includes(lab);
+		const document = await readDocument(join(isShipped ? labsFolder() : this.#folder, lab, labFile), isShipped ? null : { kind: "library", lab });
+		if (document === null) throw labNotFound(lab);
+		return isShipped ? withFiles(document, toNewFiles(detachFiles(readLab(lab).text).files)) : document;
+	}
+
+	/** Undefined for an uploaded file, and for one that is no longer open. */
+	folderOf(place: Place): string | undefined {
+		const path = place.kind === "library" ? this.#pathOf(place) : this.#ownLabs.pathOf(place.own);
+		return path === null ? undefined : dirname(path);
+	}
+
+	/** See `editor.locateProgram` in the contract. */
+	locateProgram(place: Place, path: string): Promise<string> {
+		return this.#lock.run(async () => {
+			const folder = dirname(this.#pathOf(place));
+			writeEditorSupport(folder);
+			return join(folder, path);
+		});
+	}
+
+	/** See `editor.save` in the contract. */
+	save(document: LabDocument, newName: string | null): Promise<SaveResult> {
+		const { bytes, ...encoded } = encodeLab(document);
+		const { base, guide, files = [] } = document;
+		const written = files.length === 0 ? {} : { written: files.map((file) => ({ ...file, version: sourceVersion(file.text) })) };
+		const savedAt = (place: Place): SaveResult => ({ kind: "saved", document: { ...encoded, guide, base: { place, version: versionOf(bytes) } }, ...written });
+		return this.#lock.run(async () => {
+			if (base === null || newName !== null) return savedAt({ kind: "library", lab: await this.#create(newName ?? "", { bytes, guide, files }) });
+			const path = this.#pathOf(base.place);
+			const conflict = async (changedFiles: readonly string[] = []): Promise<SaveResult> => ({
+				kind: "conflict",
+				current: await readDocument(path, base.place),
+				...(changedFiles.length > 0 && { changedFiles: [...changedFiles] }),
+			});
+			const changedFiles = findChangedFiles(dirname(path), files);
+			if (changedFiles.length > 0) return conflict(changedFiles);
+			if (!(await replaceVersion(path, base.version, bytes))) return conflict();
+			for (const file of files) if (!(await writeProgramFile(dirname(path), file))) return conflict([file.path]);
+			return savedAt(base.place);
+		});
+	}
+
+	/** @returns the name of the lab's folder in the trash */
+	trash(lab: string): Promise<string> {
+		return this.#lock.run(async () => {
+			const source = join(this.#folder, lab);
+			if (!(await exists(source))) throw labNotFound(lab);
+			const trashed = `${lab}.${randomSuffix()}`;
+			await makeFolder(this.#trashFolder);
+			await rename(source, join(this.#trashFolder, trashed));
+			await syncFolder(this.#trashFolder);
+			return trashed;
+		});
+	}
+
+	/** @returns the id of the restored lab */
+	restore(trashed: string): Promise<string> {
+		const [lab = ""] = trashed.split(".");
+		return this.#lock.run(async () => {
+			const source = join(this.#trashFolder, trashed);
+			if (!(await exists(source))) throw labNotFound(lab);
+			await makeFolder(this.#folder);
+			return this.#adopt(source, lab);
+		});
+	}
+
+	#pathOf(place: Place): string {
+		if (place.kind === "library") return join(this.#folder, place.lab, labFile);
+		const file = this.#ownLabs.fileOf(place.own);
+		if ("bytes" in file) throw new QuorateError("not-here", `The browser cannot write to ${file.name}`, { advice: "Save a copy in your library." });
+		return file.path;
+	}
+
+	/** The lab appears with all its files or not at all. */
+	async #create(name: string, { bytes, guide, files }: NewLab): Promise<string> {
+		await makeFolder(this.#folder);
+		const staged = join(this.#folder, `.new-${randomSuffix()}`);
+		try {
+			await mkdir(staged);
+			await writeNewFile(join(staged, labFile), bytes);
+			if (guide !== "") await writeNewFile(join(staged, guideFile), Buffer.from(guide));
+			for (const file of files) {
+				if (!(await writeProgramFile(staged, file))) throw new QuorateError("lab-invalid", `The lab has two files with the name ${file.path}`);
+			}
+			if (files.length > 0) writeEditorSupport(staged);
+			await syncFolder(staged);
+			return await this.#adopt(staged, labIdFor(name));
+		} finally {
+			await rm(staged, { recursive: true, force: true });
+		}
+	}
+
+	/** Moves a folder into the library, under an id that neither a shipped lab nor the library uses. */
+	async #adopt(source: string, preferredId: string): Promise<string> {
+		const shipped = labIds();
+		for (let suffix = 1; suffix <= idAttemptsMax; suffix++) {
+			const id = suffix === 1 ? preferredId : `${preferredId.slice(0, idCharsMax)}-${suffix}`;
+			if (shipped.includes(id) || (await exists(join(this.#folder, id)))) continue;
+			await rename(source, join(this.#folder, id));
+			await syncFolder(this.#folder);
+			return id;
+		}
+		throw new QuorateError("usage", `There are already ${idAttemptsMax} labs with the name "${preferredId}"`, { advice: "Use another name." });
+	}
+}
+
+async function exists(path: string): Promise<boolean> {
+	return (await lstat(path).catch(nullIfMissing)) !== null;
+}
+
+/** @returns false if the file has neither that version nor already these bytes */
+async function replaceVersion(path: string, version: string, bytes: Uint8Array): Promise<boolean> {
+	const readVersion = (): Promise<string | null> => readLabBytes(path).then((current) => (current === null ? null : versionOf(current)));
+	const currentVersion = await readVersion();
+	if (currentVersion === versionOf(bytes)) return true;
+	if (currentVersion !== version) return false;
+	// A rename would replace a symbolic link instead of its target, and would ignore that a file is read-only.
+	const target = await realpath(path);
+	await access(target, constants.W_OK);
+	return replaceFile(target, bytes, async () => (await readVersion()) === version);
+}

@@ -1,0 +1,336 @@
+/**
+ * The session folder: maps session names to paths, and moves, copies and deletes their files without reading them. Names are
+ * validated again here, although the contract has checked them, because they become paths.
+ */
+
+import { randomBytes } from "node:crypto";
+import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { copyFile, readdir, rm, stat } from "node:fs/promises";
+import { homedir } from "node:os";
+import { basename, join } from "node:path";
+import { sessionId } from "../../../shared/encoding/schema.ts";
+import { QuorateError } from "../../../shared/errors.ts";
+import { lockSession, type SessionLock } from "../../database/lock.ts";
+import { fileSizeOf, isUnclosed, readFileIdentity, sidecarSuffixes } from "../../files/identity.ts";
+import { requireWritableName } from "../../files/path.ts";
+import { ScratchFiles } from "./scratch-files.ts";
+
+const extension = ".quorate";
+const nameAttemptsMax = 1_000;
+const nameLengthMax = 90;
+const nameBytesMax = 230;
+const listedSessionsMax = 10_000;
+const statBatchSize = 64;
+const incomingAgeMsMax = 86_400_000;
+
+export interface LibraryEntry {
+	readonly session: string;
+	readonly bytes: number;
+	readonly changedMs: number;
+}
+
+export function defaultLibraryFolder(): string {
+	return process.env.QUORATE_LIBRARY ?? join(homedir(), "Quorate");
+}
+
+/** Wraps a file system error in a user-facing one; a QuorateError passes through. */
+function toUserError(error: unknown, operation: string, kept: string): QuorateError {
+	if (error instanceof QuorateError) return error;
+	const { code = "unknown" } = error as NodeJS.ErrnoException;
+	const isFull = code === "ENOSPC" || code === "EFBIG" || code === "EDQUOT";
+	return new QuorateError(isFull ? "disk-full" : "not-here", `The session could not be ${operation} (${code})`, {
+		kept,
+		advice: isFull ? "Free some space, then try again." : "Check the disk and your permissions for the session folder.",
+	});
+}
+
+/** Truncates a name so that a counter, the extension and a journal suffix still fit on any file system. */
+function truncateName(name: string): string {
+	let truncated = "";
+	for (const character of name) {
+		if (truncated.length + character.length > nameLengthMax || Buffer.byteLength(truncated + character) > nameBytesMax) break;
+		truncated += character;
+	}
+	return truncated;
+}
+
+/** Plain copy of a session file and its WAL. */
+async function copyWithWal(path: string, targetPath: string): Promise<void> {
+	for (const suffix of ["-wal", ""]) if (existsSync(path + suffix)) await copyFile(path + suffix, targetPath + suffix);
+}
+
+/**
+ * Takes the write lock of a session.
+ * @returns null when there is no lock file and none can be created: a full disk must not prevent deleting sessions
+ * @throws QuorateError `session-locked`
+ */
+function lockForMove(path: string): SessionLock | null {
+	const hadLockFile = existsSync(`${path}-lock`);
+	try {
+		return lockSession(path);
+	} catch (error) {
+		if (!hadLockFile && !(error instanceof QuorateError && error.code === "session-locked")) return null;
+		throw new QuorateError("session-locked", "This session is in use by another Quorate", {
+			kept: "It was not changed.",
+			advice: "End its run there first.",
+			cause: error,
+		});
+	}
+}
+
+export class Library {
+	readonly folder: string;
+	readonly trashFolder: string;
+	readonly scratch: ScratchFiles;
+	readonly #copy: (path: string, copy: string) => Promise<void>;
+
+	/**
+	 * @param folder created on first use
+	 * @param copy must be safe against concurrent writers if the source can be open elsewhere
+	 */
+	constructor(folder: string, copy: (path: string, copy: string) => Promise<void> = copyWithWal) {
+		this.folder = folder;
+		this.trashFolder = join(folder, ".trash");
+		this.scratch = new ScratchFiles(folder);
+		this.#copy = copy;
+	}
+
+	/** @throws QuorateError `disk-full`, `not-here` */
+	makeFolder(): void {
+		try {
+			mkdirSync(this.folder, { recursive: true });
+		} catch (error) {
+			const { code = "" } = error as NodeJS.ErrnoException;
+			throw new QuorateError(code === "ENOSPC" ? "disk-full" : "not-here", `The session folder could not be created (${code})`, {
+				kept: "Quorate was not started.",
+				advice: "Set another folder with --library or QUORATE_LIBRARY.",
+			});
+		}
+	}
+
+	pathOf(session: string): string {
+		if (!sessionId.safeParse(session).success) throw new QuorateError("request-invalid", "This is not a valid session name");
+		return join(this.scratch.has(session) ? this.scratch.folder : this.folder, `${session}${extension}`);
+	}
+
+	/** @throws QuorateError `session-not-found` */
+	requirePath(session: string): string {
+		const path = this.pathOf(session);
+		if (statSync(path, { throwIfNoEntry: false })?.isFile() === true) return path;
+		throw new QuorateError("session-not-found", `Session not found: "${session}"`, {
+			advice: "It may have been moved or renamed.",
+		});
+	}
+
+	has(session: string): boolean {
+		return existsSync(this.pathOf(session));
+	}
+
+	/** True if the session's writer was killed before it closed the file. */
+	isUnclosed(session: string): boolean {
+		return isUnclosed(this.pathOf(session));
+	}
+
+	/** Sessions with journal or lock files: left by a killed process, or being written by another. */
+	async listUnclosed(): Promise<readonly string[]> {
+		const names = await readdir(this.folder).catch(() => []); // `list` reports this error
+		const sessions = names.flatMap((name) =>
+			sidecarSuffixes.flatMap((suffix) => (name.endsWith(extension + suffix) ? [name.slice(0, -(extension + suffix).length)] : [])),
+		);
+		return [...new Set(sessions)].filter((session) => sessionId.safeParse(session).success && this.has(session));
+	}
+
+	/** Newest first. Stats files in batches, so that a large library does not delay other calls. */
+	async list(): Promise<readonly LibraryEntry[]> {
+		const dirents = await readdir(this.folder, { withFileTypes: true }).catch((error: NodeJS.ErrnoException) => {
+			if (error.code === "ENOENT") return []; // not created yet
+			throw new QuorateError("not-here", `The session folder could not be read (${error.code ?? "unknown"})`, { kept: "Nothing was changed." });
+		});
+		const sessions = dirents.flatMap((entry) => {
+			const session = entry.name.slice(0, -extension.length);
+			return entry.isFile() && entry.name.endsWith(extension) && sessionId.safeParse(session).success ? [session] : [];
+		});
+		const entries: LibraryEntry[] = [];
+		for (let offset = 0; offset < sessions.length; offset += statBatchSize) {
+			const batch = await Promise.all(sessions.slice(offset, offset + statBatchSize).map((session) => this.entry(session)));
+			for (const entry of batch) if (entry !== null) entries.push(entry);
+		}
+		return entries.sort((a, b) => b.changedMs - a.changedMs || (a.session < b.session ? -1 : 1)).slice(0, listedSessionsMax);
+	}
+
+	/** Null if the file does not exist. */
+	async entry(session: string): Promise<LibraryEntry | null> {
+		try {
+			const { size, mtimeMs } = await stat(this.pathOf(session));
+			return { session, bytes: size, changedMs: mtimeMs };
+		} catch (error) {
+			if ((error as NodeJS.ErrnoException).code === "ENOENT") return null;
+			throw error;
+		}
+	}
+
+	/** The session name for a path; null if the path is not a session of this library. */
+	nameOf(path: string): string | null {
+		const session = basename(path).slice(0, -extension.length);
+		const isValidName = path.endsWith(extension) && sessionId.safeParse(session).success;
+		return isValidName && this.pathOf(session) === path && this.has(session) ? session : null;
+	}
+
+	/** Sanitises `preferredName` and makes it unique by appending 2, 3 and so on. */
+	uniqueName(preferredName: string): string {
+		const cleaned = truncateName(
+			preferredName
+				.normalize("NFC")
+				.replace(/[^\p{L}\p{N} _.,()+@=-]/gu, "-")
+				.replace(/^[^\p{L}\p{N}_]+/u, ""),
+		).replace(/[. ]+$/, "");
+		const stem = sessionId.safeParse(cleaned).success ? cleaned : "session";
+		this.makeFolder();
+		for (let suffix = 1; suffix <= nameAttemptsMax; suffix++) {
+			const name = suffix === 1 ? stem : `${stem} ${suffix}`;
+			if (!this.has(name) && fileSizeOf(`${this.pathOf(name)}-wal`) === 0) return name;
+		}
+		throw new QuorateError("session-exists", `There are already ${nameAttemptsMax} sessions with the name "${stem}"`, { advice: "Rename some of them." });
+	}
+
+	/** Whether the names differ only in case and refer to one file, as on the default disks of Windows and macOS. */
+	isCaseAlias(session: string, otherName: string): boolean {
+		if (session === otherName || session.toLowerCase() !== otherName.toLowerCase()) return false;
+		return readFileIdentity(this.requirePath(session)) === readFileIdentity(this.pathOf(otherName));
+	}
+
+	/** @throws QuorateError `session-not-found`, `session-exists`; QuorateError `usage` when the name is too long */
+	requireRenamable(session: string, newName: string): void {
+		this.requirePath(session);
+		if (this.scratch.has(session)) throw new QuorateError("usage", "The run of a lesson cannot be renamed");
+		requireWritableName(this.pathOf(newName));
+		if (!existsSync(this.pathOf(newName))) return;
+		throw new QuorateError("session-exists", `A session with the name "${newName}" already exists`, {
+			kept: "Nothing was changed.",
+			advice: "Use another name.",
+		});
+	}
+
+	/** Renames the session's saved window layout. */
+	moveLayout(session: string, newName: string): void {
+		const layout = this.#layoutPath(session);
+		if (existsSync(layout)) renameSync(layout, this.#layoutPath(newName));
+	}
+
+	/** Keeps other processes from recording into the session during `work`. @throws QuorateError `session-locked` */
+	async whileLocked(session: string, work: () => Promise<void> | void): Promise<void> {
+		const lock = lockForMove(this.pathOf(session));
+		try {
+			await work();
+		} finally {
+			lock?.release();
+		}
+	}
+
+	rename(session: string, newName: string): void {
+		this.requireRenamable(session, newName);
+		try {
+			const sourcePath = this.pathOf(session);
+			for (const file of this.filesOf(session)) renameSync(file, this.pathOf(newName) + file.slice(sourcePath.length));
+			this.moveLayout(session, newName);
+		} catch (error) {
+			throw toUserError(error, "renamed", "It was not changed.");
+		}
+	}
+
+	async duplicate(session: string): Promise<string> {
+		const copyName = await this.importFile(this.requirePath(session), `${session} copy`);
+		const layout = this.readLayout(session);
+		if (layout !== null) this.writeLayout(copyName, layout);
+		return copyName;
+	}
+
+	/** A session's file and the journals of a killed writer. The lock file is left to its holder. */
+	filesOf(session: string): readonly string[] {
+		const path = this.requirePath(session);
+		return ["", ...sidecarSuffixes]
+			.filter((suffix) => suffix !== "-lock")
+			.map((suffix) => path + suffix)
+			.filter((file) => existsSync(file));
+	}
+
+	/** Moves a session and its journals to the library's trash folder. */
+	trash(session: string, nowMs: number): void {
+		const sourcePath = this.requirePath(session);
+		const folder = this.trashFolder;
+		try {
+			mkdirSync(folder, { recursive: true });
+			const target = join(folder, `${session} ${nowMs}${extension}`);
+			for (const file of this.filesOf(session)) renameSync(file, target + file.slice(sourcePath.length));
+			this.deleteLayout(session);
+		} catch (error) {
+			throw toUserError(error, "moved to the trash", "It was not changed.");
+		}
+	}
+
+	/** Deletes the saved layout, so that a later session with this name does not inherit it. */
+	deleteLayout(session: string): void {
+		rmSync(this.#layoutPath(session), { force: true });
+	}
+
+	/** Moves a complete file on the same file system into the library. @returns the session name */
+	adopt(path: string, preferredName: string): string {
+		const name = this.uniqueName(preferredName.replace(/\.quorate$/i, ""));
+		renameSync(path, this.pathOf(name));
+		return name;
+	}
+
+	/**
+	 * Copies an external file into the library; it appears only once complete.
+	 * @returns the session name
+	 * @throws QuorateError `disk-full`, `not-here`
+	 */
+	async importFile(path: string, preferredName: string): Promise<string> {
+		const suffixes = ["-wal", ""];
+		let stagedPath = "";
+		try {
+			stagedPath = join(this.incomingFolder(), `${process.pid}-copy-${randomBytes(6).toString("hex")}`);
+			await this.#copy(path, stagedPath);
+			const name = this.uniqueName(preferredName.replace(/\.quorate$/i, ""));
+			for (const suffix of suffixes) if (existsSync(stagedPath + suffix)) renameSync(stagedPath + suffix, this.pathOf(name) + suffix);
+			return name;
+		} catch (error) {
+			if (stagedPath !== "") for (const suffix of suffixes) rmSync(stagedPath + suffix, { force: true });
+			throw toUserError(error, "copied", "It was not changed, and no incomplete copy is left.");
+		}
+	}
+
+	/** Staging folder for uploads and copies that are incomplete or not yet validated. */
+	incomingFolder(): string {
+		const folder = join(this.folder, ".incoming");
+		mkdirSync(folder, { recursive: true });
+		return folder;
+	}
+
+	/** Deletes staged files older than a day, which a killed process left behind. */
+	async sweepIncoming(nowMs: number): Promise<void> {
+		const folder = join(this.folder, ".incoming");
+		for (const name of await readdir(folder).catch(() => [])) {
+			const path = join(folder, name);
+			const stats = await stat(path).catch(() => null);
+			if (stats?.isFile() === true && nowMs - stats.mtimeMs > incomingAgeMsMax) await rm(path, { force: true }).catch(() => {}); // retried at the next start
+		}
+	}
+
+	readLayout(session: string): string | null {
+		const path = this.#layoutPath(session);
+		return existsSync(path) && statSync(path).size <= 4_194_304 ? readFileSync(path, "utf8") : null;
+	}
+
+	writeLayout(session: string, text: string): void {
+		this.requirePath(session);
+		if (this.scratch.has(session)) return; // scratch sessions are never reopened
+		mkdirSync(join(this.folder, ".layouts"), { recursive: true });
+		writeFileSync(this.#layoutPath(session), text);
+	}
+
+	#layoutPath(session: string): string {
+		this.pathOf(session); // validates the name
+		return join(this.folder, ".layouts", `${session}.json`);
+	}
+}

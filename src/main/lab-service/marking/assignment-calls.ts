@@ -1,0 +1,52 @@
+/** Call handlers for creating, handing in and marking assignments. */
+import type { CallName, CallReply, CallRequest } from "../../../shared/contract/calls.ts";
+import { QuorateError } from "../../../shared/errors.ts";
+import { foldLog } from "../../../shared/lesson/lesson-work.ts";
+import type { WorkPool } from "../../assignment/work-pool.ts";
+import type { CallHandlers } from "../connection/call-handlers.ts";
+import type { Runs } from "../runs/runs.ts";
+import { loadAssignedLessons } from "./assignments.ts";
+import { type MarkingCallsDependencies, markingCalls } from "./marking-calls.ts";
+
+export type AssignmentCall = CallName & `${"assignments" | "marking"}.${string}`;
+
+export interface AssignmentCallsDependencies extends MarkingCallsDependencies {
+	readonly runs: Runs;
+	readonly lessonWorker: WorkPool;
+	readonly appVersion: string;
+}
+
+export function assignmentCalls(dependencies: AssignmentCallsDependencies): CallHandlers<AssignmentCall> {
+	const { assignments, library, fileReader } = dependencies;
+	return {
+		"assignments.handIn": (request) => createHandIn(dependencies, request),
+		"assignments.questions": async ({ lessons }) => ({
+			lessons: (await fileReader.query("questions", {
+				lessons: loadAssignedLessons(lessons, library.folder),
+			})) as CallReply<"assignments.questions">["lessons"],
+		}),
+		"assignments.make": (request, connection) => assignments.make(request, (done, total) => connection.push("making", { done, total })),
+		...markingCalls(dependencies),
+	};
+}
+
+async function createHandIn(
+	{ assignments, library, files, runs, fileReader, lessonWorker, appVersion }: AssignmentCallsDependencies,
+	{ header, lessons }: CallRequest<"assignments.handIn">,
+): Promise<CallReply<"assignments.handIn">> {
+	const attachments: string[] = [];
+	let missingSessions = 0;
+	for (const session of new Set(lessons.flatMap(({ log }) => [...foldLog(log).sessions]))) {
+		try {
+			await runs.flush(session);
+			const path = library.requirePath(session);
+			if ((await fileReader.query("notes", { path })).notes.length > 0) attachments.push(path);
+		} catch (error) {
+			if (!(error instanceof QuorateError) || error.code === "internal") throw error;
+			missingSessions++;
+		}
+	}
+	const target = files.newPath();
+	await lessonWorker.run("saveHandIn", { target, parts: { header: { ...header, quorate: appVersion }, lessons, attachments, nowMs: Date.now() } });
+	return { file: assignments.offerHandIn(target, header), missingSessions };
+}

@@ -1,0 +1,135 @@
+/** Call handlers for the marking screens. */
+import { randomUUID } from "node:crypto";
+import { join } from "node:path";
+import { zipSync } from "fflate/browser";
+import { readKey } from "../../../shared/assignment/assignment.ts";
+import { handInFileName } from "../../../shared/assignment/hand-in.ts";
+import type { CallName, CallReply, CallRequest } from "../../../shared/contract/calls.ts";
+import { matchingColumns } from "../../../shared/marking/gradebook-fill.ts";
+import { reconciliationTable } from "../../../shared/marking/gradebooks.ts";
+import { readPlatformTable, readRoster } from "../../../shared/marking/platform-tables.ts";
+import type { ReaderClient } from "../../log-queries/reader-client.ts";
+import type { ClassMarking } from "../../marking/class-marking.ts";
+import { generateFeedbackFiles } from "../../marking/feedback-page.ts";
+import { exportGradebook, spreadsheetText } from "../../marking/gradebook-export.ts";
+import { saveFailingRun } from "../../marking/program-marks.ts";
+import { parseTable } from "../../marking/tables.ts";
+import { type CallHandlers, emptyReply } from "../connection/call-handlers.ts";
+import type { Library } from "../library/library.ts";
+import type { FileTransfers } from "../transfers/file-transfers.ts";
+import type { Assignments } from "./assignments.ts";
+
+export interface MarkingCallsDependencies {
+	readonly assignments: Assignments;
+	readonly library: Library;
+	readonly files: FileTransfers;
+	readonly fileReader: ReaderClient;
+	/** Called when the session list changes. */
+	onChange(): void;
+}
+
+type Download = CallReply<"marking.download">["file"];
+
+const mediaTypes = { csv: "text/csv", json: "application/json", zip: "application/zip" } as const;
+
+function offerDownload(files: FileTransfers, content: Uint8Array, stem: string, extension: keyof typeof mediaTypes): Download {
+	const { ticket, name, bytes } = files.addDownloadFromBytes(content, { name: `${stem}.${extension}`, mediaType: mediaTypes[extension] });
+	return { ticket, name, bytes };
+}
+
+function createDownload(files: FileTransfers, marking: ClassMarking, kind: CallRequest<"marking.download">["kind"]): Download {
+	const { title } = marking.key.assignment;
+	switch (kind) {
+		case "key":
+			return offerDownload(files, Buffer.from(`${JSON.stringify(marking.key)}\n`), `${title}.key`, "json");
+		case "reconciliation":
+			return offerDownload(files, Buffer.from(spreadsheetText(reconciliationTable(marking.results()))), `${title} - files`, "csv");
+		case "feedback": {
+			const pages = Array.from(generateFeedbackFiles(marking.results(), title), ({ path, page }) => [path, Buffer.from(page)]);
+			return offerDownload(files, zipSync(Object.fromEntries(pages)), `${title} - feedback`, "zip");
+		}
+	}
+}
+
+function exportMarksTable(files: FileTransfers, marking: ClassMarking, request: CallRequest<"marking.table">): CallReply<"marking.table"> {
+	const { title } = marking.key.assignment;
+	const { gradebook, column } = request;
+	const fill = request.fill === null ? null : parseTable(request.fill, "This file");
+	if (fill !== null && column === null && (gradebook === "moodle" || gradebook === "canvas")) {
+		const sheet = readPlatformTable(fill.table, gradebook);
+		const matches = matchingColumns(sheet, { title, column });
+		const columns = sheet.gradeColumns.map((index) => sheet.header[index] ?? "");
+		if (matches.length !== 1) return { kind: "askColumn", columns: matches.length === 0 ? [...columns, title] : columns };
+	}
+	const { text, filled, warnings } = exportGradebook(marking, { ...request, fill });
+	return { kind: "exported", file: offerDownload(files, Buffer.from(text), `${title} - marks`, "csv"), filled, warnings };
+}
+
+export function markingCalls({ assignments, library, files, fileReader, onChange }: MarkingCallsDependencies): CallHandlers<CallName & `marking.${string}`> {
+	/** Library sessions imported from hand-ins, keyed by file hash and run, so that opening a run twice makes one copy. */
+	const sessionsByHandInRun = new Map<string, string>();
+	const importOnce = async (id: string, importRun: () => Promise<string>): Promise<{ readonly session: string }> => {
+		const cachedSession = sessionsByHandInRun.get(id);
+		if (cachedSession !== undefined && (await library.entry(cachedSession)) !== null) return { session: cachedSession };
+		const session = await importRun();
+		sessionsByHandInRun.set(id, session);
+		onChange();
+		return { session };
+	};
+	return {
+		"marking.open": (request) => {
+			const key = readKey(request.key, "This file");
+			const folder = assignments.folderOf(key.assignment.id);
+			const warnings = folder.open(key);
+			const view = folder.view();
+			return { ...view, warnings: [...warnings, ...view.warnings] };
+		},
+		"marking.list": () => ({ assignments: assignments.listStarted() }),
+		"marking.continue": ({ assignment }) => assignments.folderOf(assignment).view(),
+		"marking.add": async ({ assignment, upload, path }, connection) => {
+			const uploaded = await files.end(connection, upload);
+			return emptyReply(
+				await assignments
+					.folderOf(assignment)
+					.add(uploaded.path, path)
+					.finally(() => files.discard(uploaded.path)),
+			);
+		},
+		"marking.run": ({ assignment }, connection, signal) => assignments.mark(assignment, (done, total) => connection.push("making", { done, total }), signal),
+		"marking.save": ({ assignment, changes }) =>
+			assignments.folderOf(assignment).store.write((tables) => {
+				const conflicts = changes.flatMap((change) => tables.apply(change));
+				return { marks: tables.marks(), decisions: tables.decisions(), conflicts };
+			}),
+		"marking.roster": ({ assignment, table: text }) =>
+			emptyReply(
+				assignments
+					.folderOf(assignment)
+					.load()
+					.setRoster(readRoster(parseTable(text, "This file").table)),
+			),
+		"marking.correct": ({ assignment, correction }) => emptyReply(assignments.folderOf(assignment).correct(correction)),
+		"marking.table": (request) => exportMarksTable(files, assignments.folderOf(request.assignment).load(), request),
+		"marking.download": ({ assignment, kind }) => ({ file: createDownload(files, assignments.folderOf(assignment).load(), kind) }),
+		"marking.look": ({ assignment, hash, run }) =>
+			importOnce(`${hash} ${run}`, () =>
+				assignments.folderOf(assignment).withHandIn(hash, async (path, name) => {
+					await fileReader.query("check", { path });
+					// The window opens the first run of a file.
+					if (run === 0) return library.importFile(path, name);
+					const target = join(library.incomingFolder(), randomUUID());
+					await fileReader.query("takeRun", { path, run, target });
+					return library.adopt(target, name);
+				}),
+			),
+		"marking.failingRun": ({ assignment, hash, question }) =>
+			importOnce(`${hash} ${question}`, async () => {
+				const marking = assignments.folderOf(assignment).load();
+				const result = marking.records().results.find((candidate) => candidate.hash === hash);
+				const target = join(library.incomingFolder(), randomUUID());
+				await saveFailingRun(target, marking.key, { result, question });
+				return library.adopt(target, handInFileName({ title: "Failing run", student: result?.student ?? { name: "", number: "" } }));
+			}),
+		"marking.remove": ({ assignment }) => emptyReply(assignments.folderOf(assignment).remove()),
+	};
+}

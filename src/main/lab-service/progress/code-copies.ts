@@ -1,0 +1,154 @@
+/**
+ * Copies of students' code in the library, for other editors. The action log stays the source of truth: a three-way comparison with
+ * the text of the last synchronisation decides whether the file or the log has changed, also while Quorate was closed.
+ */
+import { randomBytes } from "node:crypto";
+import { readdir, readFile, rm } from "node:fs/promises";
+import { basename, dirname, join } from "node:path";
+import type { CallReply, CallRequest } from "../../../shared/contract/calls.ts";
+import { hexId, type LogKey, progressCalls } from "../../../shared/contract/progress-calls.ts";
+import { type Infer, z } from "../../../shared/encoding/schema.ts";
+import { QuorateError } from "../../../shared/errors.ts";
+import type { ActionLog } from "../../../shared/lesson/action-log.ts";
+import { codeDigest } from "../../../shared/lesson/exercise.ts";
+import { lessonLimits } from "../../../shared/lesson/lesson.ts";
+import { foldLog } from "../../../shared/lesson/lesson-work.ts";
+import { normaliseSource } from "../../../shared/program/source-path.ts";
+import { decodeText } from "../../../shared/text/text-decoding.ts";
+import { writeEditorSupport } from "../../run/editor-support.ts";
+import { makeFolder, nullIfMissing, readBytes, replaceFile, WriteLock } from "../library/durable-files.ts";
+
+type SyncRequest = CallRequest<"progress.syncCode">;
+type SyncReply = CallReply<"progress.syncCode">;
+
+export interface CodeLogs {
+	read(key: LogKey): Promise<ActionLog>;
+	append(request: CallRequest<"progress.append">): Promise<unknown>;
+}
+
+/** `digest` is that of the text which file and log last had in common. `writer` logs the file's changes. `request` repeats the synchronisation. */
+const syncState = z.object({ digest: z.string(), writer: hexId, request: progressCalls["progress.syncCode"].request.optional() });
+type SyncState = Infer<typeof syncState>;
+
+interface Snapshot {
+	/** Null if the student has not asked for a copy. */
+	readonly state: SyncState | null;
+	/** Null if the file is missing or empty, as it is for a moment while some editors save. */
+	readonly fileCode: string | null;
+	readonly logCode: string;
+}
+
+const stateFile = ".quorate-sync.json";
+const statePathOf = (path: string): string => join(dirname(path), stateFile);
+const newWriter = (): string => randomBytes(8).toString("hex");
+/** Names come from lessons and assignments, which may be a stranger's. */
+const safeName = (name: string): string => name.replaceAll(/[^\w.-]/g, "_").replace(/^\.|^(?=(con|prn|aux|nul|com\d|lpt\d)(\.|$))/i, "_");
+
+async function readState(path: string): Promise<SyncState | null> {
+	const json = await readFile(statePathOf(path), "utf8").catch(nullIfMissing);
+	if (json === null) return null;
+	try {
+		return syncState.parse(JSON.parse(json));
+	} catch {
+		// Without a common text, a difference counts as a conflict, which keeps both sides.
+		return { digest: "", writer: newWriter() };
+	}
+}
+
+/** @throws QuorateError `lab-invalid` if the file is too long or not text */
+async function readCode(path: string): Promise<string | null> {
+	const bytes = await readBytes(path, { fileName: path, bytesMax: 4 * lessonLimits.codeChars });
+	if (bytes === null || bytes.length === 0) return null;
+	const code = normaliseSource(decodeText(bytes, path));
+	if (code.length > lessonLimits.codeChars)
+		throw new QuorateError("lab-invalid", `${path} is longer than ${lessonLimits.codeChars.toLocaleString("en")} characters`);
+	return code;
+}
+
+export class CodeCopies {
+	readonly #folder: string;
+	readonly #logs: CodeLogs;
+	readonly #lock: WriteLock;
+
+	constructor(libraryFolder: string, logs: CodeLogs) {
+		this.#folder = join(libraryFolder, "code");
+		this.#logs = logs;
+		this.#lock = new WriteLock(libraryFolder);
+	}
+
+	/** Resolves when no synchronisation is writing. */
+	get idle(): Promise<unknown> {
+		return this.#lock.idle;
+	}
+
+	/** @throws QuorateError if the file or the log cannot be read or written; neither is changed then */
+	async sync(request: SyncRequest): Promise<SyncReply> {
+		const path = this.#pathOf(request);
+		if (!request.create) {
+			// The window polls, so the usual case takes no lock.
+			if ((await readState(path)) === null) return { path: null, digest: "", isConflict: false };
+			const { state, fileCode, logCode } = await this.#read(path, request);
+			const digest = codeDigest(logCode);
+			if (fileCode === null || (fileCode === logCode && state?.digest === digest)) return { path, digest, isConflict: false };
+		}
+		return this.#lock.run(async () => {
+			if (request.create) {
+				await makeFolder(dirname(path));
+				writeEditorSupport(dirname(path));
+			}
+			return this.#reconcile(path, request);
+		});
+	}
+
+	/** Takes the changes of all of a learner's copies into the logs. @throws QuorateError as `sync` does */
+	async syncAll(learner: string): Promise<void> {
+		const folder = join(this.#folder, learner);
+		const names = (await readdir(folder, { recursive: true }).catch(nullIfMissing)) ?? [];
+		for (const name of names.filter((candidate) => basename(candidate) === stateFile)) {
+			const request = (await readState(join(folder, name)))?.request;
+			if (request?.learner === learner) await this.sync({ ...request, create: false });
+		}
+	}
+
+	/** Deletes a learner's copies. */
+	remove(learner: string): Promise<void> {
+		return rm(join(this.#folder, learner), { recursive: true, force: true });
+	}
+
+	#pathOf({ learner, work, lesson, block, file }: SyncRequest): string {
+		const name = safeName(file.split("/").at(-1) ?? "");
+		const fileName = /(?<!\.d)\.[cm]?[jt]s$/i.test(name) ? name : `${name}.js`;
+		return join(this.#folder, learner, safeName(work === null ? lesson : `${lesson}.${work}`), safeName(block), fileName);
+	}
+
+	async #read(path: string, { learner, work, lesson, block, starter }: SyncRequest): Promise<Snapshot> {
+		const logCode =
+			foldLog(await this.#logs.read({ learner, work, lesson }))
+				.blocks.get(block)
+				?.codeVersions.at(-1) ?? starter;
+		return { state: await readState(path), fileCode: await readCode(path), logCode };
+	}
+
+	/** The state is written last. After a crash before that, both sides are equal, or count as a conflict. */
+	async #reconcile(path: string, request: SyncRequest): Promise<SyncReply> {
+		const { state, fileCode, logCode } = await this.#read(path, request);
+		const writer = state?.writer ?? newWriter();
+		const finish = async (code: string, isConflict = false): Promise<SyncReply> => {
+			const digest = codeDigest(code);
+			await replaceFile(statePathOf(path), Buffer.from(JSON.stringify({ digest, writer, request })));
+			return { path, digest, isConflict };
+		};
+		if (fileCode === logCode) return finish(logCode);
+		if (fileCode === null || codeDigest(fileCode) === state?.digest) {
+			const isWritten = await replaceFile(path, Buffer.from(logCode), async () => (await readCode(path)) === fileCode);
+			return isWritten ? finish(logCode) : { path, digest: codeDigest(logCode), isConflict: false };
+		}
+		const { learner, work, lesson, block, starter } = request;
+		const isConflict = codeDigest(logCode) !== state?.digest && logCode !== starter;
+		const actions: ActionLog = isConflict
+			? [logCode, fileCode].map((text) => ({ kind: "code", block, text, isKept: true }))
+			: [{ kind: "code", block, text: fileCode }];
+		await this.#logs.append({ learner, work, lesson, writer, actions });
+		return finish(fileCode, isConflict);
+	}
+}

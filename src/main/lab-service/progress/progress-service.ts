@@ -1,0 +1,81 @@
+/** Answers the progress calls. Appends have a thread of their own, so they never queue behind an import or a log query. */
+import { access } from "node:fs/promises";
+import { join } from "node:path";
+import type { progressCalls, UnreadableFile } from "../../../shared/contract/progress-calls.ts";
+import { format1Folder } from "../../progress/format-1-folder.ts";
+import { ProgressClient } from "../../progress/progress-client.ts";
+import { type CallHandlers, emptyReply } from "../connection/call-handlers.ts";
+import type { FileTransfers } from "../transfers/file-transfers.ts";
+import { CodeCopies } from "./code-copies.ts";
+
+export class ProgressService {
+	readonly #folder: string;
+	readonly #files: FileTransfers;
+	readonly #store: ProgressClient<"store">;
+	readonly #transfer: ProgressClient<"transfer">;
+	readonly #codeCopies: CodeCopies;
+	#migration: Promise<readonly UnreadableFile[]> | null = null;
+
+	constructor(libraryFolder: string, files: FileTransfers) {
+		this.#folder = libraryFolder;
+		this.#files = files;
+		this.#store = new ProgressClient(libraryFolder, "store");
+		this.#transfer = new ProgressClient(libraryFolder, "transfer");
+		this.#codeCopies = new CodeCopies(libraryFolder, {
+			read: async (key) => (await this.#store.call("read", key)).log,
+			append: (request) => this.#store.call("append", request),
+		});
+	}
+
+	handlers(): CallHandlers<keyof typeof progressCalls> {
+		return {
+			"progress.list": async () => ({ unreadable: await this.#migrateOnce(), learners: await this.#store.call("list") }),
+			"progress.create": (request) => this.#store.call("create", request),
+			"progress.rename": (request) => this.#store.call("rename", request),
+			"progress.reset": (request) => this.#store.call("reset", request),
+			"progress.remove": async (request) => {
+				await this.#store.call("remove", request);
+				return emptyReply(await this.#codeCopies.remove(request.learner));
+			},
+			"progress.selectWork": (request) => this.#store.call("selectWork", request),
+			"progress.read": (request) => this.#store.call("read", request),
+			"progress.append": (request) => this.#store.call("append", request),
+			"progress.syncCode": (request) => this.#codeCopies.sync(request),
+			"progress.export": async ({ learner, name }) => {
+				await this.#codeCopies.syncAll(learner);
+				const bytes = await this.#transfer.call("exportFile", learner);
+				return { ticket: this.#files.addDownloadFromBytes(bytes, { name, mediaType: "text/plain" }).ticket };
+			},
+			"progress.import": async ({ upload, current }, connection) => {
+				const { path, name } = await this.#files.end(connection, upload);
+				try {
+					await this.#migrateOnce();
+					return { learner: await this.#transfer.call("importFile", { path, name, current }) };
+				} finally {
+					this.#files.discard(path);
+				}
+			},
+		};
+	}
+
+	async close(): Promise<void> {
+		await this.#codeCopies.idle;
+		await Promise.all([this.#store.close(), this.#transfer.close()]);
+	}
+
+	/** The result is cached unless something failed, so a repaired file or a freed disk needs no restart. */
+	async #migrateOnce(): Promise<readonly UnreadableFile[]> {
+		this.#migration ??= access(join(this.#folder, format1Folder)).then(
+			() => this.#transfer.call("migrate"),
+			() => [],
+		);
+		try {
+			const unreadable = await this.#migration;
+			if (unreadable.length > 0) this.#migration = null;
+			return unreadable;
+		} catch (error) {
+			this.#migration = null;
+			throw error;
+		}
+	}
+}

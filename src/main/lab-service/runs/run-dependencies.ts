@@ -1,0 +1,35 @@
+/** The parts of the lab service that runs use, and the listener that they report to. */
+import type { ReaderClient } from "../../log-queries/reader-client.ts";
+import type { ErrorLog } from "../../run/error-log.ts";
+import type { ExecutorOverrides } from "../../run/options.ts";
+import type { Library } from "../library/library.ts";
+import type { LiveRunListener } from "./live-run.ts";
+import type { RunEntry, RunView } from "./run-entry.ts";
+
+export type RunStatus = Parameters<LiveRunListener["onStatus"]>[1];
+
+export interface RunsListener {
+	onRun(view: RunView): void;
+	onClosed(run: string): void;
+	onStatus(entry: RunEntry, status: RunStatus): void;
+	onLines(entry: RunEntry, lines: Parameters<LiveRunListener["onLines"]>[1], omitted: number): void;
+	onPaused(entry: RunEntry, paused: Parameters<LiveRunListener["onPaused"]>[1]): void;
+	onWatchdogHalt(entry: RunEntry, line: string): void;
+	/** The run was stopped to make room for another. */
+	onEvicted(entry: RunEntry): void;
+	/** The run's session file was moved, deleted or replaced externally. */
+	onFileGone(entry: RunEntry): void;
+}
+
+export interface RunsDependencies {
+	readonly library: Library;
+	/** Serves log queries. */
+	readonly reader: ReaderClient;
+	/** Compiles labs and prepares runs, without delaying log queries. */
+	readonly fileReader: ReaderClient;
+	readonly executor: ExecutorOverrides;
+	readonly listener: RunsListener;
+	readonly errors: ErrorLog;
+	isWatched(run: string): boolean;
+	nowMs(): number;
+}

@@ -1,0 +1,91 @@
+/** Starts the threads and the recording of a prepared task, registers the run, and forwards its events to the listener. */
+import { availableParallelism } from "node:os";
+import { statusIntervalMs } from "../../../shared/contract/pushes.ts";
+import type { RunTask } from "../../simulation/cluster-protocol.ts";
+import { FileWatch } from "./file-watch.ts";
+import { LiveRun } from "./live-run.ts";
+import { fingerprintOfTask, newFileRecording } from "./new-recording.ts";
+import type { RunsDependencies } from "./run-dependencies.ts";
+import { type RunEntry, toRunView } from "./run-entry.ts";
+import type { RunRegistry } from "./run-registry.ts";
+import { cpuShareOf } from "./run-shares.ts";
+
+/** The fields of an entry that are known before the run starts. */
+export type RunSetup = Omit<RunEntry, "run" | "branch" | "salvage" | "live" | "opened">;
+
+export class RunLauncher {
+	readonly #dependencies: RunsDependencies;
+	readonly #registry: RunRegistry;
+	/** Session file watches of live runs, by run id. */
+	readonly fileWatches = new Map<string, FileWatch>();
+
+	constructor(dependencies: RunsDependencies, registry: RunRegistry) {
+		this.#dependencies = dependencies;
+		this.#registry = registry;
+	}
+
+	/** Adds a recording into a new session file to the task. */
+	withNewSessionFile(baseTask: RunTask, setup: Omit<RunSetup, "fingerprint">, lessonTitle?: string): RunSetup & { readonly task: RunTask } {
+		const { library, nowMs } = this.#dependencies;
+		const recording = newFileRecording(library.pathOf(setup.session), { ...setup, lessonTitle, executor: baseTask.executor.name, createdMs: nowMs() });
+		const task = { ...baseTask, recording };
+		return { ...setup, fingerprint: fingerprintOfTask(task, ""), task };
+	}
+
+	reserveNameAndRecord({ task, ...setup }: RunSetup & { readonly task: RunTask }): Promise<RunEntry> {
+		return this.#registry.withReservedName(setup.session, () => this.startRecording(task, setup));
+	}
+
+	async startRecording(task: RunTask, setup: RunSetup): Promise<RunEntry> {
+		let entry: RunEntry | null = null;
+		let fileWatch: FileWatch | null = null;
+		const { listener, errors, nowMs } = this.#dependencies;
+		const withEntry = (action: (current: RunEntry) => void): void => {
+			// Look the entry up again, because its session may have been renamed.
+			if (entry !== null) action(this.#registry.find(entry.run) ?? entry);
+		};
+		if (setup.scratch === undefined) await this.#registry.limit.ensureLiveSlot({ isStarting: true });
+		const live = new LiveRun(
+			{ ...task, statusEveryMs: statusIntervalMs, reportsLines: true, tracksLiveState: true },
+			{
+				onStatus: (_, status) => {
+					fileWatch?.poll();
+					withEntry((current) => {
+						current.live?.control.setShare(this.#cpuShare(current));
+						listener.onStatus(current, status);
+					});
+				},
+				onLines: (_, lines, omitted) => withEntry((current) => listener.onLines(current, lines, omitted)),
+				onPaused: (_, paused) =>
+					withEntry((current) => {
+						this.#registry.limit.touch(current.run);
+						listener.onPaused(current, paused);
+					}),
+				onWatchdogHalt: (_, line) => withEntry((current) => listener.onWatchdogHalt(current, line)),
+				onEnd: (endedRun) => {
+					if (endedRun.failure !== null) endedRun.failure = errors.toUserError(endedRun.failure);
+					withEntry((current) => listener.onRun(toRunView(current)));
+				},
+			},
+		);
+		const { branch, path } = await live.recorded;
+		// Listeners query the file immediately, so wait until the branch is visible.
+		if (task.recording?.kind === "from-fork") await live.readable;
+		fileWatch = new FileWatch(path, () => withEntry((current) => listener.onFileGone(current)), nowMs);
+		entry = { run: this.#registry.nextRunId(), branch, salvage: false, live, opened: null, ...setup };
+		this.fileWatches.set(entry.run, fileWatch);
+		this.#registry.add(entry);
+		return entry;
+	}
+
+	#cpuShare({ run }: RunEntry): number {
+		const { isWatched } = this.#dependencies;
+		const unwatched = this.#registry.all.filter((entry) => entry.live?.mode === "running" && !isWatched(entry.run)).length;
+		return cpuShareOf({
+			isWatched: isWatched(run),
+			isAnyWatched: this.#registry.all.some((entry) => isWatched(entry.run)),
+			unwatched,
+			cores: availableParallelism(),
+		});
+	}
+}

@@ -1,0 +1,120 @@
+/**
+ * Registry of the runs that windows can refer to: assigns ids, enforces the run limit and reserves session names. Starts no run and
+ * reads no file.
+ */
+import { QuorateError } from "../../../shared/errors.ts";
+import type { Library } from "../library/library.ts";
+import { isActive, type RunEntry, type RunView, toRunView } from "./run-entry.ts";
+import { RunLimit } from "./run-limit.ts";
+
+export interface RunRegistryDependencies {
+	readonly library: Pick<Library, "uniqueName">;
+	isWatched(run: string): boolean;
+	/** A run was added or has changed. */
+	onRun(view: RunView): void;
+	/** A run was removed from the registry; it can be reopened from its file. */
+	onRemoved(run: string): void;
+	/** A run was stopped to make room for another. */
+	onEvicted(entry: RunEntry): void;
+}
+
+export class RunRegistry {
+	readonly #dependencies: RunRegistryDependencies;
+	readonly #entries = new Map<string, RunEntry>();
+	/** Reserved session names, so that concurrent starts cannot pick the same one. */
+	readonly #reservedNames = new Set<string>();
+	/** Frees a slot before a run is started or opened. */
+	readonly limit: RunLimit;
+	#lastId = 0;
+
+	constructor(dependencies: RunRegistryDependencies) {
+		this.#dependencies = dependencies;
+		this.limit = new RunLimit({
+			all: () => this.all.filter(({ scratch }) => scratch === undefined),
+			starting: () => this.#reservedNames.size,
+			isWatched: dependencies.isWatched,
+			end: async ({ live }) => live?.stop(),
+			forget: ({ run }) => this.forget(run),
+			onEvicted: dependencies.onEvicted,
+		});
+	}
+
+	get all(): readonly RunEntry[] {
+		return [...this.#entries.values()];
+	}
+
+	/** Number of reserved session names. */
+	get starting(): number {
+		return this.#reservedNames.size;
+	}
+
+	find(run: string): RunEntry | undefined {
+		return this.#entries.get(run);
+	}
+
+	/** @throws QuorateError `run-not-found` */
+	get(run: string): RunEntry {
+		const entry = this.#entries.get(run);
+		if (entry === undefined) throw new QuorateError("run-not-found", `Run not found: ${run}`, { advice: "It may have been closed in another window." });
+		return entry;
+	}
+
+	nextRunId(): string {
+		return `r${++this.#lastId}`;
+	}
+
+	add(entry: RunEntry): void {
+		this.#entries.set(entry.run, entry);
+		this.limit.touch(entry.run);
+		this.#dependencies.onRun(toRunView(entry));
+	}
+
+	forget(run: string): void {
+		if (this.#entries.delete(run)) this.#dependencies.onRemoved(run);
+	}
+
+	/** Updates the runs of a session that was renamed. */
+	onSessionRenamed(session: string, newName: string): void {
+		for (const entry of this.all) {
+			if (entry.session !== session) continue;
+			const renamed: RunEntry = { ...entry, session: newName };
+			this.#entries.set(entry.run, renamed);
+			this.#dependencies.onRun(toRunView(renamed));
+		}
+	}
+
+	// --- session names
+
+	/** The live run that is recording into a session. */
+	writerOf(session: string): RunEntry | undefined {
+		return this.all.find((entry) => entry.session === session && isActive(entry));
+	}
+
+	isStarting(session: string): boolean {
+		return this.#reservedNames.has(session);
+	}
+
+	isRecording(session: string): boolean {
+		return this.isStarting(session) || this.writerOf(session) !== undefined;
+	}
+
+	/** Reserves the session name until `work` settles. */
+	async withReservedName<Result>(session: string, work: () => Promise<Result>): Promise<Result> {
+		this.#reservedNames.add(session);
+		try {
+			return await work();
+		} finally {
+			this.#reservedNames.delete(session);
+		}
+	}
+
+	uniqueSessionName(preferredName: string): string {
+		const { library } = this.#dependencies;
+		const name = library.uniqueName(preferredName);
+		return this.#reservedNames.has(name) ? library.uniqueName(`${preferredName} ${this.#lastId + 1}`) : name;
+	}
+}
+
+export function sessionStartingError(): QuorateError {
+	return new QuorateError("session-locked", "Another run of this session is starting", { advice: "Try again in a moment." });
+}

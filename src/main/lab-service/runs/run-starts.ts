@@ -1,0 +1,121 @@
+/** Prepares and starts a run from a lab, from the result of a batch or from a saved session. */
+import { randomInt } from "node:crypto";
+import type { CallRequest } from "../../../shared/contract/calls.ts";
+import { QuorateError } from "../../../shared/errors.ts";
+import type { LabOverrides } from "../../../shared/lab/compile.ts";
+import { usMax } from "../../../shared/units.ts";
+import type { StoredLab } from "../../log-queries/labs.ts";
+import type { LabText } from "../../run/lab-catalog.ts";
+import { defaultTask, seedDefault } from "../../run/options.ts";
+import { fingerprintOf, type LogLocation } from "../../session-store/log-location.ts";
+import type { RunTask, Speed } from "../../simulation/cluster-protocol.ts";
+import { localTimestamp } from "./new-recording.ts";
+import type { RunsDependencies } from "./run-dependencies.ts";
+import { isActive, type RunEntry } from "./run-entry.ts";
+import type { RunLauncher } from "./run-launcher.ts";
+import type { RunRegistry } from "./run-registry.ts";
+import type { ScratchRuns } from "./scratch-runs.ts";
+
+export interface RunContext extends RunsDependencies {
+	readonly registry: RunRegistry;
+	readonly launcher: RunLauncher;
+	readonly scratchRuns: ScratchRuns;
+}
+
+/** A run that a sweep or a search has executed. */
+export interface Reproduction {
+	readonly lab: LabText;
+	readonly overrides: LabOverrides;
+	readonly seed: number;
+	readonly speed: Speed;
+	/** The run is repeated unpaced up to this time. Null: to its end, which may be far, so the user can pause or stop it. */
+	readonly pauseAtUs: number | null;
+}
+
+/** @param savedLab source from a run or from the user's own lab, used instead of the installed lab */
+export async function startRun(context: RunContext, options: CallRequest<"runs.start">, savedLab?: StoredLab): Promise<RunEntry> {
+	const { registry, launcher, library, fileReader, executor, nowMs } = context;
+	if (options.scratch !== true) await registry.limit.ensureLiveSlot();
+	const { lab, variant, parameters, untilUs, story: scenario, exploreRaces, speed, startPaused, detail } = options;
+	const seed = options.seed === "random" ? randomInt(1, 1_000_000_000) : (options.seed ?? seedDefault);
+	const { plan, labText, guide } = await fileReader.query("compile", {
+		library: library.folder,
+		lab,
+		stored: options.labText === undefined ? savedLab : { text: options.labText, guide: options.guide ?? "" },
+		variant: variant ?? undefined,
+		parameters,
+		untilUs: untilUs ?? undefined,
+		story: scenario,
+		// `undefined` keeps the lab's own setting.
+		exploreRaces: exploreRaces || undefined,
+		withoutScenario: options.withoutScenario,
+		invariants: options.invariants,
+	});
+	library.makeFolder();
+	const baseTask = { ...defaultTask({ plan, seed, executor, speed }), startPaused };
+	const setup = { parent: null, plan, seed, detail, labText, guide };
+	if (options.scratch === true) {
+		const scratch = { title: options.lessonTitle || plan.labId, isWorkbench: options.workbench === true };
+		return context.scratchRuns.start(scratch.isWorkbench ? baseTask : { ...baseTask, untilUs: usMax }, { ...setup, scratch });
+	}
+	if (options.session !== null && (library.has(options.session) || registry.isStarting(options.session)))
+		throw new QuorateError("session-exists", `A session with the name "${options.session}" already exists`, {
+			kept: "It was not changed.",
+			advice: "Use another name.",
+		});
+	const session =
+		options.session ?? registry.uniqueSessionName(`${options.lessonTitle ?? plan.labId}${variant === null ? "" : `-${variant}`} ${localTimestamp(nowMs())}`);
+	return launcher.reserveNameAndRecord(launcher.withNewSessionFile(baseTask, { ...setup, session }));
+}
+
+export async function reproduceRun(context: RunContext, { lab, overrides, seed, speed, pauseAtUs }: Reproduction): Promise<RunEntry> {
+	const { registry, launcher, library, fileReader, executor, nowMs } = context;
+	await registry.limit.ensureLiveSlot();
+	const { plan, labText, guide } = await fileReader.query("compile", { ...overrides, library: library.folder, lab: lab.fileName, stored: lab });
+	library.makeFolder();
+	// The executor is that of a run at full speed, because this run begins as one.
+	const task = { ...defaultTask({ plan, seed, executor, speed: "max" }), speed, catchUpUs: pauseAtUs ?? 0, startPaused: true };
+	const session = registry.uniqueSessionName(`${plan.labId} seed ${seed} ${localTimestamp(nowMs())}`);
+	const entry = await launcher.reserveNameAndRecord(launcher.withNewSessionFile(task, { session, parent: null, plan, seed, detail: "full", labText, guide }));
+	// A check that is decided at the end fails only once the run has ended.
+	if ((pauseAtUs === null || pauseAtUs >= plan.untilUs) && isActive(entry)) entry.live?.control.toEnd();
+	return entry;
+}
+
+/** Resumes an interrupted recording. */
+export async function continueRun(context: RunContext, { session, branch, speed, startPaused }: CallRequest<"runs.continue">): Promise<RunEntry> {
+	const { registry, launcher, library, fileReader, executor } = context;
+	await registry.limit.ensureLiveSlot();
+	const path = library.requirePath(session);
+	if (registry.isRecording(session))
+		throw new QuorateError("session-locked", "This session is used by another run", {
+			kept: "That run continues.",
+			advice: "Open that run, or end it first.",
+		});
+	const location: LogLocation = { path, branch, salvage: false, committedEvents: 0 };
+	const { plan, header, labText, guide } = await fileReader.query("open", { location });
+	await fileReader.query("forget", { path });
+	const task = await fileReader.query("prepareContinue", { path, branch, executor, speed });
+	const { seed, detail } = header;
+	return launcher.reserveNameAndRecord({
+		session,
+		parent: null,
+		plan,
+		seed,
+		detail,
+		labText,
+		guide,
+		fingerprint: fingerprintOf(header),
+		task: { ...task, startPaused },
+	});
+}
+
+export async function rerunSession(context: RunContext, { session: savedSession, branch }: CallRequest<"runs.again">): Promise<RunEntry> {
+	const { registry, launcher, library, fileReader, executor } = context;
+	const { commands, reachedUs, untilUs, ...setup } = await fileReader.query("prepareRerun", { path: library.requirePath(savedSession), branch });
+	await registry.limit.ensureLiveSlot();
+	const task: RunTask = { ...defaultTask({ ...setup, executor, speed: 1 }), commands, untilUs, catchUpUs: reachedUs, startPaused: true };
+	return launcher.reserveNameAndRecord(
+		launcher.withNewSessionFile(task, { ...setup, parent: null, session: registry.uniqueSessionName(`${savedSession} again`) }),
+	);
+}

@@ -1,0 +1,223 @@
+/**
+ * The runs that windows can view: looks them up, opens, renames and stops them. `run-starts.ts` and `run-forks.ts` start them. Runs on
+ * the service's thread and never blocks it.
+ */
+
+import type { CallReply, CallRequest } from "../../../shared/contract/calls.ts";
+import { QuorateError } from "../../../shared/errors.ts";
+import type { NoteChange } from "../../../shared/session/session.ts";
+import type { StoredLab } from "../../log-queries/labs.ts";
+import { fingerprintOf, type LogLocation } from "../../session-store/log-location.ts";
+import { LiveRenames } from "./live-renames.ts";
+import type { LiveRun } from "./live-run.ts";
+import { PastNodeState } from "./past-node-state.ts";
+import type { RunsDependencies } from "./run-dependencies.ts";
+import { isActive, type RunEntry, requireLive } from "./run-entry.ts";
+import { forkRun } from "./run-forks.ts";
+import { RunLauncher } from "./run-launcher.ts";
+import { RunRegistry, sessionStartingError } from "./run-registry.ts";
+import { continueRun, type Reproduction, type RunContext, reproduceRun, rerunSession, startRun } from "./run-starts.ts";
+import { ScratchRuns } from "./scratch-runs.ts";
+
+export class Runs {
+	readonly #dependencies: RunsDependencies;
+	readonly #registry: RunRegistry;
+	readonly #context: RunContext;
+	readonly #nodeStates: PastNodeState;
+	readonly #renames: LiveRenames;
+
+	constructor(dependencies: RunsDependencies) {
+		this.#dependencies = dependencies;
+		const { isWatched, listener } = dependencies;
+		this.#nodeStates = new PastNodeState(dependencies);
+		this.#renames = new LiveRenames({ readers: [dependencies.reader, dependencies.fileReader] });
+		this.#registry = new RunRegistry({
+			library: dependencies.library,
+			isWatched,
+			onRun: (view) => listener.onRun(view),
+			onRemoved: (run) => {
+				this.#context.launcher.fileWatches.delete(run);
+				listener.onClosed(run);
+			},
+			onEvicted: (entry) => listener.onEvicted(entry),
+		});
+		const launcher = new RunLauncher(dependencies, this.#registry);
+		this.#context = { ...dependencies, registry: this.#registry, launcher, scratchRuns: new ScratchRuns(dependencies, this.#registry, launcher) };
+	}
+
+	get all(): readonly RunEntry[] {
+		return this.#registry.all;
+	}
+
+	/** Counts of pending requests and tracked runs. */
+	get resourceCounts(): { readonly pending: number; readonly live: number; readonly known: number; readonly lruSize: number } {
+		const pendingRequests = this.all.reduce((sum, { live }) => sum + (live?.pendingRequestCount ?? 0), 0);
+		return {
+			pending: pendingRequests + this.#registry.starting + this.#nodeStates.count,
+			live: this.all.filter(isActive).length,
+			known: Math.max(this.all.length, this.#context.launcher.fileWatches.size),
+			lruSize: this.#registry.limit.lruSize,
+		};
+	}
+
+	/** @throws QuorateError `run-not-found` */
+	get(run: string): RunEntry {
+		return this.#registry.get(run);
+	}
+
+	/** @throws QuorateError `run-not-found`, `run-not-live` */
+	live(run: string): LiveRun {
+		return requireLive(this.get(run));
+	}
+
+	isRecording(session: string): boolean {
+		return this.#registry.isRecording(session);
+	}
+
+	/** Locates a run's log, after flushing it if the run is live. */
+	async locateLog(run: string): Promise<LogLocation> {
+		await this.get(run).live?.flush();
+		await this.#renames.settled(() => this.get(run).session);
+		return this.#logLocation(run);
+	}
+
+	/** Flushes buffered events to the session file. */
+	async flush(session: string): Promise<void> {
+		await Promise.all(this.all.map((entry) => (entry.session === session ? entry.live?.flush() : undefined)));
+	}
+
+	#logLocation(run: string): LogLocation {
+		const entry = this.get(run);
+		const { session, branch, salvage, fingerprint, live, opened } = entry;
+		const committedEvents = live?.committedEvents ?? opened?.branch.head.eventCount ?? 0;
+		return { path: this.#dependencies.library.pathOf(session), branch, salvage, fingerprint, committedEvents };
+	}
+
+	/** The lab source saved with a run; the installed lab with that id may differ. */
+	labSource(run: string): StoredLab {
+		const { labText, guide } = this.get(run);
+		return { text: labText, guide };
+	}
+
+	start(options: CallRequest<"runs.start">, savedLab?: StoredLab): Promise<RunEntry> {
+		return startRun(this.#context, options, savedLab);
+	}
+
+	reproduce(reproduction: Reproduction): Promise<RunEntry> {
+		return reproduceRun(this.#context, reproduction);
+	}
+
+	continue(request: CallRequest<"runs.continue">): Promise<RunEntry> {
+		return continueRun(this.#context, request);
+	}
+
+	rerun(request: CallRequest<"runs.again">): Promise<RunEntry> {
+		return rerunSession(this.#context, request);
+	}
+
+	fork(request: CallRequest<"runs.fork">): Promise<RunEntry> {
+		return forkRun(this.#context, request);
+	}
+
+	/** Opens a recorded branch for viewing. */
+	async open({ session, branch, salvage }: CallRequest<"runs.open">): Promise<RunEntry> {
+		const existing = this.all.find((entry) => entry.session === session && entry.branch === branch && (entry.live !== null || entry.salvage === salvage));
+		if (existing?.live != null && !existing.live.isOver) return existing;
+		const path = this.#dependencies.library.requirePath(session);
+		const opened = await this.#dependencies.reader.query("open", { location: { path, branch, salvage, committedEvents: 0 } });
+		// An entry with this session name may refer to a file that has since been replaced.
+		if (existing !== undefined && existing.fingerprint === fingerprintOf(opened.header)) return existing;
+		this.#registry.limit.ensureEntrySlot();
+		const entry: RunEntry = {
+			run: this.#registry.nextRunId(),
+			session,
+			branch,
+			parent: null,
+			plan: opened.plan,
+			seed: opened.header.seed,
+			detail: opened.header.detail,
+			labText: opened.labText,
+			guide: opened.guide,
+			salvage,
+			fingerprint: fingerprintOf(opened.header),
+			live: null,
+			opened,
+		};
+		this.#registry.add(entry);
+		return entry;
+	}
+
+	/** Updates the runs of a session that was renamed. */
+	onSessionRenamed(session: string, newName: string): void {
+		this.#registry.onSessionRenamed(session, newName);
+	}
+
+	/**
+	 * Renames a session while it is being recorded; its run continues.
+	 * @returns false if no run of this service is recording it
+	 * @throws QuorateError if the move failed; the session then keeps its name
+	 */
+	async renameLive(session: string, newName: string): Promise<boolean> {
+		const writer = this.#registry.writerOf(session);
+		if (writer === undefined) return false;
+		if (this.#renames.isMoving(session) || this.#registry.isStarting(session) || this.#registry.isStarting(newName)) throw sessionStartingError();
+		const [path, target] = [this.#dependencies.library.pathOf(session), this.#dependencies.library.pathOf(newName)];
+		const move = { session, path, target, live: requireLive(writer), watch: this.#context.launcher.fileWatches.get(writer.run) };
+		await this.#registry.withReservedName(newName, () => this.#renames.move(move, () => this.onSessionRenamed(session, newName)));
+		return true;
+	}
+
+	async stop(run: string): Promise<RunEntry> {
+		const entry = this.get(run);
+		await entry.live?.stop();
+		if (entry.scratch !== undefined) await this.#context.scratchRuns.delete(entry);
+		return entry;
+	}
+
+	/** A node's current or past state. */
+	inspect({ run, ...request }: CallRequest<"nodes.inspect">): Promise<CallReply<"nodes.inspect">> {
+		return this.#nodeStates.inspect(this.get(run), request);
+	}
+
+	/** Facts published up to `atUs`; null means the latest. */
+	async facts({ run, ...request }: CallRequest<"log.board">, signal: AbortSignal): Promise<CallReply<"log.board">> {
+		const { live } = this.get(run);
+		if (request.atUs === null && live !== null && !live.isOver) {
+			try {
+				const { atUs, entries, omitted } = await live.facts(request.names);
+				return { atUs, entries, omitted };
+			} catch (error) {
+				if (!live.isOver) throw error; // the run has just ended: read its file instead
+			}
+		}
+		return this.#dependencies.reader.query("log.board", { location: await this.locateLog(run), request }, { signal });
+	}
+
+	/** Stops every run and closes its recording. */
+	async closeAll(): Promise<void> {
+		await Promise.allSettled(this.#context.scratchRuns.starting);
+		const stopPromises = this.all.map(async ({ run }) => {
+			await this.stop(run).catch(this.#dependencies.errors.logUnexpected);
+			this.#registry.forget(run);
+		});
+		await Promise.all(stopPromises);
+	}
+
+	/**
+	 * Passes a new or changed note to the run that is recording the session.
+	 * @returns false if there is no such run
+	 * @throws QuorateError `usage` if the session has no such branch
+	 */
+	changeNote(session: string, note: NoteChange): boolean {
+		const writer = this.#registry.writerOf(session);
+		if (writer === undefined) return false;
+		if (note.branch > writer.branch) throw new QuorateError("usage", `Branch not found: ${note.branch}`);
+		requireLive(writer).changeNote(note);
+		return true;
+	}
+
+	/** A window stopped watching the run. */
+	onUnwatched(run: string): void {
+		this.#registry.limit.touch(run);
+	}
+}

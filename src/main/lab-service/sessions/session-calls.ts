@@ -1,0 +1,104 @@
+/** Handlers of the `sessions.*` and `notes.*` calls. */
+import type { CallName } from "../../../shared/contract/calls.ts";
+import { QuorateError } from "../../../shared/errors.ts";
+import type { ReaderClient } from "../../log-queries/reader-client.ts";
+import { type CallHandlers, emptyReply } from "../connection/call-handlers.ts";
+import type { Library } from "../library/library.ts";
+import { emptyTrash, measureLibraryUsage } from "../library/library-usage.ts";
+import type { SessionFileAccess } from "../library/session-file-access.ts";
+import type { SummaryCache } from "../library/summary-cache.ts";
+import type { Runs } from "../runs/runs.ts";
+
+export type SessionCall = CallName & `${"sessions" | "notes"}.${string}`;
+
+/** Only the first sessions of a list carry thumbnail data, which would otherwise dominate the reply. */
+const thumbnailsMax = 500;
+
+export interface SessionCallsDependencies {
+	readonly library: Library;
+	readonly runs: Runs;
+	readonly access: SessionFileAccess;
+	readonly summaries: SummaryCache;
+	readonly fileReader: ReaderClient;
+	/** Undefined: use the library's own trash folder. */
+	readonly trashFile: ((path: string) => Promise<void>) | undefined;
+	/** The list of sessions has changed. */
+	onChange(): void;
+}
+
+export function sessionCalls({ library, runs, access, summaries, fileReader, trashFile, onChange }: SessionCallsDependencies): CallHandlers<SessionCall> {
+	/** Notes added to a live run get negative ids until the file assigns real ones. */
+	let provisionalNoteId = 0;
+	const rename = async (session: string, newName: string): Promise<void> => {
+		library.requireRenamable(session, newName);
+		const isRenamedLive = await runs.renameLive(session, newName).catch((error: unknown) => {
+			if (error instanceof QuorateError && error.code === "run-not-live") return false;
+			throw error;
+		});
+		if (isRenamedLive) library.moveLayout(session, newName);
+		else {
+			await access.release(session);
+			await library.whileLocked(session, () => library.rename(session, newName));
+			runs.onSessionRenamed(session, newName);
+		}
+		onChange();
+	};
+	return {
+		"sessions.list": async () => ({
+			folder: library.folder,
+			sessions: await Promise.all(
+				(await library.list()).map((entry, index) =>
+					summaries.get(entry, library.pathOf(entry.session), { isLive: runs.isRecording(entry.session), hasThumbnail: index < thumbnailsMax }),
+				),
+			),
+		}),
+		"sessions.describe": async ({ session }) => {
+			const path = library.requirePath(session);
+			const entry = (await library.entry(session)) ?? { session, bytes: 0, changedMs: 0 };
+			const description = await fileReader.query("describe", { path });
+			return { session: await summaries.get(entry, path, { isLive: runs.isRecording(session), hasThumbnail: true }), ...description };
+		},
+		"sessions.rename": async ({ session, to }) => {
+			if (library.isCaseAlias(session, to)) {
+				// Both names share their file and its lock, so go through an unused name.
+				const intermediate = library.uniqueName(to);
+				await rename(session, intermediate);
+				await rename(intermediate, to);
+			} else await rename(session, to);
+			return {};
+		},
+		"sessions.duplicate": async ({ session }) => {
+			await runs.flush(session);
+			const copy = await library.duplicate(session);
+			onChange();
+			return { session: copy };
+		},
+		"sessions.trash": async ({ session }) => {
+			await access.release(session, "leave");
+			if (trashFile === undefined) await library.whileLocked(session, () => library.trash(session, Date.now()));
+			else await access.moveToSystemTrash(session, trashFile);
+			onChange();
+			return {};
+		},
+		"sessions.usage": () => measureLibraryUsage(library),
+		"sessions.emptyTrash": async () => emptyReply(await emptyTrash(library).finally(onChange)),
+		"sessions.readLayout": ({ session }) => ({ text: library.readLayout(session) }),
+		"sessions.writeLayout": ({ session, text }) => emptyReply(library.writeLayout(session, text)),
+		"notes.list": ({ session }) => fileReader.query("notes", { path: library.requirePath(session) }),
+		"notes.add": async ({ session, ...request }) => {
+			const note = { ...request, wallMs: Date.now() };
+			if (runs.changeNote(session, note)) return { note: { id: --provisionalNoteId, ...note } };
+			const path = library.requirePath(session);
+			await access.release(session, "leave");
+			return fileReader.query("addNote", { path, note });
+		},
+
+		"notes.change": async ({ session, note, newText }) => {
+			if (runs.changeNote(session, { ...note, newText })) return {};
+			const path = library.requirePath(session);
+			await access.release(session, "leave");
+			await fileReader.query("changeNote", { path, note: { ...note, newText } });
+			return {};
+		},
+	};
+}

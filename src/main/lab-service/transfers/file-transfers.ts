@@ -1,0 +1,189 @@
+/**
+ * Temporary files in transfer between user and service: downloads, held under a ticket until fetched, and chunked uploads. Bounded
+ * in number and size; independent of the files' content.
+ */
+
+import { randomBytes } from "node:crypto";
+import { mkdtempSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { type FileHandle, open } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { QuorateError } from "../../../shared/errors.ts";
+
+export interface Download {
+	readonly ticket: string;
+	readonly path: string;
+	/** File name shown to the user. */
+	readonly name: string;
+	readonly mediaType: string;
+	readonly bytes: number;
+}
+
+interface Upload {
+	readonly owner: object;
+	readonly name: string;
+	readonly bytes: number;
+	readonly path: string;
+	readonly file: FileHandle;
+	received: number;
+	/** Tail of the queue of writes. */
+	lastWrite: Promise<unknown>;
+}
+
+/** Maximum number of retained downloads. */
+export const downloadsMax = 64;
+const downloadBytesMax = 2 ** 31;
+const uploadsMax = 4;
+
+/** Sanitises a name for browsers and all file systems. */
+function safeFileName(name: string): string {
+	const safe = name
+		.normalize("NFC")
+		.replace(/[^\p{L}\p{N} _.,()+@=-]/gu, "-")
+		.replace(/^[. ]+|[. ]+$/g, "")
+		.slice(0, 120);
+	return safe === "" ? "file" : safe;
+}
+
+export class FileTransfers {
+	readonly #incomingFolder: () => string;
+	readonly #downloads = new Map<string, Download>();
+	readonly #uploads = new Map<string, Upload>();
+	/** Uploads whose file is still being created. */
+	#creatingCount = 0;
+	#folder: string | null = null;
+	#lastId = 0;
+
+	/** @param incomingFolder returns the upload folder, which is on the library's file system so that uploads can be renamed into it */
+	constructor(incomingFolder: () => string) {
+		this.#incomingFolder = incomingFolder;
+	}
+
+	get resourceCounts(): { readonly uploads: number; readonly files: number; readonly bytes: number } {
+		let bytes = 0;
+		for (const { bytes: fileBytes } of this.#downloads.values()) bytes += fileBytes;
+		return { uploads: this.#uploads.size + this.#creatingCount, files: this.#downloads.size, bytes };
+	}
+
+	/** Returns a fresh temporary path for a download. */
+	newPath(): string {
+		this.#folder ??= mkdtempSync(join(tmpdir(), "quorate-files-"));
+		return join(this.#folder, `${++this.#lastId}`);
+	}
+
+	/** Registers a download, evicting the oldest over the limits. @param file its path must come from `newPath`; eviction deletes it */
+	addDownload(file: Omit<Download, "ticket" | "bytes">): Download {
+		const download: Download = { ...file, name: safeFileName(file.name), ticket: randomBytes(24).toString("base64url"), bytes: statSync(file.path).size };
+		this.#downloads.set(download.ticket, download);
+		let { bytes } = this.resourceCounts;
+		for (const oldest of this.#downloads.values()) {
+			if (oldest === download || (this.#downloads.size <= downloadsMax && bytes <= downloadBytesMax)) break;
+			bytes -= oldest.bytes;
+			this.#evict(oldest);
+		}
+		return download;
+	}
+
+	addDownloadFromBytes(bytes: Uint8Array, { name, mediaType }: { readonly name: string; readonly mediaType: string }): Download {
+		const path = this.newPath();
+		writeFileSync(path, bytes, { mode: 0o600 });
+		return this.addDownload({ path, name, mediaType });
+	}
+
+	/** @throws QuorateError `session-not-found` */
+	get(ticket: string): Download {
+		const download = this.#downloads.get(ticket);
+		if (download === undefined) throw new QuorateError("session-not-found", "This file is no longer available", { advice: "Export it again." });
+		return download;
+	}
+
+	// --- uploads
+
+	/**
+	 * Starts an upload and returns its id.
+	 * @param owner the only caller that may continue the upload
+	 * @param signal aborted when the owner disconnects
+	 */
+	async begin(owner: object, { name, bytes }: { readonly name: string; readonly bytes: number }, signal?: AbortSignal): Promise<string> {
+		if (this.#uploads.size + this.#creatingCount >= uploadsMax)
+			throw new QuorateError("too-busy", "Too many files are being opened", { advice: "Wait until one of them has finished." });
+		const upload = `u${++this.#lastId}`;
+		const path = join(this.#incomingFolder(), `${process.pid}-${upload}-${randomBytes(6).toString("hex")}`);
+		this.#creatingCount++;
+		const file = await open(path, "wx", 0o600).finally(() => {
+			this.#creatingCount--;
+		});
+		this.#uploads.set(upload, { owner, name, bytes, path, file, received: 0, lastWrite: Promise.resolve() });
+		if (signal?.aborted === true) {
+			// The owner disconnected while the file was being created, so `abortAllOf` missed this upload.
+			await this.abort(owner, upload);
+			throw new QuorateError("cancelled", "Upload cancelled");
+		}
+		return upload;
+	}
+
+	async appendChunk(owner: object, upload: string, bytes: Uint8Array): Promise<number> {
+		const state = this.#getUpload(owner, upload);
+		if (state.received + bytes.length > state.bytes) {
+			await this.abort(owner, upload);
+			throw new QuorateError("request-invalid", "The file is longer than expected", { kept: "The received part was deleted." });
+		}
+		state.received += bytes.length;
+		const position = state.received - bytes.length;
+		state.lastWrite = state.lastWrite.then(() => state.file.write(bytes, 0, bytes.length, position));
+		await state.lastWrite;
+		return state.received;
+	}
+
+	/** Completes an upload. The caller owns the returned file. */
+	async end(owner: object, upload: string): Promise<{ readonly path: string; readonly name: string }> {
+		const { received, bytes, lastWrite, file, path, name } = this.#getUpload(owner, upload);
+		if (received !== bytes) throw new QuorateError("request-invalid", `Only ${received} of ${bytes} bytes were received`);
+		this.#uploads.delete(upload);
+		try {
+			await lastWrite;
+			return { path, name };
+		} catch (error) {
+			this.discard(path); // a write failed, so the file is incomplete despite the byte count
+			throw error;
+		} finally {
+			await file.close();
+		}
+	}
+
+	async abort(owner: object, upload: string): Promise<void> {
+		const state = this.#getUpload(owner, upload);
+		this.#uploads.delete(upload);
+		await state.lastWrite.catch(() => {});
+		await state.file.close().catch(() => {});
+		rmSync(state.path, { force: true });
+	}
+
+	/** Deletes a completed upload that turned out to be unusable. */
+	discard(path: string): void {
+		rmSync(path, { force: true });
+	}
+
+	/** Aborts all uploads of a disconnected window. */
+	async abortAllOf(owner: object): Promise<void> {
+		for (const [upload, state] of [...this.#uploads]) if (state.owner === owner) await this.abort(owner, upload);
+	}
+
+	async close(): Promise<void> {
+		for (const [upload, { owner }] of [...this.#uploads]) await this.abort(owner, upload).catch(() => {});
+		this.#downloads.clear();
+		if (this.#folder !== null) rmSync(this.#folder, { recursive: true, force: true });
+		this.#folder = null;
+	}
+
+	#getUpload(owner: object, upload: string): Upload {
+		const state = this.#uploads.get(upload);
+		if (state === undefined || state.owner !== owner) throw new QuorateError("request-invalid", `Upload not found: ${upload}`);
+		return state;
+	}
+
+	#evict(file: Download): void {
+		this.#downloads.delete(file.ticket);
+		rmSync(file.path, { force: true });
+	}
+}

@@ -1,0 +1,17 @@
+/** The interface between the lab service and its host. */
+import type { CallReply } from "../../../shared/contract/calls.ts";
+import type { HostName } from "../../../shared/contract/frames.ts";
+import type { Download } from "./file-transfers.ts";
+
+/** Platform features that the host (Electron or web) provides. */
+export interface HostCapabilities {
+	readonly name: HostName;
+	readonly appVersion: string;
+	readonly platform: string;
+	/** Shows a save dialog and writes the file, or returns a download URL. */
+	saveFile(file: Download): Promise<CallReply<"files.save">>;
+	/** Shows an open dialog; null if cancelled. Absent if the host has no dialog. */
+	showOpenDialog?(): Promise<string | null>;
+	/** Moves a file to the system trash. If absent, the library's own trash folder is used. */
+	trashFile?(path: string): Promise<void>;
+}
