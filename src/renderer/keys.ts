@@ -3,8 +3,8 @@
  * fields.
  */
 import { type WindowActionId, windowActions } from "../shared/contract/window-actions.ts";
-import { runWindowAction } from "./actions/window-actions.ts";
-import type { AppController } from "./state/app-controller.ts";
+import type { AppController } from "./app/app-controller.ts";
+import { runWindowAction } from "./features/explore/actions/window-actions.ts";
 
 /** Shortcut labels that differ from `KeyboardEvent.key`. */
 const eventKeyByLabel: { readonly [shown: string]: string } = { Space: " ", Esc: "Escape" };

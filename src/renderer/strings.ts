@@ -3,27 +3,27 @@
  * come from src/shared, which the CLI also uses.
  */
 
-import { assignmentStrings } from "./strings/assignment.ts";
-import { batchStrings } from "./strings/batch.ts";
-import { callHistoryStrings } from "./strings/call-history.ts";
-import { clusterStrings } from "./strings/cluster.ts";
-import { editorStrings } from "./strings/editor.ts";
-import { exploreStrings } from "./strings/explore.ts";
+import { assignmentStrings } from "./features/assignments/strings.ts";
+import { batchStrings } from "./features/batches/strings.ts";
+import { unsavedWorkStrings } from "./features/connection-lost/strings.ts";
+import { editorStrings } from "./features/editor/strings.ts";
+import { callHistoryStrings } from "./features/explore/strings/call-history.ts";
+import { clusterStrings } from "./features/explore/strings/cluster.ts";
+import { exploreStrings } from "./features/explore/strings/explore.ts";
+import { inspectionStrings } from "./features/explore/strings/inspection.ts";
+import { labStrings } from "./features/explore/strings/lab.ts";
+import { noteChangeStrings } from "./features/explore/strings/note-changes.ts";
+import { lessonStrings } from "./features/lessons/strings.ts";
+import { ownLabFileStrings } from "./features/library/strings/own-lab-files.ts";
+import { ownLabStrings } from "./features/library/strings/own-labs.ts";
+import { parameterStrings } from "./features/library/strings/parameters.ts";
+import { startStrings } from "./features/library/strings/start.ts";
+import { startPageStrings } from "./features/library/strings/start-page.ts";
+import { markingStrings } from "./features/marking/strings.ts";
+import { teacherStrings } from "./features/teacher/strings.ts";
+import { workbenchStrings } from "./features/workbench/strings.ts";
 import { filesStrings } from "./strings/files.ts";
-import { inspectionStrings } from "./strings/inspection.ts";
-import { labStrings } from "./strings/lab.ts";
-import { lessonStrings } from "./strings/lesson.ts";
-import { markingStrings } from "./strings/marking.ts";
-import { noteChangeStrings } from "./strings/note-changes.ts";
-import { ownLabFileStrings } from "./strings/own-lab-files.ts";
-import { ownLabStrings } from "./strings/own-labs.ts";
-import { parameterStrings } from "./strings/parameters.ts";
-import { startStrings } from "./strings/start.ts";
-import { startPageStrings } from "./strings/start-page.ts";
-import { teacherStrings } from "./strings/teacher.ts";
-import { unsavedWorkStrings } from "./strings/unsaved-work.ts";
 import { windowStrings } from "./strings/window.ts";
-import { workbenchStrings } from "./strings/workbench.ts";
 
 export const strings = {
 	...startStrings,

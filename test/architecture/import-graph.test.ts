@@ -88,7 +88,7 @@ describe("the import rules", () => {
 			"src/main/cli.ts": "",
 			"src/main/cli.test.ts": "",
 			"src/renderer/main.tsx": "",
-			"src/renderer/lesson/Stage.tsx": "",
+			"src/renderer/features/lessons/Stage.tsx": "",
 		};
 		const violations = findViolations({ ...otherFiles, [path]: text });
 		expect(violations).toHaveLength(1);

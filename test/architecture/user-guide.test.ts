@@ -5,9 +5,9 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { linkActions } from "../../src/renderer/actions/link-actions.ts";
-import { messageActions } from "../../src/renderer/actions/message-actions.ts";
-import { nodeActions } from "../../src/renderer/actions/node-actions.ts";
+import { linkActions } from "../../src/renderer/features/explore/actions/link-actions.ts";
+import { messageActions } from "../../src/renderer/features/explore/actions/message-actions.ts";
+import { nodeActions } from "../../src/renderer/features/explore/actions/node-actions.ts";
 import { strings } from "../../src/renderer/strings.ts";
 import { listKeys, windowActions } from "../../src/shared/contract/window-actions.ts";
 import type { LinkView, NodeView } from "../../src/shared/projection/snapshot.ts";

@@ -2,7 +2,7 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test, vi } from "vitest";
-import { startRoute } from "../../src/renderer/state/route.ts";
+import { startRoute } from "../../src/renderer/shell/route.ts";
 import { record } from "../support/command-line.ts";
 import { setUpWindow } from "./window-fixture.ts";
 

@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { decode, encode } from "fast-png";
 import { afterAll, expect, test } from "vitest";
-import { insertTextChunks } from "../../src/renderer/export/png-text.ts";
+import { insertTextChunks } from "../../src/renderer/features/explore/export/png-text.ts";
 import { TempFolder } from "../support/command-line.ts";
 
 const folder = new TempFolder();

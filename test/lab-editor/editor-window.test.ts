@@ -2,11 +2,11 @@
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { selectedEntry } from "../../src/renderer/state/editor/editing-state.ts";
-import type { EditorController, EditorHost } from "../../src/renderer/state/editor/editor-controller.ts";
-import type { LabSource } from "../../src/renderer/state/editor/editor-route.ts";
-import { Editors, type EditorsHost } from "../../src/renderer/state/editor/editors.ts";
-import { openEditor } from "../../src/renderer/state/editor/open-editor.ts";
+import { selectedEntry } from "../../src/renderer/features/editor/state/editing-state.ts";
+import type { EditorController, EditorHost } from "../../src/renderer/features/editor/state/editor-controller.ts";
+import { Editors, type EditorsHost } from "../../src/renderer/features/editor/state/editors.ts";
+import { openEditor } from "../../src/renderer/features/editor/state/open-editor.ts";
+import type { LabSource } from "../../src/renderer/shell/editor-route.ts";
 import { fieldGroups } from "../../src/shared/lab-editor/fields.ts";
 import type { Field, Outline } from "../../src/shared/lab-editor/model.ts";
 import { startRequest, type TestLab, testLab } from "../support/lab-window.ts";

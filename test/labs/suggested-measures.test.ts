@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { suggestMeasures } from "../../src/renderer/state/batch/sweep-form.ts";
+import { suggestMeasures } from "../../src/renderer/features/batches/state/sweep-form.ts";
 import { labPlan } from "../support/lab-run.ts";
 
 test("a sweep suggests the values that a lab's checks compare, with their intervals, and no invariants", () => {

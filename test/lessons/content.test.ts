@@ -4,7 +4,7 @@
  */
 import { describe, expect, test } from "vitest";
 import { listLessons, readLesson } from "../../src/main/run/lesson-catalog.ts";
-import { shuffleSalt } from "../../src/renderer/state/lesson/lesson-state.ts";
+import { shuffleSalt } from "../../src/renderer/features/lessons/state/lesson-state.ts";
 import { blockTexts } from "../../src/shared/lesson/expressions.ts";
 import type { BlockOf, Lesson, LessonBlock } from "../../src/shared/lesson/lesson.ts";
 import { shuffledOptions } from "../../src/shared/lesson/shuffle.ts";

@@ -4,7 +4,7 @@ import { dirname, join } from "node:path";
 import { afterAll, afterEach, describe, expect, test } from "vitest";
 import { makeAssignment } from "../../src/main/assignment/new-assignment.ts";
 import { readLessonFile, readLessonText } from "../../src/main/run/lesson-catalog.ts";
-import type { ExerciseSource } from "../../src/renderer/state/lesson/exercise-source.ts";
+import type { ExerciseSource } from "../../src/renderer/features/lessons/state/exercise-source.ts";
 import { type ProgramBlock, programBlocksOf } from "../../src/shared/lesson/exercise.ts";
 import { lessonLimits } from "../../src/shared/lesson/lesson.ts";
 import { trustingTester } from "../support/assignment.ts";

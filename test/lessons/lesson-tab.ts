@@ -2,11 +2,11 @@
 import { markHandIn } from "../../src/main/assignment/mark-hand-in.ts";
 import { createPlanCache, readLesson } from "../../src/main/run/lesson-catalog.ts";
 import { LessonSimulator } from "../../src/main/run/lesson-simulator.ts";
-import { type HandInContent, loadHandIn } from "../../src/renderer/state/hand-in-content.ts";
-import { Learners } from "../../src/renderer/state/learner.ts";
-import { LessonController } from "../../src/renderer/state/lesson/lesson-controller.ts";
-import { interpolateValues } from "../../src/renderer/state/lesson/step-view.ts";
-import type { RunHost } from "../../src/renderer/state/run-host.ts";
+import { type HandInContent, loadHandIn } from "../../src/renderer/features/assignments/state/hand-in-content.ts";
+import type { RunHost } from "../../src/renderer/features/explore/state/run-host.ts";
+import { Learners } from "../../src/renderer/features/learners/state/learner.ts";
+import { LessonController } from "../../src/renderer/features/lessons/state/lesson-controller.ts";
+import { interpolateValues } from "../../src/renderer/features/lessons/state/step-view.ts";
 import type { AssignmentKey } from "../../src/shared/assignment/assignment.ts";
 import type { MarkedHandIn } from "../../src/shared/assignment/marked-hand-in.ts";
 import { assignCases } from "../../src/shared/assignment/student.ts";

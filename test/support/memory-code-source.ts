@@ -1,6 +1,7 @@
 /** A code source for the workbench that keeps its files in memory. */
+
+import type { CodeSource, CodeState, CodeTestResult } from "../../src/renderer/features/workbench/state/code-source.ts";
 import { Store } from "../../src/renderer/state/store.ts";
-import type { CodeSource, CodeState, CodeTestResult } from "../../src/renderer/state/workbench/code-source.ts";
 import { attachFiles, type SourceFiles } from "../../src/shared/program/attached-files.ts";
 
 export class MemoryCodeSource implements CodeSource {

@@ -1,8 +1,8 @@
 /** Steps through sandboxed programs with a run controller and a real lab service: live, on a branch, and in an opened session. */
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
-import { RunController } from "../../src/renderer/state/run-controller.ts";
-import type { RunHost } from "../../src/renderer/state/run-host.ts";
-import { shownUs } from "../../src/renderer/state/run-state.ts";
+import { RunController } from "../../src/renderer/features/explore/state/run-controller.ts";
+import type { RunHost } from "../../src/renderer/features/explore/state/run-host.ts";
+import { shownUs } from "../../src/renderer/features/explore/state/run-state.ts";
 import type { StepReply } from "../../src/shared/contract/step-views.ts";
 import { nextPush, startRequest, testLab } from "../support/lab-window.ts";
 import { type RunView, runToEnd } from "../support/run-to-end.ts";

@@ -1,8 +1,8 @@
 /** The timeline's automatic zoom shows single messages in every lab. Uses the lab service without a browser. */
 import { readdirSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
-import { cursorRatio, messagesMaxFor, readableSpan } from "../../src/renderer/maths/readable-span.ts";
-import { sampleTraffic } from "../../src/renderer/timeline/traffic-sample.ts";
+import { cursorRatio, messagesMaxFor, readableSpan } from "../../src/renderer/features/explore/timeline/readable-span.ts";
+import { sampleTraffic } from "../../src/renderer/features/explore/timeline/traffic-sample.ts";
 import { nextPush, startRequest, testLab } from "../support/lab-window.ts";
 
 const lab = testLab();

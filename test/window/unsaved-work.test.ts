@@ -1,9 +1,9 @@
 /** What the window can still offer when its connection to a real lab service ends. */
 import { afterAll, beforeEach, expect, test } from "vitest";
 import { readLessonFile } from "../../src/main/run/lesson-catalog.ts";
-import type { EditorController } from "../../src/renderer/state/editor/editor-controller.ts";
-import type { LabSource } from "../../src/renderer/state/editor/editor-route.ts";
-import { openEditor } from "../../src/renderer/state/editor/open-editor.ts";
+import type { EditorController } from "../../src/renderer/features/editor/state/editor-controller.ts";
+import { openEditor } from "../../src/renderer/features/editor/state/open-editor.ts";
+import type { LabSource } from "../../src/renderer/shell/editor-route.ts";
 import { listUnsavedWrites, unsavedWriters } from "../../src/renderer/state/unsaved-work.ts";
 import { type ProgramBlock, programBlocksOf } from "../../src/shared/lesson/exercise.ts";
 import type { BlockProgress } from "../../src/shared/lesson/progress.ts";

@@ -1,10 +1,10 @@
 /** The workbench's controller, connected to a real lab service. */
 import { readdirSync, readFileSync } from "node:fs";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import type { RunHost } from "../../src/renderer/state/run-host.ts";
-import type { FinishedTest } from "../../src/renderer/state/workbench/code-test.ts";
-import { WorkbenchController } from "../../src/renderer/state/workbench/workbench-controller.ts";
-import { unattendedEventsMax } from "../../src/renderer/state/workbench/workbench-run.ts";
+import type { RunHost } from "../../src/renderer/features/explore/state/run-host.ts";
+import type { FinishedTest } from "../../src/renderer/features/workbench/state/code-test.ts";
+import { WorkbenchController } from "../../src/renderer/features/workbench/state/workbench-controller.ts";
+import { unattendedEventsMax } from "../../src/renderer/features/workbench/state/workbench-run.ts";
 import { searchSpecDefault } from "../../src/shared/search/search-spec.ts";
 import { greetingLab, greetingPrograms } from "../support/greeting-lab.ts";
 import { startRequest, type TestLab, testLab } from "../support/lab-window.ts";

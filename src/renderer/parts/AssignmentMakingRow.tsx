@@ -1,6 +1,6 @@
 /** A banner for an assignment that is being made or is not saved, while its dialog is closed. */
 import type { ReactElement } from "react";
-import { isUnfinished } from "../state/assignment-maker.ts";
+import { isUnfinished } from "../features/assignments/state/assignment-maker.ts";
 import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
 import { useApp } from "./context.ts";

@@ -1,8 +1,8 @@
 /** Opens files dropped anywhere on the window, on any screen. */
 import { FileDown } from "lucide-react";
 import { type ReactElement, useEffect, useState } from "react";
-import { importFiles } from "../state/import-files.ts";
-import type { FileHandle } from "../state/own-labs.ts";
+import { importFiles } from "../app/import-files.ts";
+import type { FileHandle } from "../app/own-labs.ts";
 import { strings } from "../strings.ts";
 import { useApp } from "./context.ts";
 

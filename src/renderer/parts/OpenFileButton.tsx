@@ -1,7 +1,7 @@
 /** Opens a file through the native dialog in Electron, or a file input in the browser. */
 import { FolderOpen } from "lucide-react";
 import { type ReactElement, useRef } from "react";
-import { fileExtensions, importFiles, openFileDialog } from "../state/import-files.ts";
+import { fileExtensions, importFiles, openFileDialog } from "../app/import-files.ts";
 import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
 import { useApp } from "./context.ts";

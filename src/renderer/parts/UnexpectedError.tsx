@@ -1,6 +1,6 @@
 /** Error boundary: when rendering throws, logs the error and shows where the log is. */
 import { Component, type ReactNode, useEffect, useState } from "react";
-import type { AppController } from "../state/app-controller.ts";
+import type { AppController } from "../app/app-controller.ts";
 import { strings } from "../strings.ts";
 import { Logo } from "./Logo.tsx";
 

@@ -1,6 +1,6 @@
 /** Lays out the fault labels on the time bars and on a lesson's charts. Pure. */
 import type { Plan } from "../../shared/plan/plan.ts";
-import type { FaultMark } from "../state/run-state.ts";
+import type { FaultMark } from "../features/explore/state/run-state.ts";
 import { strings } from "../strings.ts";
 
 interface TimeRange {

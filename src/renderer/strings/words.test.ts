@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { drawingLabels } from "../../shared/drawing/labels.ts";
 import { nodeStatuses } from "../../shared/projection/snapshot.ts";
 import { strings } from "../strings.ts";
-import { viewStrings } from "./views/parts.ts";
+import { viewStrings } from "../views/parts/strings.ts";
 
 test("tables, drawings and service views use the same label for each state", () => {
 	expect(strings.nodeStates).toEqual(drawingLabels.nodeStates);

@@ -13,7 +13,7 @@
 import type { ComponentType } from "react";
 import type { Plan } from "../../shared/plan/plan.ts";
 import type { FactEntry } from "../../shared/projection/latest-facts.ts";
-import type { RunController } from "../state/run-controller.ts";
+import type { RunController } from "../features/explore/state/run-controller.ts";
 
 export interface ViewProps {
 	readonly plan: Plan;

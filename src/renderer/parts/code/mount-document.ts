@@ -1,7 +1,7 @@
 /** Shows a document in a CodeMirror view. The document, with its undo history, outlives the view. */
 import type { Extension } from "@codemirror/state";
 import { EditorView } from "@codemirror/view";
-import type { EditorDocument } from "../../state/editor/editor-document.ts";
+import type { EditorDocument } from "../../state/editor-document.ts";
 
 export interface MountedDocument {
 	readonly view: EditorView;

@@ -1,8 +1,8 @@
 /** Lesson drawing of broadcast as a group chat: each node's messages in delivery order, with causal-order violations marked. */
 import { type ReactElement, useMemo } from "react";
 import { useStore } from "../../state/store.ts";
-import { lessonChatStrings as labels } from "../../strings/views/lesson-drawings.ts";
 import { strings } from "../../strings.ts";
+import { lessonChatStrings as labels } from "../drawing/lesson-strings.ts";
 import { useRunFacts } from "../drawing/use-run-facts.ts";
 import type { DrawingProps } from "../view.ts";
 import { broadcastFacts, type Delivery, type Receiver, readBroadcast } from "./model.ts";

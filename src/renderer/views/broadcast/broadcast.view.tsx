@@ -1,8 +1,8 @@
 /** Broadcast view: each member's messages in delivery order, with causal-order violations marked. */
 
 import type { ReactElement } from "react";
-import { broadcastStrings as labels } from "../../strings/views/broadcast.ts";
 import { ChatDrawing } from "./ChatDrawing.tsx";
+import { broadcastStrings as labels } from "./strings.ts";
 import "./broadcast.css";
 import { Badge, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";

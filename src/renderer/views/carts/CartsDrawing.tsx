@@ -1,12 +1,12 @@
 /** Lesson drawing of a shop: its servers with their carts, and the database if it stores them. */
 import { type ReactElement, useMemo } from "react";
-import type { RunController } from "../../state/run-controller.ts";
+import type { RunController } from "../../features/explore/state/run-controller.ts";
 import { useStore } from "../../state/store.ts";
-import { lessonCartsStrings as labels } from "../../strings/views/lesson-carts.ts";
 import { NodeButton } from "../drawing/NodeButton.tsx";
 import { useRunFacts } from "../drawing/use-run-facts.ts";
 import type { DrawingProps } from "../view.ts";
 import { buildShopModel, type CartModel } from "./drawing-model.ts";
+import { lessonCartsStrings as labels } from "./lesson-strings.ts";
 import { cartFacts } from "./model.ts";
 import "../drawing/boxes.css";
 import "./carts-drawing.css";

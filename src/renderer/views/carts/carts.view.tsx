@@ -4,9 +4,9 @@
  */
 
 import type { ReactElement } from "react";
-import { cartsStrings as labels } from "../../strings/views/carts.ts";
 import { CartsDrawing } from "./CartsDrawing.tsx";
 import { type CartRow, cartFacts, readCarts, type ServerStorage, type StoredCart } from "./model.ts";
+import { cartsStrings as labels } from "./strings.ts";
 import "./carts.css";
 import { Badge, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";

@@ -2,15 +2,15 @@
 import { Check, Clock, X } from "lucide-react";
 import { type ReactElement, useMemo } from "react";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";
+import { shownUs } from "../../features/explore/state/run-state.ts";
 import { timeText } from "../../parts/time-text.ts";
-import { shownUs } from "../../state/run-state.ts";
 import { useStore } from "../../state/store.ts";
-import { lessonClocksStrings as labels } from "../../strings/views/lesson-clocks.ts";
 import { CaptionedDrawing } from "../drawing/CaptionedDrawing.tsx";
 import { useRunFacts } from "../drawing/use-run-facts.ts";
 import type { DrawingProps } from "../view.ts";
 import { clockCaptions } from "./captions.ts";
 import { buildClocksModel, type ClockModel, clocksModelFacts, type WriteModel } from "./drawing-model.ts";
+import { lessonClocksStrings as labels } from "./lesson-strings.ts";
 import { timeOfDay } from "./model.ts";
 import "./clocks-drawing.css";
 

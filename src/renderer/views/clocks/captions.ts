@@ -1,5 +1,5 @@
 /** Captions for clock synchronisation: each clock's error. Pure. */
-import { lessonClockStrings as labels } from "../../strings/views/lesson-drawings.ts";
+import { lessonClockStrings as labels } from "../drawing/lesson-strings.ts";
 import type { Caption, CaptionSource } from "../view.ts";
 import { clockFacts, readSyncedClocks } from "./model.ts";
 

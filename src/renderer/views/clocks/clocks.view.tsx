@@ -5,8 +5,8 @@
 
 import type { ReactElement, ReactNode } from "react";
 import { shortDuration } from "../../../shared/drawing/time-scale.ts";
-import { clockStrings as labels } from "../../strings/views/clocks.ts";
 import { ClocksDrawing } from "./ClocksDrawing.tsx";
+import { clockStrings as labels } from "./strings.ts";
 import "./clocks.css";
 import { Badge, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";

@@ -1,8 +1,8 @@
 /** Captions for atomic commit: each node's state in the latest transaction. Pure. */
 
 import { timeText } from "../../parts/time-text.ts";
-import { lessonCommitStrings as labels } from "../../strings/views/lesson-commit.ts";
 import type { Caption, CaptionSource } from "../view.ts";
+import { lessonCommitStrings as labels } from "./lesson-strings.ts";
 import { type CommitCell, commitFacts, readCommit } from "./model.ts";
 
 /** Shorter waits for a decision are normal and not shown. */

@@ -2,8 +2,8 @@
 
 import type { ReactElement } from "react";
 import { shortDuration } from "../../../shared/drawing/time-scale.ts";
-import { commitStrings as labels } from "../../strings/views/commit.ts";
 import { commitCaptions } from "./captions.ts";
+import { commitStrings as labels } from "./strings.ts";
 import "./commit.css";
 import { Badge, type BadgeProps, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";

@@ -6,11 +6,11 @@ import type { ReactElement } from "react";
 import { useApp } from "../../parts/context.ts";
 import type { JobView } from "../../state/contract-types.ts";
 import { useStore } from "../../state/store.ts";
-import { couplingStrings } from "../../strings/views/coupling.ts";
 import { Badge } from "../parts/Badge.tsx";
 import { Bar } from "../parts/Bar.tsx";
 import { LogBars, type LogGroup } from "../parts/LogBars.tsx";
 import { Section } from "../parts/Section.tsx";
+import { couplingStrings } from "./strings.ts";
 
 const labels = couplingStrings.measured;
 const scale = { fromNs: 1, toNs: 2e9 };

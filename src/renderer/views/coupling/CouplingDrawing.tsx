@@ -1,11 +1,11 @@
 /** Lesson drawing that compares threads sharing memory with nodes sending messages on the same workloads. */
 import { type CSSProperties, type ReactElement, useMemo } from "react";
 import { timeText } from "../../parts/time-text.ts";
-import { lessonCouplingStrings as labels } from "../../strings/views/lesson-coupling.ts";
 import { MessageIcon } from "../drawing/NodeIcon.tsx";
 import { useRunFacts } from "../drawing/use-run-facts.ts";
 import type { DrawingProps } from "../view.ts";
 import { buildCouplingModel, type WorkloadTimes } from "./drawing-model.ts";
+import { lessonCouplingStrings as labels } from "./lesson-strings.ts";
 import { couplingFacts } from "./model.ts";
 import "./coupling-drawing.css";
 

@@ -4,8 +4,8 @@
  */
 
 import type { ReactElement } from "react";
-import { couplingStrings as labels } from "../../strings/views/coupling.ts";
 import { CouplingDrawing } from "./CouplingDrawing.tsx";
+import { couplingStrings as labels } from "./strings.ts";
 import "./coupling.css";
 import { Badge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";

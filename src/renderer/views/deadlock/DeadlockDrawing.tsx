@@ -7,11 +7,11 @@ import { paintNode } from "../../../shared/drawing/topology/node-painter.ts";
 import type { PlacedVertex } from "../../../shared/drawing/topology/topology-layout.ts";
 import { Painted } from "../../drawing/Painted.tsx";
 import { useStore } from "../../state/store.ts";
-import { lessonDeadlockStrings as labels } from "../../strings/views/lesson-deadlock.ts";
 import { layOutLesson } from "../drawing/lesson-layout.ts";
 import { useDrawingSize } from "../drawing/use-drawing-size.ts";
 import { useRunFacts } from "../drawing/use-run-facts.ts";
 import type { DrawingProps } from "../view.ts";
+import { lessonDeadlockStrings as labels } from "./lesson-strings.ts";
 import { deadlockFacts, readDeadlockMembers } from "./model.ts";
 import "./deadlock-drawing.css";
 

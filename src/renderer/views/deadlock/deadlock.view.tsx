@@ -2,8 +2,8 @@
 
 import type { ReactElement } from "react";
 import { shortDuration } from "../../../shared/drawing/time-scale.ts";
-import { deadlockStrings as labels } from "../../strings/views/deadlock.ts";
 import { DeadlockDrawing } from "./DeadlockDrawing.tsx";
+import { deadlockStrings as labels } from "./strings.ts";
 import "./deadlock.css";
 import { Badge, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";

@@ -1,6 +1,6 @@
 /** The cluster drawing with a caption for each node at the displayed time. */
 import { type ReactElement, useMemo } from "react";
-import { shownUs } from "../../state/run-state.ts";
+import { shownUs } from "../../features/explore/state/run-state.ts";
 import { useStore } from "../../state/store.ts";
 import type { CaptionSource, DrawingProps } from "../view.ts";
 import { ClusterDrawing } from "./ClusterDrawing.tsx";

@@ -13,7 +13,7 @@ import { paintTopology } from "../../../shared/drawing/topology/topology-painter
 import type { NodeLook, TopologyScene } from "../../../shared/drawing/topology/topology-scene.ts";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";
 import { Painted } from "../../drawing/Painted.tsx";
-import { isPlaying } from "../../state/run-state.ts";
+import { isPlaying } from "../../features/explore/state/run-state.ts";
 import { useStore } from "../../state/store.ts";
 import { prefersReducedMotion } from "../../state/theme.ts";
 import { strings } from "../../strings.ts";

@@ -1,8 +1,8 @@
 /** Lesson drawing of many web servers: one cell each, filled according to its load. */
 import { type ReactElement, useMemo } from "react";
-import type { RunController } from "../../state/run-controller.ts";
+import type { RunController } from "../../features/explore/state/run-controller.ts";
 import { useStore } from "../../state/store.ts";
-import { lessonServersStrings as labels } from "../../strings/views/lesson-servers.ts";
+import { lessonServersStrings as labels } from "../pair/lesson-strings.ts";
 import { ServerGrid } from "../parts/ServerGrid.tsx";
 import { computeServerLoads } from "./server-loads.ts";
 

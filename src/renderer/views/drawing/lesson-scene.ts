@@ -4,7 +4,7 @@ import { describeScene, isBlocked, type NodeLook, type TopologyScene } from "../
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";
 import { formatThousands } from "../../../shared/units.ts";
-import type { RunState } from "../../state/run-state.ts";
+import type { RunState } from "../../features/explore/state/run-state.ts";
 import { strings } from "../../strings.ts";
 import type { Captions } from "../view.ts";
 

@@ -1,8 +1,8 @@
 /** Hook for the link traffic in a short window before a run's displayed time. */
 import { useEffect, useState } from "react";
+import type { RunController } from "../../features/explore/state/run-controller.ts";
+import { isPlaying, shownUs } from "../../features/explore/state/run-state.ts";
 import { LatestRequest } from "../../state/latest-request.ts";
-import type { RunController } from "../../state/run-controller.ts";
-import { isPlaying, shownUs } from "../../state/run-state.ts";
 import { aggregateTraffic, type LinkTraffic } from "./traffic.ts";
 
 const windowUs = 120_000;

@@ -3,10 +3,10 @@ import { HardDrive } from "lucide-react";
 import { type ReactElement, useMemo } from "react";
 import { stateSampled } from "../../../os/drives/fact-names.ts";
 import { useStore } from "../../state/store.ts";
-import { lessonDrivesStrings as labels } from "../../strings/views/lesson-drives.ts";
 import { useRunFacts } from "../drawing/use-run-facts.ts";
 import type { DrawingProps } from "../view.ts";
 import { buildDriveRacks, type RackModel } from "./drawing-model.ts";
+import { lessonDrivesStrings as labels } from "./lesson-strings.ts";
 import "../drawing/boxes.css";
 import "./drives-drawing.css";
 

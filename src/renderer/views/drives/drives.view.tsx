@@ -2,7 +2,6 @@
 
 import type { ReactElement } from "react";
 import { useRun, useRunState } from "../../parts/context.ts";
-import { drivesStrings as labels } from "../../strings/views/drives.ts";
 import { Badge } from "../parts/Badge.tsx";
 import { Bar } from "../parts/Bar.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
@@ -13,6 +12,7 @@ import { Section } from "../parts/Section.tsx";
 import { StatusLine } from "../parts/StatusLine.tsx";
 import { DrivesDrawing } from "./DrivesDrawing.tsx";
 import { type DriveDay, type DriveYear, drivesFacts, readDriveYear } from "./model.ts";
+import { drivesStrings as labels } from "./strings.ts";
 import "./drives.css";
 import type { ServiceView, ViewProps } from "../view.ts";
 

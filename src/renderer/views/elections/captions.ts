@@ -1,5 +1,5 @@
 /** Captions for elections: the leader that each node follows. Pure. */
-import { lessonElectionStrings as labels } from "../../strings/views/lesson-drawings.ts";
+import { lessonElectionStrings as labels } from "../drawing/lesson-strings.ts";
 import type { Caption, CaptionSource } from "../view.ts";
 import { electionFacts, readElectionMembers } from "./model.ts";
 

@@ -1,7 +1,6 @@
 /** Elections view: each member's leader, and each round's message count compared with the textbook formula. */
 
 import type { ReactElement } from "react";
-import { electionStrings as labels } from "../../strings/views/elections.ts";
 import { Badge, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
 import { FormulaComparison } from "../parts/FormulaComparison.tsx";
@@ -11,6 +10,7 @@ import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
 import { electionCaptions } from "./captions.ts";
 import { countFollowers, type ElectionMember, electionFacts, type Round, readElectionMembers, readRounds } from "./model.ts";
+import { electionStrings as labels } from "./strings.ts";
 
 const roundsMax = 5;
 

@@ -5,11 +5,11 @@
 import { Flame, FolderOpen, Image, Laptop, Save } from "lucide-react";
 import { type ReactElement, useMemo } from "react";
 import { useStore } from "../../state/store.ts";
-import { lessonFilesStrings as labels } from "../../strings/views/lesson-files.ts";
 import { NodeButton } from "../drawing/NodeButton.tsx";
 import { useRunFacts } from "../drawing/use-run-facts.ts";
 import type { DrawingProps } from "../view.ts";
 import { buildFileLocations, type FileLocations, fileLocationFacts, type RegionModel } from "./drawing-model.ts";
+import { lessonFilesStrings as labels } from "./lesson-strings.ts";
 import "../drawing/boxes.css";
 import "./files-drawing.css";
 

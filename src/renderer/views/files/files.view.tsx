@@ -5,8 +5,8 @@
 
 import { HardDrive } from "lucide-react";
 import type { ReactElement } from "react";
-import { filesStrings as labels } from "../../strings/views/files.ts";
 import { FilesDrawing } from "./FilesDrawing.tsx";
+import { filesStrings as labels } from "./strings.ts";
 import "./files.css";
 import { Badge, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";

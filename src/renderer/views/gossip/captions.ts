@@ -1,5 +1,5 @@
 /** Captions for gossip: which nodes know the rumour. Pure. */
-import { lessonGossipStrings as labels } from "../../strings/views/lesson-drawings.ts";
+import { lessonGossipStrings as labels } from "../drawing/lesson-strings.ts";
 import type { Caption, CaptionSource } from "../view.ts";
 import { gossipFacts, readRumour } from "./model.ts";
 

@@ -1,8 +1,8 @@
 /** Gossip view: the round in which each member learned the rumour, and the actual and expected spread. */
 
 import type { ReactElement } from "react";
-import { gossipStrings as labels } from "../../strings/views/gossip.ts";
 import { gossipCaptions } from "./captions.ts";
+import { gossipStrings as labels } from "./strings.ts";
 import "./gossip.css";
 import { Badge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";

@@ -1,5 +1,5 @@
 /** Captions for membership: how many nodes consider each node crashed. Pure. */
-import { lessonMembershipStrings as labels } from "../../strings/views/lesson-drawings.ts";
+import { lessonMembershipStrings as labels } from "../drawing/lesson-strings.ts";
 import type { Caption, CaptionSource } from "../view.ts";
 import { membershipFacts, readMembers } from "./model.ts";
 

@@ -4,10 +4,10 @@
  */
 
 import type { ReactElement } from "react";
-import { membershipStrings as labels } from "../../strings/views/membership.ts";
-import { viewStrings } from "../../strings/views/parts.ts";
+import { viewStrings } from "../parts/strings.ts";
 import { membershipCaptions } from "./captions.ts";
 import { membershipFacts, type PeerState, readMembers, type Summary, summariseMembership } from "./model.ts";
+import { membershipStrings as labels } from "./strings.ts";
 import "./membership.css";
 import { Badge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";

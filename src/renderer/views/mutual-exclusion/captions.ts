@@ -1,5 +1,5 @@
 /** Captions for mutual exclusion: which nodes are in the critical section or waiting. Pure. */
-import { lessonMutexStrings as labels } from "../../strings/views/lesson-drawings.ts";
+import { lessonMutexStrings as labels } from "../drawing/lesson-strings.ts";
 import type { Caption, CaptionSource } from "../view.ts";
 import { mutexFacts, readContenders } from "./model.ts";
 

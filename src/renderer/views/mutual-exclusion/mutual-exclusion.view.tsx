@@ -2,8 +2,8 @@
 
 import type { ReactElement } from "react";
 import { shortDuration } from "../../../shared/drawing/time-scale.ts";
-import { mutexStrings as labels } from "../../strings/views/mutual-exclusion.ts";
 import { mutexCaptions } from "./captions.ts";
+import { mutexStrings as labels } from "./strings.ts";
 import "./mutual-exclusion.css";
 import { Badge, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";

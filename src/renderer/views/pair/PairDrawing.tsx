@@ -2,8 +2,8 @@
 import { Check, X } from "lucide-react";
 import { type ReactElement, useMemo } from "react";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";
+import type { RunController } from "../../features/explore/state/run-controller.ts";
 import { timeText } from "../../parts/time-text.ts";
-import type { RunController } from "../../state/run-controller.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { NodeIcon } from "../drawing/NodeIcon.tsx";

@@ -4,9 +4,9 @@
  */
 
 import type { ReactElement } from "react";
-import { pairStrings as labels } from "../../strings/views/pair.ts";
 import { isConflict, type PairModel, type PairRecord, type PairServer, pairFacts, readPair } from "./model.ts";
 import { PairDrawing } from "./PairDrawing.tsx";
+import { pairStrings as labels } from "./strings.ts";
 import "./pair.css";
 import { Badge, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";

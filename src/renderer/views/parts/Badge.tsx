@@ -26,8 +26,8 @@ import {
 } from "lucide-react";
 import type { ReactElement } from "react";
 import type { Tone } from "../../../shared/drawing/node-state.ts";
-import { viewStrings } from "../../strings/views/parts.ts";
 import type { ViewProps } from "../view.ts";
+import { viewStrings } from "./strings.ts";
 
 const icons = {
 	check: CircleCheck,

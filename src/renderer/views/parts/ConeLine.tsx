@@ -1,9 +1,9 @@
 /** Footer of a view while an event is selected: counts the facts in the event's causal past and future, and explains their markers. */
 import type { ReactElement } from "react";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
+import { type Causality, coneSideOfEvent } from "../../features/explore/state/run-state.ts";
 import { coneSigns } from "../../parts/ConeSign.tsx";
-import { type Causality, coneSideOfEvent } from "../../state/run-state.ts";
-import { viewStrings } from "../../strings/views/parts.ts";
+import { viewStrings } from "./strings.ts";
 
 const labels = viewStrings.cone;
 

@@ -4,8 +4,8 @@
  * context.
  */
 import { createContext, type KeyboardEvent, type ReactElement, type ReactNode, useContext } from "react";
+import type { Causality } from "../../features/explore/state/run-state.ts";
 import { ConeSign, coneSigns } from "../../parts/ConeSign.tsx";
-import type { Causality } from "../../state/run-state.ts";
 import { strings } from "../../strings.ts";
 import { computeHighlight, type Highlight, type SourceEvents, toEventIndexes } from "./highlight.ts";
 

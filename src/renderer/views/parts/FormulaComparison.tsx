@@ -1,8 +1,8 @@
 /** Compares a measured count with a textbook formula: two bars on one scale and a result badge. */
 import type { ReactElement } from "react";
-import { comparisonStrings as labels } from "../../strings/views/parts.ts";
 import { Badge } from "./Badge.tsx";
 import { Bar } from "./Bar.tsx";
+import { comparisonStrings as labels } from "./strings.ts";
 import "./formula-comparison.css";
 import { FactLink } from "./FactLink.tsx";
 import type { SourceEvents } from "./highlight.ts";

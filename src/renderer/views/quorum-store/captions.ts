@@ -1,6 +1,7 @@
 /** Captions for the quorum store: the number of items in each node's replica of a cart. Pure. */
-import { lessonLeaderlessStrings as labels } from "../../strings/views/lesson-leaderless.ts";
+
 import type { Caption, CaptionSource } from "../view.ts";
+import { lessonLeaderlessStrings as labels } from "./lesson-strings.ts";
 import { quorumFacts, readQuorum } from "./model.ts";
 
 export const quorumStoreCaptions: CaptionSource = {

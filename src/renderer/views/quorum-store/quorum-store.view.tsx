@@ -4,13 +4,13 @@
  */
 
 import type { ReactElement } from "react";
-import { quorumStrings as labels } from "../../strings/views/quorum-store.ts";
 import { Badge, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
 import { FactLink } from "../parts/FactLink.tsx";
 import { Grid } from "../parts/Grid.tsx";
 import { Section } from "../parts/Section.tsx";
 import { quorumStoreCaptions } from "./captions.ts";
+import { quorumStrings as labels } from "./strings.ts";
 import "./quorum-store.css";
 import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";

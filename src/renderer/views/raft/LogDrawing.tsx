@@ -1,13 +1,13 @@
 /** Lesson drawing of a replicated log: one row per server with its latest entries. */
 import { type ReactElement, useMemo } from "react";
-import type { RunController } from "../../state/run-controller.ts";
+import type { RunController } from "../../features/explore/state/run-controller.ts";
 import { useStore } from "../../state/store.ts";
-import { lessonLogStrings as labels } from "../../strings/views/lesson-log.ts";
 import { strings } from "../../strings.ts";
 import { NodeIcon } from "../drawing/NodeIcon.tsx";
 import { useRunFacts } from "../drawing/use-run-facts.ts";
 import type { DrawingProps } from "../view.ts";
 import { buildLogModel, type EntryState, type LogRow, logFacts } from "./drawing-model.ts";
+import { lessonLogStrings as labels } from "./lesson-strings.ts";
 import "./log-drawing.css";
 
 const entriesMax = 10;

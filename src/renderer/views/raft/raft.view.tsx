@@ -5,11 +5,11 @@
 
 import type { CSSProperties, ReactElement } from "react";
 import { shortDuration } from "../../../shared/drawing/time-scale.ts";
-import { raftStrings as labels } from "../../strings/views/raft.ts";
 import { Badge, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
 import { Legend, type LegendItem } from "../parts/Legend.tsx";
 import { LogDrawing } from "./LogDrawing.tsx";
+import { raftStrings as labels } from "./strings.ts";
 import "./raft.css";
 import { FactLink, highlightClass, useHighlight } from "../parts/FactLink.tsx";
 import { memoRow } from "../parts/memo-row.ts";

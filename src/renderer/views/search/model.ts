@@ -1,10 +1,10 @@
 /** View model for search: the latest query, the servers that delayed it, and totals over all queries. Pure. */
 import { queriesCounted, queryAnswered } from "../../../os/search/fact-names.ts";
-import { searchStrings as labels } from "../../strings/views/search.ts";
 import { listMembers, selectFacts } from "../parts/members.ts";
 import type { ServerCell } from "../parts/server-cell.ts";
 import { readBoolean, readNumber, readStrings } from "../parts/values.ts";
 import type { ViewProps } from "../view.ts";
+import { searchStrings as labels } from "./strings.ts";
 
 export interface SearchModel {
 	readonly cells: readonly ServerCell[];

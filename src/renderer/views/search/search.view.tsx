@@ -2,7 +2,6 @@
 import type { ReactElement } from "react";
 import { queriesCounted, queryAnswered } from "../../../os/search/fact-names.ts";
 import { timeText } from "../../parts/time-text.ts";
-import { searchStrings as labels } from "../../strings/views/search.ts";
 import { Badge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
 import { FactLink } from "../parts/FactLink.tsx";
@@ -10,6 +9,7 @@ import { ServerGrid } from "../parts/ServerGrid.tsx";
 import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
 import { readSearch } from "./model.ts";
+import { searchStrings as labels } from "./strings.ts";
 
 function SearchView(props: ViewProps): ReactElement {
 	const search = readSearch(props);

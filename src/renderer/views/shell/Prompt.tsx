@@ -1,7 +1,7 @@
 /** The terminal's input line, with tab completion and history. */
 import { type KeyboardEvent, type ReactElement, type SyntheticEvent, useId, useState } from "react";
-import { shellStrings as labels } from "../../strings/views/shell.ts";
 import { commonPrefix, completions, type ShellCommand } from "./model.ts";
+import { shellStrings as labels } from "./strings.ts";
 import "./shell.css";
 
 /** Marks a key that an input method handled. Safari clears `isComposing` before the Enter that confirms the text. */

@@ -1,14 +1,14 @@
 /** Lesson drawing of a cluster with a laptop's terminal below it. The student can type while the lesson step awaits an action. */
 import { type ReactElement, useEffect, useMemo, useRef } from "react";
+import { shownUs } from "../../features/explore/state/run-state.ts";
 import { Scroll } from "../../parts/Scroll.tsx";
 import { clockText, timeText } from "../../parts/time-text.ts";
-import { shownUs } from "../../state/run-state.ts";
 import { useStore } from "../../state/store.ts";
-import { lessonShellStrings as labels } from "../../strings/views/lesson-shell.ts";
 import { ClusterDrawing } from "../drawing/ClusterDrawing.tsx";
 import { useRunFacts } from "../drawing/use-run-facts.ts";
 import type { DrawingProps } from "../view.ts";
 import { buildShellModel, shellModelFacts } from "./drawing-model.ts";
+import { lessonShellStrings as labels } from "./lesson-strings.ts";
 import type { HistoryEntry } from "./model.ts";
 import { Prompt } from "./Prompt.tsx";
 import "./shell-drawing.css";

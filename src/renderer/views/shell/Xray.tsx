@@ -4,9 +4,9 @@ import type { CallReply } from "../../../shared/contract/calls.ts";
 import { shortDuration } from "../../../shared/drawing/time-scale.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { useRun } from "../../parts/context.ts";
-import { shellStrings as labels } from "../../strings/views/shell.ts";
 import { Grid } from "../parts/Grid.tsx";
 import type { HistoryEntry } from "./model.ts";
+import { shellStrings as labels } from "./strings.ts";
 
 type XrayReply = CallReply<"log.xray">;
 

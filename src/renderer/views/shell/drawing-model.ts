@@ -2,10 +2,10 @@
 import { copyStored } from "../../../os/store/fact-names.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
-import { lessonShellStrings as labels } from "../../strings/views/lesson-shell.ts";
 import { selectFacts } from "../parts/members.ts";
 import { readString } from "../parts/values.ts";
 import type { Caption } from "../view.ts";
+import { lessonShellStrings as labels } from "./lesson-strings.ts";
 import { type Laptop, readLaptops, shellFacts } from "./model.ts";
 
 export const shellModelFacts: readonly string[] = [...shellFacts, copyStored];

@@ -6,13 +6,13 @@
 import { type ReactElement, useEffect, useRef, useState } from "react";
 import { clockText } from "../../../shared/drawing/time-scale.ts";
 import { Scroll } from "../../parts/Scroll.tsx";
-import { shellStrings as labels } from "../../strings/views/shell.ts";
 import { Badge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
 import { FactLink, highlightClass, useHighlight } from "../parts/FactLink.tsx";
 import { Section } from "../parts/Section.tsx";
 import { type HistoryEntry, readLaptops, shellFacts } from "./model.ts";
 import { ShellDrawing } from "./ShellDrawing.tsx";
+import { shellStrings as labels } from "./strings.ts";
 import "./shell.css";
 import { memoRow } from "../parts/memo-row.ts";
 import type { ServiceView, ViewProps } from "../view.ts";

@@ -1,5 +1,5 @@
 /** Captions for snapshots: each bank branch's balance. Pure. */
-import { lessonBankStrings as labels } from "../../strings/views/lesson-drawings.ts";
+import { lessonBankStrings as labels } from "../drawing/lesson-strings.ts";
 import type { Caption, CaptionSource } from "../view.ts";
 import { readBank, snapshotFacts } from "./model.ts";
 

@@ -2,7 +2,6 @@
 
 import type { CSSProperties, ReactElement } from "react";
 import { formatThousands } from "../../../shared/units.ts";
-import { snapshotStrings as labels } from "../../strings/views/snapshot.ts";
 import { Badge, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
 import { FactLink, highlightClass, useHighlight } from "../parts/FactLink.tsx";
@@ -10,6 +9,7 @@ import { FormulaComparison } from "../parts/FormulaComparison.tsx";
 import { Grid } from "../parts/Grid.tsx";
 import { Section } from "../parts/Section.tsx";
 import { snapshotCaptions } from "./captions.ts";
+import { snapshotStrings as labels } from "./strings.ts";
 import "./snapshot.css";
 import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";

@@ -1,14 +1,14 @@
 /** Lesson drawing of streaming from the viewer's side: the serving city, the screen and the buffer. */
 import { Pause, Play, X } from "lucide-react";
 import { type CSSProperties, type ReactElement, useMemo } from "react";
-import { shownUs } from "../../state/run-state.ts";
+import { shownUs } from "../../features/explore/state/run-state.ts";
 import { useStore } from "../../state/store.ts";
-import { streamingStrings } from "../../strings/views/streaming.ts";
 import { NodeIcon } from "../drawing/NodeIcon.tsx";
 import { useRunFacts } from "../drawing/use-run-facts.ts";
 import type { DrawingProps } from "../view.ts";
 import { buildFilmModel, type FilmCity, type FilmModel, type FilmPart } from "./drawing-model.ts";
 import { readPlayers, streamingFacts } from "./model.ts";
+import { streamingStrings } from "./strings.ts";
 import "./film-drawing.css";
 
 const labels = streamingStrings.lesson;

@@ -1,6 +1,5 @@
 /** A video player: its phase, its buffer, the film's segments coloured by server, and the latest routes. */
 import type { CSSProperties, ReactElement } from "react";
-import { streamingStrings as labels } from "../../strings/views/streaming.ts";
 import { Badge, type BadgeProps } from "../parts/Badge.tsx";
 import { Bar } from "../parts/Bar.tsx";
 import { FactLink, highlightClass, useHighlight } from "../parts/FactLink.tsx";
@@ -10,6 +9,7 @@ import { Section } from "../parts/Section.tsx";
 import { StatusLine } from "../parts/StatusLine.tsx";
 import type { LoadedSegment, PlayerState, Stall } from "./model.ts";
 import { Hops } from "./StreamingHops.tsx";
+import { streamingStrings as labels } from "./strings.ts";
 
 /** Longer films are grouped into this many cells. */
 const cellsMax = 80;

@@ -1,11 +1,11 @@
 /** Streaming view: each player's buffer and segments, the routes of the latest segments, the caches, server health and other viewers. */
 
 import type { ReactElement } from "react";
-import { streamingStrings as labels } from "../../strings/views/streaming.ts";
 import { EmptyView } from "../parts/EmptyView.tsx";
 import { FilmDrawing } from "./FilmDrawing.tsx";
 import { Player } from "./StreamingPlayer.tsx";
 import { Audiences, Caches, ServerHealthList } from "./StreamingServers.tsx";
+import { streamingStrings as labels } from "./strings.ts";
 import "./streaming.css";
 import type { ServiceView, ViewProps } from "../view.ts";
 import { readAudiences, readCaches, readPlayers, readServerHealth, streamingFacts } from "./model.ts";

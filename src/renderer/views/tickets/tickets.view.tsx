@@ -2,7 +2,6 @@
 
 import type { ReactElement } from "react";
 import { ticketReceived } from "../../../os/tickets/fact-names.ts";
-import { ticketsStrings as labels } from "../../strings/views/tickets.ts";
 import { Badge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
 import { FactLink } from "../parts/FactLink.tsx";
@@ -11,6 +10,7 @@ import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
 import { ticketCaptions } from "./captions.ts";
 import { type Client, readClients, type Ticket } from "./model.ts";
+import { ticketsStrings as labels } from "./strings.ts";
 import "./tickets.css";
 
 const ticketsMax = 8;

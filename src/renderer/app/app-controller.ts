@@ -1,0 +1,259 @@
+/** Top-level controller of the window: selects the screen, dialog and run to show, and owns the other controllers. No rendering. */
+import type { CallRequest } from "../../shared/contract/calls.ts";
+import { LabClient } from "../../shared/contract/client.ts";
+import type { OwnLabView } from "../../shared/contract/own-lab-calls.ts";
+import type { Push } from "../../shared/contract/pushes.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
+import { connectToLab } from "../connection/transport.ts";
+import { AssignmentMaker } from "../features/assignments/state/assignment-maker.ts";
+import { Batches } from "../features/batches/state/batches.ts";
+import { Editors } from "../features/editor/state/editors.ts";
+import { attemptToContinue } from "../features/explore/state/outdated-session.ts";
+import { RunController } from "../features/explore/state/run-controller.ts";
+import type { StageView } from "../features/explore/state/run-state.ts";
+import { Learners } from "../features/learners/state/learner.ts";
+import { StoredRuns } from "../features/library/state/stored-runs.ts";
+import { Marking } from "../features/marking/state/marking.ts";
+import type { AppHost } from "../shell/app-host.ts";
+import { type AppState, type Dialog, initialAppState } from "../shell/app-state.ts";
+import { ComparisonController } from "../shell/comparison-controller.ts";
+import { Jobs } from "../shell/jobs.ts";
+import { Listings } from "../shell/listings.ts";
+import { Messages } from "../shell/messages.ts";
+import { Navigation } from "../shell/navigation.ts";
+import type { RunView } from "../state/contract-types.ts";
+import { noticesForRun, withoutDialogNotices } from "../state/notices.ts";
+import { Store } from "../state/store.ts";
+import { applyTheme, nextTheme, savedTheme } from "../state/theme.ts";
+import { strings } from "../strings.ts";
+import { AppScreens } from "./app-screens.ts";
+import { Lessons } from "./lessons.ts";
+
+export interface AppDependencies {
+	readonly client?: LabClient;
+	/** Initial view for a run of this plan; undefined for the default. */
+	initialStage(plan: Plan): StageView | undefined;
+}
+
+export class AppController implements AppHost {
+	readonly client: LabClient;
+	readonly store: Store<AppState>;
+	readonly messages: Messages;
+	readonly jobs: Jobs;
+	readonly listings: Listings;
+	readonly lessons: Lessons;
+	/** The second run of a side-by-side comparison. */
+	readonly beside: ComparisonController;
+	/** Learner profiles and their progress. */
+	readonly learners: Learners;
+	readonly assignmentMaker: AssignmentMaker;
+	readonly marking: Marking;
+	readonly editors: Editors;
+	/** Sweeps and searches. */
+	readonly batches: Batches;
+	readonly storedRuns: StoredRuns;
+	readonly #initialStage: AppDependencies["initialStage"];
+	readonly #menuListeners = new Set<(action: Push<"menu">["action"]) => void>();
+
+	constructor({ client = new LabClient(connectToLab()), initialStage }: AppDependencies) {
+		this.client = client;
+		this.#initialStage = initialStage;
+		this.learners = new Learners({ client, fail: (error) => this.fail(error) });
+		this.marking = new Marking({ client, fail: (error) => this.fail(error) });
+		this.assignmentMaker = new AssignmentMaker({
+			client,
+			fail: (error) => this.fail(error, { isOfDialog: this.state.dialog?.kind === "makeAssignment" }),
+			save: (ticket) => this.save(ticket),
+		});
+		const theme = savedTheme();
+		applyTheme(theme);
+		this.store = new Store(initialAppState(theme));
+		this.messages = new Messages(this.store, client);
+		this.jobs = new Jobs({ store: this.store, client, messages: this.messages });
+		this.listings = new Listings({ store: this.store, client, messages: this.messages });
+		this.storedRuns = new StoredRuns({
+			host: this,
+			learners: this.learners,
+			runs: () => this.state.runs,
+			isTeaching: () => this.state.page === "teacher" || this.state.page === "marking",
+		});
+		this.lessons = new Lessons(this);
+		this.editors = new Editors(this);
+		this.batches = new Batches(this);
+		this.beside = new ComparisonController(this);
+		this.#listen();
+		client.welcome.then(
+			({ hasOpenDialog, areAnswersOff = false }) => {
+				this.store.set({ connection: "open", hasOpenDialog, areAnswersOff });
+				this.#startNavigation(this.listings.refreshAll(this.learners.load()));
+			},
+			(error: unknown) => this.store.set({ connection: "lost", disconnectReason: error instanceof Error ? error.message : "" }),
+		);
+	}
+
+	get state(): AppState {
+		return this.store.get();
+	}
+
+	// --- screens
+
+	show(run: RunView, message = ""): void {
+		if (message !== "") this.notify("note", message, { run: run.run });
+		void this.openRun(run);
+	}
+
+	async openRun(run: RunView): Promise<void> {
+		this.store.set({ isOpening: true });
+		this.openDialog(null);
+		try {
+			const opened = await RunController.open(this, run);
+			const previous = this.state.current;
+			const initialStage = this.#initialStage(opened.plan);
+			if (initialStage !== undefined) opened.setStage(initialStage);
+			if (previous !== null) {
+				const { stage, side, timeBase, serviceView } = previous.state;
+				if (previous.plan.labId === opened.plan.labId) opened.setStage(stage);
+				opened.setServiceView(serviceView);
+				opened.setSide(side === "inspect" ? "nodes" : side);
+				opened.setTimeBase(timeBase);
+				previous.close();
+			}
+			this.beside.close();
+			this.store.set({ current: opened, isExploring: true, notices: noticesForRun(this.state.notices, run.run) });
+			document.title = `${opened.plan.title} · ${strings.app.name}`;
+		} catch (error) {
+			this.fail(error);
+		}
+		this.store.set({ isOpening: false });
+	}
+
+	goHome(page: AppState["page"] = "start"): void {
+		this.leaveRun();
+		this.state.lesson?.close();
+		if (page !== "editor") this.editors.close();
+		this.store.set({ lesson: null, page });
+		document.title = strings.app.name;
+		void this.listings.refreshAll(this.learners.load());
+	}
+
+	leaveRun(): void {
+		this.beside.close();
+		this.state.current?.close();
+		this.store.set({ current: null, isExploring: false, dialog: null, notices: noticesForRun(this.state.notices, null) });
+	}
+
+	openDialog(dialog: Dialog | null): void {
+		this.assignmentMaker.clearIfSaved();
+		this.store.set({ dialog, notices: withoutDialogNotices(this.state.notices) });
+	}
+
+	cycleTheme(): void {
+		const theme = nextTheme(this.state.theme);
+		applyTheme(theme);
+		this.store.set({ theme });
+	}
+
+	// --- runs and sessions
+
+	async start(request: CallRequest<"runs.start">): Promise<RunView | undefined> {
+		this.store.set({ isOpening: true });
+		const started = await this.client.call("runs.start", request).catch((error: unknown) => this.fail(error, { isOfDialog: this.state.dialog !== null }));
+		this.store.set({ isOpening: false });
+		if (started !== undefined) await this.openRun(started.run);
+		return started?.run;
+	}
+
+	async openSession(session: string, branch = 0): Promise<void> {
+		const run = await this.storedRuns.open(session, branch);
+		if (run !== undefined) await this.openRun(run);
+	}
+
+	async continueSession(session: string): Promise<void> {
+		if ((await this.storedRuns.open(session, 0)) === undefined) return;
+		const opened = await attemptToContinue(
+			this,
+			{ session, branch: 0 },
+			this.client.call("runs.continue", { session, branch: 0, speed: 1, startPaused: true }),
+		);
+		if (opened !== undefined) await this.openRun(opened.run);
+	}
+
+	/** Shows a user's lab file: opens the new-run dialog if it was just opened, or offers a new run if it changed. */
+	showOwnLab(view: OwnLabView, { isOpened }: { readonly isOpened: boolean }): void {
+		this.store.set({ ownLabs: [...this.state.ownLabs.filter(({ own }) => own !== view.own), view] });
+		if (isOpened && view.lab !== null && view.problem === "") this.openDialog({ kind: "newRun", lab: view.lab.id, like: view.own });
+	}
+
+	/** The banner returns when the file changes. */
+	dismissOwnLab(dismissed: string): void {
+		this.store.set({ ownLabs: this.state.ownLabs.filter(({ own }) => own !== dismissed) });
+	}
+
+	/** Ends a run, whether or not a window shows it. */
+	async endRun({ run, session }: RunView): Promise<void> {
+		const ended = await this.attempt(this.client.call("runs.stop", { run }));
+		if (ended !== undefined && this.state.current?.id !== run) this.notify("note", strings.run.endedByUser(session));
+	}
+
+	// --- host interface for runs and lessons
+
+	notify(...args: Parameters<Messages["notify"]>): void {
+		this.messages.notify(...args);
+	}
+
+	showRejection(...args: Parameters<Messages["showRejection"]>): void {
+		this.messages.showRejection(...args);
+	}
+
+	fail(...args: Parameters<Messages["fail"]>): void {
+		this.messages.fail(...args);
+	}
+
+	attempt<Reply>(reply: Promise<Reply>): Promise<Reply | undefined> {
+		return this.messages.attempt(reply);
+	}
+
+	/** Saves the generated file that `ticket` identifies. */
+	save(ticket: string): ReturnType<Jobs["save"]> {
+		return this.jobs.save(ticket);
+	}
+
+	onMenu(listener: (action: Push<"menu">["action"]) => void): () => void {
+		this.#menuListeners.add(listener);
+		return () => this.#menuListeners.delete(listener);
+	}
+
+	/** Shows the app and engine versions. */
+	async showAbout(): Promise<void> {
+		const { appVersion, engineVersion } = await this.client.welcome;
+		this.notify("note", strings.app.about(appVersion, engineVersion));
+	}
+
+	#startNavigation(loaded: Promise<unknown>): void {
+		const navigation = new Navigation({ screens: new AppScreens(this, loaded), history, fail: (error) => this.fail(error) });
+		window.addEventListener("popstate", () => navigation.restore());
+		navigation.restore();
+	}
+
+	#listen(): void {
+		const { client } = this;
+		client.onClose((error) => this.store.set({ connection: "lost", disconnectReason: error.message }));
+		const findController = (run: string): RunController | undefined =>
+			[this.state.current, this.state.beside?.other].find((controller) => controller?.id === run) ?? undefined;
+		client.on("status", (status) => findController(status.run.run)?.onStatus(status));
+		client.on("reading", ({ run, done, total }) => findController(run)?.onReading(done, total));
+		client.on("paused", (paused) => findController(paused.run)?.onPaused(paused));
+		client.on("lines", ({ run, lines }) => findController(run)?.onLines(lines));
+		client.on("run", ({ run }) => {
+			if (run.isScratch !== true) this.store.set({ runs: [...this.state.runs.filter((other) => other.run !== run.run), run] });
+			findController(run.run)?.onRun(run);
+		});
+		client.on("runClosed", ({ run }) => this.store.set({ runs: this.state.runs.filter((other) => other.run !== run) }));
+		client.on("notice", ({ tone, text, error }) => this.notify(tone, text, error ?? {}));
+		client.on("openSession", ({ session }) => void this.openSession(session));
+		client.on("ownLab", ({ lab, isOpened }) => this.showOwnLab(lab, { isOpened }));
+		client.on("menu", ({ action }) => {
+			for (const listener of this.#menuListeners) listener(action);
+		});
+	}
+}

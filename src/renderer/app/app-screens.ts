@@ -1,0 +1,103 @@
+/** Translates between the window's state and routes. */
+import { assignCases } from "../../shared/assignment/student.ts";
+import type { Editors } from "../features/editor/state/editors.ts";
+import type { Marking } from "../features/marking/state/marking.ts";
+import type { AppHost } from "../shell/app-host.ts";
+import type { Screens } from "../shell/navigation.ts";
+import type { Route } from "../shell/route.ts";
+import { strings } from "../strings.ts";
+import type { Lessons } from "./lessons.ts";
+
+interface ScreensHost extends AppHost {
+	readonly lessons: Lessons;
+	readonly marking: Marking;
+	readonly editors: Editors;
+	openSession(session: string, branch: number): Promise<void>;
+}
+
+export class AppScreens implements Screens {
+	readonly #app: ScreensHost;
+	readonly #loaded: Promise<unknown>;
+
+	/** @param loaded resolves when the learners and the lists are loaded */
+	constructor(app: ScreensHost, loaded: Promise<unknown>) {
+		this.#app = app;
+		this.#loaded = loaded;
+	}
+
+	subscribe(listener: () => void): void {
+		this.#app.store.subscribe(listener);
+		this.#app.marking.store.subscribe(listener);
+		this.#app.editors.store.subscribe(listener);
+	}
+
+	route(): Route | null {
+		const { isOpening, page, assignment, lesson, current } = this.#app.state;
+		if (isOpening) return null;
+		const markedAssignment = page === "marking" ? this.#app.marking.store.get().opened?.assignment : undefined;
+		const editor = page === "editor" ? this.#app.editors.store.get().route : null;
+		return {
+			page,
+			...(editor === null ? {} : { editor }),
+			assignment: (page === "assignment" ? assignment?.id : markedAssignment) ?? null,
+			lesson: lesson?.id ?? null,
+			run: current === null ? null : { session: current.state.run.session, branch: current.state.run.branch },
+		};
+	}
+
+	async show(route: Route): Promise<void> {
+		const app = this.#app;
+		const currentRoute = this.route();
+		const isLessonOpen = route.lesson !== null && route.lesson === currentRoute?.lesson && route.assignment === currentRoute.assignment;
+		if (isLessonOpen) app.lessons.returnToLesson();
+		else {
+			if (!(await this.#showPage(route))) return;
+			if (route.lesson === null && route.run === null) return;
+			await this.#loaded;
+			// The user or the host may have opened something else meanwhile.
+			const latestRoute = this.route();
+			if (latestRoute?.page !== route.page || latestRoute.lesson !== null || latestRoute.run !== null) return;
+			if (route.lesson !== null) await this.#showLesson(route.lesson);
+		}
+		if (route.run === null) return;
+		await app.openSession(route.run.session, route.run.branch);
+	}
+
+	/** @returns false when another page is shown instead */
+	async #showPage({ page, assignment, editor }: Route): Promise<boolean> {
+		const app = this.#app;
+		if (page === "editor") {
+			if (editor !== undefined && (await app.editors.restore(editor))) return true;
+			app.goHome("build");
+			return false;
+		}
+		if (page === "assignment") {
+			await this.#loaded; // otherwise the page would ask a known student for their name
+			if (assignment !== null && app.lessons.reopenAssignment(assignment)) return true;
+			app.goHome();
+			app.notify("note", strings.app.reopenAssignment);
+			return false;
+		}
+		const isAllowed = !app.state.areAnswersOff || (page !== "teacher" && page !== "marking");
+		app.goHome(isAllowed ? page : "start");
+		if (isAllowed && assignment !== null) await this.#resumeMarking(assignment);
+		return isAllowed;
+	}
+
+	async #resumeMarking(assignment: string): Promise<void> {
+		const { marking } = this.#app;
+		if (marking.store.get().opened?.assignment === assignment) return;
+		// Not awaited: it continues interrupted marking, which can take minutes.
+		if ((await marking.listStarted()).some((started) => started.assignment === assignment)) void this.#app.attempt(marking.continue(assignment));
+	}
+
+	/** A lesson stays closed if its student has finished on this computer. */
+	async #showLesson(id: string): Promise<void> {
+		const { state, learners, lessons } = this.#app;
+		if (learners.current === null) return;
+		if (state.page !== "assignment" || state.assignment === null) return lessons.open(id);
+		const work = learners.assignedWork(state.assignment.id);
+		const assigned = work === null ? undefined : assignCases(state.assignment, work.student).find(({ lesson }) => lesson.id === id);
+		if (assigned !== undefined) return lessons.openAssigned(assigned);
+	}
+}

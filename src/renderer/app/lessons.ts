@@ -1,0 +1,89 @@
+/** Opens lessons and assignments, and switches between a lesson and its run in the full workspace. */
+import type { Assignment } from "../../shared/assignment/assignment.ts";
+import type { AssignedCase } from "../../shared/assignment/student.ts";
+import { defaultLessonSeed } from "../../shared/lesson/simulation.ts";
+import { AssignmentCache } from "../features/assignments/state/assignment-cache.ts";
+import { LessonController } from "../features/lessons/state/lesson-controller.ts";
+import { displayedRunPoint } from "../features/lessons/state/step-view.ts";
+import type { AppHost } from "../shell/app-host.ts";
+import { userLanguage } from "../state/user-language.ts";
+
+export class Lessons {
+	readonly #app: AppHost;
+	readonly #assignments = new AssignmentCache();
+
+	constructor(app: AppHost) {
+		this.#app = app;
+	}
+
+	/** Opens a lesson, first asking for the learner's name if there is no current learner. */
+	choose(id: string): void {
+		if (this.#app.learners.current === null) this.#app.openDialog({ kind: "learner", lesson: id });
+		else void this.open(id);
+	}
+
+	open(id: string): Promise<void> {
+		return this.#open("start", async () => {
+			const { lesson } = await this.#app.client.call("lessons.read", { lesson: id, language: userLanguage() });
+			return LessonController.open(
+				this.#app,
+				{ lesson, seed: defaultLessonSeed, isAssigned: false },
+				this.#app.learners.logStore({ lesson: id, assignment: null }),
+			);
+		});
+	}
+
+	async #open(page: "start" | "assignment", load: () => Promise<LessonController>): Promise<void> {
+		if (this.#app.state.isOpening) return;
+		this.#app.goHome(page);
+		this.#app.store.set({ isOpening: true });
+		const lesson = await this.#app.attempt(load());
+		this.#app.store.set({ isOpening: false, lesson: lesson ?? null });
+	}
+
+	openAssignment(assignment: Assignment): void {
+		this.#app.goHome("assignment");
+		this.#app.store.set({ assignment });
+		this.#assignments.add(assignment);
+	}
+
+	/** @returns false when this tab no longer has the assignment */
+	reopenAssignment(id: string): boolean {
+		const assignment = this.#assignments.get(id);
+		if (assignment !== null) this.openAssignment(assignment);
+		return assignment !== null;
+	}
+
+	/** Opens the student's variant of an assigned lesson. Progress is logged under the assignment. */
+	async openAssigned({ lesson, seed }: AssignedCase): Promise<void> {
+		const { assignment } = this.#app.state;
+		if (assignment === null) return;
+		const log = this.#app.learners.logStore({ lesson: lesson.id, assignment: assignment.id });
+		await this.#open("assignment", () => LessonController.open(this.#app, { lesson, seed, isAssigned: true }, log));
+	}
+
+	/** Returns to the page from which the lesson was opened. */
+	leave(): void {
+		this.#app.goHome(this.#app.state.lesson?.state.isAssigned === true ? "assignment" : "start");
+	}
+
+	/** Opens a copy of the lesson's run in the full workspace, at the same simulation time. */
+	async explore(): Promise<void> {
+		const { lesson, isOpening } = this.#app.state;
+		if (lesson === null || isOpening) return;
+		const presentUs = displayedRunPoint(lesson.state, lesson.state.step)?.atUs ?? 0;
+		const cursorUs = lesson.state.run?.controller.state.cursorUs ?? null;
+		this.#app.store.set({ isOpening: true });
+		const run = await this.#app.attempt(lesson.explore());
+		if (run != null && this.#app.state.lesson === lesson) await this.#app.openRun(run);
+		this.#app.store.set({ isOpening: false });
+		// A rewound step has its cursor 1 µs before the step's time. The copy starts at that time, so it needs no seek.
+		if (run != null && cursorUs !== null && cursorUs < presentUs - 1) this.#app.state.current?.seek(cursorUs);
+	}
+
+	returnToLesson(): void {
+		const { lesson } = this.#app.state;
+		if (lesson === null || !this.#app.state.isExploring) return;
+		this.#app.leaveRun();
+	}
+}

@@ -1,0 +1,79 @@
+/** Lets the teacher override the default points of each question in a new assignment. */
+import { type ReactElement, useEffect, useState } from "react";
+import { assignmentLimits } from "../../../shared/assignment/assignment.ts";
+import { defaultPoints } from "../../../shared/assignment/points.ts";
+import { qualifiedQuestionId } from "../../../shared/assignment/questions.ts";
+import type { CallReply, CallRequest } from "../../../shared/contract/calls.ts";
+import { useApp } from "../../parts/context.ts";
+import { strings } from "../../strings.ts";
+import type { Points } from "./state/assignment-maker.ts";
+
+const labels = strings.making;
+
+interface QuestionPointsProps {
+	readonly lessons: CallRequest<"assignments.questions">["lessons"];
+	readonly points: Points;
+	change(points: Points): void;
+}
+
+/** Strips Markdown and collapses the question to one line. */
+const toPlainLine = (markdown: string): string =>
+	markdown
+		.replaceAll(/[*`_]|\{[^}]*\}/g, "")
+		.replaceAll(/\s+/g, " ")
+		.trim();
+
+export function QuestionPoints({ lessons, points, change }: QuestionPointsProps): ReactElement {
+	const app = useApp();
+	const [isOpen, setOpen] = useState(false);
+	const [loadedLessons, setLoadedLessons] = useState<CallReply<"assignments.questions">["lessons"]>([]);
+	const lessonsJson = JSON.stringify(lessons);
+	useEffect(() => {
+		if (!isOpen) return;
+		let isCurrent = true;
+		app.client.call("assignments.questions", { lessons: JSON.parse(lessonsJson) }).then(
+			(reply) => isCurrent && setLoadedLessons(reply.lessons),
+			(error: unknown) => isCurrent && app.fail(error, { isOfDialog: true }),
+		);
+		return () => {
+			isCurrent = false;
+		};
+	}, [app, isOpen, lessonsJson]);
+	const questionNames = loadedLessons.flatMap(({ lesson, questions }) => questions.map(({ question }) => qualifiedQuestionId(lesson, question)));
+	const totalPoints = questionNames.reduce((total, name) => total + (points[name] ?? defaultPoints), 0);
+	return (
+		<details className="making-points" onToggle={(event) => setOpen(event.currentTarget.open)}>
+			<summary>{labels.points}</summary>
+			{isOpen && loadedLessons.length > 0 && (
+				<>
+					{loadedLessons.map(({ lesson, title, questions }) => (
+						<fieldset key={lesson}>
+							<legend>{title}</legend>
+							{questions.map(({ question, text }, index) => {
+								const name = qualifiedQuestionId(lesson, question);
+								return (
+									<label key={name} title={toPlainLine(text)}>
+										<span>{labels.questionLabel(index + 1, toPlainLine(text))}</span>
+										<input
+											className="input number"
+											type="number"
+											required
+											min={0}
+											max={assignmentLimits.pointsMax}
+											step={0.5}
+											defaultValue={points[name] ?? defaultPoints}
+											onChange={({ target }) => target.validity.valid && change({ ...points, [name]: target.valueAsNumber })}
+										/>
+									</label>
+								);
+							})}
+						</fieldset>
+					))}
+					<p role="status">
+						<strong>{labels.pointsSum(questionNames.length, totalPoints)}</strong>
+					</p>
+				</>
+			)}
+		</details>
+	);
+}

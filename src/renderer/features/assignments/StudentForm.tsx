@@ -1,0 +1,81 @@
+/** Asks for the student's name and number. If either is known, offers to continue the earlier work. */
+import { Play } from "lucide-react";
+import { type ReactElement, useState } from "react";
+import type { Assignment } from "../../../shared/assignment/assignment.ts";
+import { useApp } from "../../parts/context.ts";
+import { useStore } from "../../state/store.ts";
+import { strings } from "../../strings.ts";
+import { ContinueOffer } from "../learners/LearnerList.tsx";
+import { ProgressFileButton } from "../learners/ProgressFileButton.tsx";
+import { findKnownStudents, hasWork, isSameName, type LearnerChoice } from "../learners/state/learner-names.ts";
+
+const labels = strings.assignment;
+
+export function StudentForm({ assignment }: { readonly assignment: Assignment }): ReactElement {
+	const app = useApp();
+	const { learners } = app;
+	const currentLearner = useStore(learners.store, (state) => state.current);
+	// After "Correct the name…", the learner's work is inactive.
+	const previousStudent = currentLearner?.works.findLast((work) => work.assignment === assignment.id && work.lessons.length > 0)?.student;
+	const [edits, setEdits] = useState<{ readonly name?: string; readonly number?: string }>({});
+	const [resumeChoices, setResumeChoices] = useState<readonly LearnerChoice[]>([]);
+	const { name = previousStudent?.name ?? currentLearner?.people.join(", ") ?? "", number = previousStudent?.number ?? "" } = edits;
+	const student = { name: name.trim(), number: number.trim() };
+	const edit = (change: typeof edits): void => {
+		setEdits({ ...edits, ...change });
+		setResumeChoices([]);
+	};
+	const isCurrentName = (): boolean => isSameName(learners.current?.people ?? [], [name]);
+	const begin = (): void => {
+		if (!isCurrentName()) learners.begin(name.split(","));
+		void learners.beginAssignedWork(assignment.id, student);
+	};
+	const resume = ({ learner, work }: LearnerChoice): void => {
+		learners.choose(learner.id);
+		void learners.beginAssignedWork(assignment.id, work?.student ?? student);
+	};
+	const submit = async (): Promise<void> => {
+		await app.attempt(learners.load());
+		if (hasWork(learners.current, assignment.id, student)) return learners.beginAssignedWork(assignment.id, student);
+		const matches = findKnownStudents(learners.store.get().all, assignment.id, student).filter(({ work }) => work !== undefined || !isCurrentName());
+		if (matches.length > 0) setResumeChoices(matches);
+		else begin();
+	};
+	return (
+		<form
+			className="assignment-who"
+			onSubmit={(event) => {
+				event.preventDefault();
+				if (student.name !== "") void submit();
+			}}
+		>
+			<label className="field">
+				<span>{labels.name}</span>
+				<input className="input" autoComplete="off" spellCheck={false} maxLength={180} value={name} onChange={(event) => edit({ name: event.target.value })} />
+				<small className="soft">{labels.nameHint}</small>
+			</label>
+			<label className="field">
+				<span>{labels.number}</span>
+				<input
+					className="input"
+					autoComplete="off"
+					spellCheck={false}
+					maxLength={60}
+					value={number}
+					onChange={(event) => edit({ number: event.target.value })}
+				/>
+				<small className="soft">{labels.numberHint}</small>
+			</label>
+			{previousStudent !== undefined && <p>{previousStudent.number === "" ? labels.answersFollowName : labels.answersFollowNumber}</p>}
+			{resumeChoices.length > 0 ? (
+				<ContinueOffer choices={resumeChoices} onChoose={resume} onSeparate={begin} />
+			) : (
+				<button type="submit" className="button primary" aria-disabled={student.name === ""}>
+					<Play aria-hidden="true" /> {labels.begin}
+				</button>
+			)}
+			<p className="soft">{labels.otherComputer}</p>
+			<ProgressFileButton className="button" />
+		</form>
+	);
+}

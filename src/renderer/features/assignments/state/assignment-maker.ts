@@ -1,0 +1,111 @@
+/** Creates an assignment. Outlives its dialog, so that closing that loses neither the form nor the two files. No rendering. */
+import type { CallReply, CallRequest } from "../../../../shared/contract/calls.ts";
+import type { LabClient } from "../../../../shared/contract/client.ts";
+import { Store } from "../../../state/store.ts";
+import type { UnsavedItem } from "../../../state/unsaved-work.ts";
+import { strings } from "../../../strings.ts";
+import { noPickedLessons, type PickedLessons } from "./picked-lessons.ts";
+
+/** By `lesson/question`; missing entries get the default. */
+export type Points = { readonly [name: string]: number };
+
+type MadeFiles = CallReply<"assignments.make">;
+
+export interface AssignmentForm {
+	readonly title: string;
+	/** Built-in and library lessons. */
+	readonly selectedIds: readonly string[];
+	readonly picked: PickedLessons;
+	readonly seeds: number;
+	readonly points: Points;
+}
+
+export type MakingPhase =
+	| { readonly kind: "editing" }
+	| { readonly kind: "making"; readonly done: number; readonly total: number }
+	| { readonly kind: "made"; readonly files: MadeFiles; readonly unsaved: readonly (keyof MadeFiles)[] };
+
+export interface MakerState {
+	readonly form: AssignmentForm;
+	readonly phase: MakingPhase;
+}
+
+export interface AssignmentMakerDependencies {
+	readonly client: LabClient;
+	fail(error: unknown): void;
+	/** @returns undefined after a failure, which has been reported */
+	save(ticket: string): Promise<CallReply<"files.save">["kind"] | undefined>;
+}
+
+const initialState: MakerState = { form: { title: "", selectedIds: [], picked: noPickedLessons, seeds: 30, points: {} }, phase: { kind: "editing" } };
+
+export const assignedLessonsOf = ({ picked, selectedIds }: AssignmentForm): CallRequest<"assignments.make">["lessons"] => [
+	...picked.lessons.map(({ id, text, labFiles }) => ({ lesson: id, text, labFiles, questions: [] })),
+	...selectedIds.map((lesson) => ({ lesson, text: null, questions: [] })),
+];
+
+export const canMake = ({ form, phase }: MakerState): boolean => phase.kind === "editing" && form.title.trim() !== "" && assignedLessonsOf(form).length > 0;
+
+/** An assignment is being made, or one of its files is not saved. */
+export const isUnfinished = ({ phase }: MakerState): boolean => phase.kind === "making" || (phase.kind === "made" && phase.unsaved.length > 0);
+
+export class AssignmentMaker {
+	readonly store = new Store(initialState);
+	readonly #dependencies: AssignmentMakerDependencies;
+
+	constructor(dependencies: AssignmentMakerDependencies) {
+		this.#dependencies = dependencies;
+	}
+
+	get state(): MakerState {
+		return this.store.get();
+	}
+
+	edit(changes: Partial<AssignmentForm>): void {
+		if (this.state.phase.kind === "editing") this.store.set({ form: { ...this.state.form, ...changes } });
+	}
+
+	/** After a failure, the form can be edited again. Never rejects. */
+	async make(): Promise<void> {
+		if (!canMake(this.state)) return;
+		const { client, fail } = this.#dependencies;
+		const { form } = this.state;
+		const lessons = assignedLessonsOf(form);
+		const points = Object.fromEntries(Object.entries(form.points).filter(([name]) => lessons.some(({ lesson }) => name.startsWith(`${lesson}/`))));
+		this.store.set({ phase: { kind: "making", done: 0, total: form.seeds } });
+		const unsubscribe = client.on("making", (progress) => this.store.set({ phase: { kind: "making", ...progress } }));
+		try {
+			const files = await client.call("assignments.make", { title: form.title.trim(), lessons, seeds: form.seeds, points });
+			this.store.set({ phase: { kind: "made", files, unsaved: ["assignment", "key"] } });
+		} catch (error) {
+			this.store.set({ phase: { kind: "editing" } });
+			fail(error);
+		} finally {
+			unsubscribe();
+		}
+	}
+
+	async save(file: keyof MadeFiles): Promise<void> {
+		const before = this.state.phase;
+		if (before.kind !== "made") return;
+		const outcome = await this.#dependencies.save(before.files[file].ticket);
+		const { phase } = this.state;
+		if ((outcome === "saved" || outcome === "download") && phase.kind === "made" && phase.files === before.files)
+			this.store.set({ phase: { ...phase, unsaved: phase.unsaved.filter((other) => other !== file) } });
+	}
+
+	/** Drops the files, and returns to the form that they were made from. */
+	discard(): void {
+		if (this.state.phase.kind === "made") this.store.set({ phase: { kind: "editing" } });
+	}
+
+	/** Call when a dialog opens or closes. Clears the form once both files are saved. */
+	clearIfSaved(): void {
+		if (this.state.phase.kind === "made" && !isUnfinished(this.state)) this.store.set(initialState);
+	}
+
+	listUnsaved(): readonly UnsavedItem[] {
+		const { form, phase } = this.state;
+		return phase.kind === "made" ? phase.unsaved.map((file) => ({ place: form.title, name: strings.making.files[file], text: null })) : [];
+	}
+}

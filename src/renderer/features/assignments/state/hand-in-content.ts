@@ -1,0 +1,98 @@
+/** Builds a student's submission (hand-in) for an assignment from the stored action logs. */
+import { deriveAnswers, type LoggedLesson, renderQuestionAndAnswer, type StudentAnswer } from "../../../../shared/assignment/answers.ts";
+import type { Assignment } from "../../../../shared/assignment/assignment.ts";
+import { qualifiedQuestionId } from "../../../../shared/assignment/questions.ts";
+import { assignCases } from "../../../../shared/assignment/student.ts";
+import type { CallRequest } from "../../../../shared/contract/calls.ts";
+import type { LabClient } from "../../../../shared/contract/client.ts";
+import { QuorateError } from "../../../../shared/errors.ts";
+import type { LessonLogStore } from "../../../../shared/lesson/action-log.ts";
+import { type CodeStatus, codeStatus, programBlocksOf, starterCode } from "../../../../shared/lesson/exercise.ts";
+import type { Lesson } from "../../../../shared/lesson/lesson.ts";
+import { foldLog } from "../../../../shared/lesson/lesson-work.ts";
+import { isRight } from "../../../../shared/lesson/marking.ts";
+import { readTypedNumber } from "../../../../shared/lesson/typed-number.ts";
+import type { AssignedWork, Learners } from "../../learners/state/learner.ts";
+import { flushJournals } from "../../lessons/state/action-journal.ts";
+import { SimulationClient } from "../../lessons/state/simulation-client.ts";
+
+type CopyWarning = "copyConflict" | "copyUnreadable";
+
+export interface HandInLine {
+	readonly name: string;
+	readonly question: string;
+	/** Empty if there is none. */
+	readonly answer: string;
+	/** `markdown`: the answer is made of the lesson's options, not typed by the student. */
+	readonly form: "text" | "markdown" | "code";
+	readonly warning: StudentAnswer["warning"] | "unsolved" | "unreadable" | Exclude<CodeStatus, "passing"> | CopyWarning;
+}
+
+export interface HandInContent {
+	readonly lines: readonly HandInLine[];
+	readonly doneLessons: ReadonlySet<string>;
+	/** False if some work could not be stored, and is therefore missing here. */
+	readonly isComplete: boolean;
+	readonly request: CallRequest<"assignments.handIn">;
+}
+
+/** Takes changes from other editors into the log. @returns warnings by block id */
+async function syncCopies(lesson: Lesson, store: LessonLogStore): Promise<ReadonlyMap<string, CopyWarning>> {
+	const warnings = new Map<string, CopyWarning>();
+	for (const block of programBlocksOf(lesson.steps)) {
+		try {
+			const result = await store.syncCode?.({ block: block.id, file: block.file, starter: starterCode(lesson, block), create: false });
+			if (result?.isConflict === true) warnings.set(block.id, "copyConflict");
+		} catch (error) {
+			if (!(error instanceof QuorateError) || error.code === "internal") throw error;
+			warnings.set(block.id, "copyUnreadable");
+		}
+	}
+	return warnings;
+}
+
+function answerWarning({ question, input, verdict, warning }: StudentAnswer, { lesson, log }: LoggedLesson): HandInLine["warning"] {
+	if (question.kind === "program") {
+		const status = codeStatus(lesson, question, foldLog(log).blocks.get(question.id));
+		return status === "passing" ? null : status;
+	}
+	if (warning !== null || input === null) return warning;
+	if ("unit" in question && "problem" in readTypedNumber(input.text, question.unit)) return "unreadable";
+	return (question.kind === "task" || question.kind === "try") && !isRight(verdict) ? "unsolved" : null;
+}
+
+export async function loadHandIn(
+	{ client, learners }: { readonly client: LabClient; readonly learners: Pick<Learners, "logStore"> },
+	assignment: Assignment,
+	{ student, work }: Pick<AssignedWork, "student" | "work">,
+): Promise<HandInContent> {
+	// Bound before the first await: the current learner may change while this runs.
+	const cases = assignCases(assignment, student).map((assigned) => ({
+		...assigned,
+		store: learners.logStore({ lesson: assigned.lesson.id, assignment: assignment.id }),
+	}));
+	const isComplete = await flushJournals();
+	const lessons: LoggedLesson[] = [];
+	const lines: HandInLine[] = [];
+	for (const { lesson, seed, store } of cases) {
+		const copyWarnings = await syncCopies(lesson, store);
+		const logged = { lesson, seed, log: await store.append([]) };
+		const simulation = new SimulationClient(client, lesson);
+		lessons.push(logged);
+		for (const answer of await simulation.run(deriveAnswers(logged))) {
+			const { id, kind } = answer.question;
+			lines.push({
+				name: qualifiedQuestionId(lesson.id, id),
+				...(await simulation.run(renderQuestionAndAnswer(answer))),
+				form: kind === "choice" || kind === "order" ? "markdown" : kind === "program" ? "code" : "text",
+				warning: copyWarnings.get(id) ?? answerWarning(answer, logged),
+			});
+		}
+	}
+	return {
+		lines,
+		doneLessons: new Set(lessons.filter(({ log }) => foldLog(log).isDone).map(({ lesson }) => lesson.id)),
+		isComplete,
+		request: { header: { assignment: assignment.id, title: assignment.title, student, work }, lessons },
+	};
+}

@@ -1,0 +1,153 @@
+/** The form fields that sweeps and searches share. */
+import { type ReactElement, useState } from "react";
+import { formatDurationUs } from "../../../shared/units.ts";
+import { strings } from "../../strings.ts";
+import { ParameterField } from "../library/ParameterField.tsx";
+import { type ResolvedParameter, resolveParameters } from "../library/parameter-values.ts";
+import { type BatchForm, typedValue } from "./state/batch-form.ts";
+import type { BatchLab } from "./use-batch-lab.ts";
+
+const labels = strings.batch;
+
+interface FieldsProps {
+	readonly lab: BatchLab;
+	readonly form: BatchForm;
+	onChange(changes: Partial<BatchForm>): void;
+}
+
+export function SeedFields({ form, onChange }: Omit<FieldsProps, "lab">): ReactElement {
+	return (
+		<div className="batch-pair">
+			{(["seeds", "firstSeed"] as const).map((name) => (
+				<label key={name} className="field">
+					<span>{labels[name]}</span>
+					<input className="input mono" inputMode="numeric" value={form[name]} onChange={(event) => onChange({ [name]: event.target.value })} />
+				</label>
+			))}
+		</div>
+	);
+}
+
+export function VariantField({ lab, form, onChange }: FieldsProps): ReactElement | null {
+	const { variants } = lab.description;
+	if (variants.length === 0 && form.variant === "") return null;
+	return (
+		<div className="field">
+			<label htmlFor="batch-variant">{strings.newRun.variant}</label>
+			<select id="batch-variant" className="select" value={form.variant} onChange={(event) => onChange({ variant: event.target.value })}>
+				<option value="">{strings.newRun.noVariant}</option>
+				{/* The lab may have been edited since the variant was selected. */}
+				{form.variant !== "" && !variants.some(({ id }) => id === form.variant) && <option>{form.variant}</option>}
+				{variants.map(({ id, title }) => (
+					<option key={id} value={id}>
+						{title}
+					</option>
+				))}
+			</select>
+		</div>
+	);
+}
+
+/** One value for each parameter. */
+export function ValueFields({ lab, form, onChange }: FieldsProps): ReactElement {
+	const change = (name: string, text: string | null): void => {
+		const { [name]: _, ...others } = form.values;
+		onChange({ values: text === null ? others : { ...others, [name]: text } });
+	};
+	return (
+		<>
+			{resolveParameters(lab.description, form.variant, form.values).map((field) => (
+				<ParameterField key={field.parameter.name} field={field} onChange={(text) => change(field.parameter.name, text)} />
+			))}
+		</>
+	);
+}
+
+/** A value list for each parameter. An empty field keeps the value that its placeholder shows. */
+export function ValueListFields({ lab, form, onChange }: FieldsProps): ReactElement {
+	return (
+		<>
+			{resolveParameters(lab.description, form.variant, {}).map((field) => {
+				const { name } = field.parameter;
+				return (
+					<ValueListField key={name} field={field} text={typedValue(form, name)} onChange={(text) => onChange({ values: { ...form.values, [name]: text } })} />
+				);
+			})}
+		</>
+	);
+}
+
+function choicesOf(parameter: ResolvedParameter["parameter"]): readonly string[] | null {
+	return parameter.type === "choice" ? parameter.choices : parameter.type === "boolean" ? ["true", "false"] : null;
+}
+
+function ValueListField({ field, text, onChange }: { readonly field: ResolvedParameter; readonly text: string; onChange(text: string): void }): ReactElement {
+	const { parameter } = field;
+	const id = `values-${parameter.name}`;
+	const isUnused = field.source === "unused";
+	const choices = choicesOf(parameter);
+	return (
+		<div className="field">
+			<label htmlFor={id}>{parameter.title}</label>
+			<span className="batch-row">
+				<input
+					id={id}
+					className="input mono"
+					spellCheck={false}
+					autoComplete="off"
+					disabled={isUnused}
+					value={isUnused ? "" : text}
+					placeholder={isUnused ? strings.parameters.unused : field.text}
+					aria-describedby={`${id}-note`}
+					onChange={(event) => onChange(event.target.value)}
+				/>
+				{choices !== null && !isUnused && (
+					<button type="button" className="button" aria-label={strings.sweep.allValuesOf(parameter.title)} onClick={() => onChange(choices.join(","))}>
+						{strings.sweep.all}
+					</button>
+				)}
+			</span>
+			<small id={`${id}-note`} className="soft">
+				{parameter.name}: {"min" in parameter ? strings.parameters.range(parameter.min, parameter.max) : choices?.join(", ")}
+			</small>
+		</div>
+	);
+}
+
+export function MoreFields({ lab, form, onChange, onUseRun }: FieldsProps & { onUseRun(): void }): ReactElement {
+	const [isInitiallyOpen] = useState(form.commands !== "" || form.until !== "");
+	return (
+		<>
+			<details open={isInitiallyOpen}>
+				<summary>{labels.moreOptions}</summary>
+				<label className="field">
+					<span>{strings.newRun.extraCommands}</span>
+					<textarea
+						className="input mono"
+						rows={3}
+						spellCheck={false}
+						placeholder={strings.newRun.extraCommandsHint}
+						value={form.commands}
+						onChange={(event) => onChange({ commands: event.target.value })}
+					/>
+				</label>
+				<label className="field">
+					<span>{strings.newRun.until}</span>
+					<input
+						className="input mono"
+						placeholder={formatDurationUs(lab.description.durationUs)}
+						value={form.until}
+						onChange={(event) => onChange({ until: event.target.value })}
+					/>
+				</label>
+				<label className="batch-choice">
+					<input type="checkbox" checked={form.exploreRaces} onChange={(event) => onChange({ exploreRaces: event.target.checked })} />
+					{labels.exploreRaces}
+				</label>
+			</details>
+			<button type="button" className="button" onClick={onUseRun}>
+				{labels.runSettings}
+			</button>
+		</>
+	);
+}

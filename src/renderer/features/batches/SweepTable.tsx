@@ -1,0 +1,75 @@
+/** The plot's alternative: for each combination, how often each check fails, and the spread of the shown value. */
+import { type ReactElement, useMemo } from "react";
+import type { SweepRow } from "../../../shared/batch/sweep-row.ts";
+import { combinationLabel } from "../../../shared/batch/sweep-spec.ts";
+import { formatShare, SweepSummary } from "../../../shared/batch/sweep-summary.ts";
+import { formatThousands } from "../../../shared/units.ts";
+import { useApp } from "../../parts/context.ts";
+import { Scroll } from "../../parts/Scroll.tsx";
+import { strings } from "../../strings.ts";
+import { type Distribution, measureText, nextFailedRun } from "./state/sweep-distribution.ts";
+
+const labels = strings.sweep;
+
+interface TableProps {
+	readonly distribution: Distribution;
+	readonly rows: readonly SweepRow[];
+}
+
+const rateText = (failed: number, runs: number): string => (runs === 0 ? "–" : `${formatThousands(failed)} (${formatShare(failed, runs)})`);
+
+export function SweepTable({ distribution, rows }: TableProps): ReactElement {
+	const { batches } = useApp();
+	const { layout, unit, columns } = distribution;
+	const { combinations } = useMemo(() => {
+		const summary = new SweepSummary(layout);
+		for (const [index, row] of rows.entries()) summary.add(row, index);
+		return summary;
+	}, [layout, rows]);
+	const headings = [labels.runs, labels.failed, ...layout.checks.map(labels.checkFailed), labels.spread];
+	return (
+		<Scroll className="scroll sweep-table" label={labels.table}>
+			<table className="grid number">
+				<thead>
+					<tr>
+						<th scope="col">{strings.newRun.parameters}</th>
+						{headings.map((heading) => (
+							<th key={heading} scope="col" className="right">
+								{heading}
+							</th>
+						))}
+					</tr>
+				</thead>
+				<tbody>
+					{columns.map(({ runs, failed, spread }, combination) => {
+						const name = combinationLabel(layout.grid, combination) || labels.allRuns;
+						const openFailed = (): void => void batches.openSweepRun(nextFailedRun(distribution, combination * layout.grid.seeds - 1));
+						return (
+							<tr key={name}>
+								<th scope="row">{name}</th>
+								<td className="right">{formatThousands(runs)}</td>
+								<td className="right">
+									{failed === 0 ? (
+										rateText(failed, runs)
+									) : (
+										<button type="button" className="row-name tone-bad" title={labels.openFailed(name)} onClick={openFailed}>
+											{rateText(failed, runs)}
+										</button>
+									)}
+								</td>
+								{layout.checks.map((id, check) => (
+									<td key={id} className="right">
+										{rateText(combinations[combination]?.failuresByCheck[check] ?? 0, runs)}
+									</td>
+								))}
+								<td className="right">
+									{spread === null ? "–" : labels.range(measureText(spread.median, unit), measureText(spread.min, unit), measureText(spread.max, unit))}
+								</td>
+							</tr>
+						);
+					})}
+				</tbody>
+			</table>
+		</Scroll>
+	);
+}

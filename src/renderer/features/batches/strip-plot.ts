@@ -1,0 +1,221 @@
+/**
+ * Draws a distribution as a strip plot: a column for each combination, a point for each run in the order of its seeds, and a box for
+ * the median and the quartiles. uPlot provides the canvas, scales and axes.
+ */
+import "../../drawing/language.ts";
+import uPlot from "uplot";
+import "uplot/dist/uPlot.min.css";
+import type { RowResult } from "../../../shared/batch/sweep-row.ts";
+import { combinationAt } from "../../../shared/batch/sweep-spec.ts";
+import { formatShare } from "../../../shared/batch/sweep-summary.ts";
+import { readPalette, withOpacity } from "../../state/theme.ts";
+import { strings } from "../../strings.ts";
+import type { Point } from "../explore/state/run-state.ts";
+import { type Distribution, measureTickSteps, measureTickText } from "./state/sweep-distribution.ts";
+
+type Mark = "passed" | "other" | "failed";
+
+/** The share of a column that its points fill. */
+const stripRatio = 0.7;
+/** Runs without a value lie in a band of this height at the bottom. */
+const noValueBandPx = 22;
+const hitRadiusPx = 12;
+const fontPx = 13;
+const charPx = 7.5;
+const lineHeightPx = 20;
+const axisLinesMax = 4;
+const shareCharsMax = 6;
+
+const markOf = (result: RowResult): Mark => (result === "passed" || result === "failed" ? result : "other");
+
+const variedNames = ({ layout }: Distribution): readonly string[] => layout.grid.axes.flatMap(({ name, values }) => (values.length > 1 ? name : []));
+
+/** The column's parameter values, and its share of failed runs. */
+function columnLines(distribution: Distribution, combination: number): readonly string[] {
+	const column = distribution.columns[combination];
+	if (column === undefined) return [];
+	const values = combinationAt(distribution.layout.grid, combination);
+	const names = variedNames(distribution).map((name) => values[name] ?? "");
+	const shown = names.length === 0 ? [strings.sweep.allRuns] : names.length > axisLinesMax ? [...names.slice(0, axisLinesMax - 1), "…"] : names;
+	return [...shown, column.runs === 0 ? "" : formatShare(column.failed, column.runs)];
+}
+
+function valueRange({ columns, values }: Distribution): uPlot.Range.MinMax {
+	const spreads = columns.flatMap(({ spread }) => spread ?? []);
+	const [min, max] = spreads.length === 0 ? [0, 1] : [Math.min(...spreads.map((spread) => spread.min)), Math.max(...spreads.map((spread) => spread.max))];
+	const span = max - min || Math.abs(max) || 1;
+	return [min - span * (values.includes(null) ? 0.25 : 0.06), max + span * 0.06];
+}
+
+export class StripPlot {
+	readonly #plot: uPlot;
+	readonly #resizeObserver: ResizeObserver;
+	#distribution: Distribution;
+	/** x and y of each run, in canvas pixels. */
+	#positions = new Float32Array();
+
+	/** @param onDraw called whenever the points may have moved */
+	constructor(container: HTMLElement, distribution: Distribution, onDraw: () => void) {
+		this.#distribution = distribution;
+		const size = (): { width: number; height: number } => ({ width: container.clientWidth, height: container.clientHeight });
+		this.#plot = new uPlot({ ...size(), ...this.#options(), hooks: { draw: [(plot) => this.#draw(plot), onDraw] } }, this.#data(), container);
+		this.#resizeObserver = new ResizeObserver(() => this.#plot.setSize(size()));
+		this.#resizeObserver.observe(container);
+	}
+
+	/** The layout must be the same. */
+	update(distribution: Distribution): void {
+		this.#distribution = distribution;
+		this.#plot.setData(this.#data());
+		// The labels of the columns change even if the scales do not.
+		this.#plot.redraw(false, true);
+	}
+
+	destroy(): void {
+		this.#resizeObserver.disconnect();
+		this.#plot.destroy();
+	}
+
+	/** In CSS pixels from the container's corner; null if the run is not drawn. */
+	positionOf(index: number): Point | null {
+		const [x, y] = [this.#positions[2 * index], this.#positions[2 * index + 1]];
+		return x === undefined || y === undefined ? null : { x: x / uPlot.pxRatio, y: y / uPlot.pxRatio };
+	}
+
+	/** The nearest run within reach of the point; -1 if there is none. */
+	runAt({ x, y }: Point): number {
+		const { pxRatio } = uPlot;
+		let nearest = { index: -1, distance: hitRadiusPx * pxRatio };
+		for (let index = 0; index < this.#positions.length / 2; index++) {
+			const distance = Math.hypot((this.#positions[2 * index] as number) - x * pxRatio, (this.#positions[2 * index + 1] as number) - y * pxRatio);
+			if (distance < nearest.distance) nearest = { index, distance };
+		}
+		return nearest.index;
+	}
+
+	/** Only the corners, so that uPlot sets its scales. */
+	#data(): uPlot.AlignedData {
+		return [[-0.5, this.#distribution.columns.length - 0.5], valueRange(this.#distribution) as number[]];
+	}
+
+	#options(): Omit<uPlot.Options, "width" | "height"> {
+		const palette = readPalette();
+		const { columns } = this.#distribution;
+		const lines = columns.map((_, combination) => columnLines(this.#distribution, combination));
+		const labelPx = charPx * Math.max(shareCharsMax, ...lines.flat().map(({ length }) => length));
+		const axis = { stroke: palette.soft, ticks: { stroke: palette.line, width: 1 }, font: `${fontPx}px system-ui, sans-serif` };
+		const lowest = (): number => Math.min(...this.#distribution.columns.map(({ spread }) => spread?.min ?? Number.POSITIVE_INFINITY));
+		// The padding below the points must not suggest negative counts.
+		const isTick = (value: number): boolean => value >= Math.min(0, lowest());
+		return {
+			legend: { show: false },
+			cursor: { show: false },
+			padding: [8, 8, 0, 0],
+			scales: { x: { time: false }, y: { range: () => valueRange(this.#distribution) } },
+			series: [{}, { paths: () => null, points: { show: false } }],
+			axes: [
+				{
+					...axis,
+					grid: { show: false },
+					label: strings.sweep.axis(variedNames(this.#distribution)),
+					labelFont: axis.font,
+					labelSize: lineHeightPx,
+					size: 14 + lineHeightPx * (lines[0]?.length ?? 1),
+					splits: ({ bbox }) => {
+						const labelColumns = labelPx / Math.max(1e-3, bbox.width / uPlot.pxRatio / columns.length);
+						// The first label may reach under the vertical axis, but the last one must end inside the canvas.
+						const fitting = [...columns.keys()].filter((column) => column % Math.ceil(labelColumns) === 0 && column + 0.5 + labelColumns / 2 <= columns.length);
+						return fitting.length > 0 ? fitting : [Math.floor(columns.length / 2)];
+					},
+					values: (_, splits) => splits.map((combination) => columnLines(this.#distribution, combination).join("\n")),
+				},
+				{
+					...axis,
+					grid: { stroke: withOpacity(palette.line, 0.7), width: 1 },
+					size: 76,
+					incrs: () => measureTickSteps(this.#distribution.unit),
+					values: (_, splits, _axis, _space, step) =>
+						splits.map((value) => (isTick(value) ? measureTickText(value, { step, unit: this.#distribution.unit }) : "")),
+				},
+			],
+		};
+	}
+
+	#draw(plot: uPlot): void {
+		const { layout, values } = this.#distribution;
+		const { seeds } = layout.grid;
+		const { ctx, bbox } = plot;
+		const noValueY = bbox.top + bbox.height - (noValueBandPx / 2) * uPlot.pxRatio;
+		this.#positions = new Float32Array(2 * values.length);
+		for (const [index, value] of values.entries()) {
+			this.#positions[2 * index] = plot.valToPos(Math.floor(index / seeds) + (((index % seeds) + 0.5) / seeds - 0.5) * stripRatio, "x", true);
+			this.#positions[2 * index + 1] = value === null ? noValueY : plot.valToPos(value, "y", true);
+		}
+		ctx.save();
+		ctx.setLineDash([]);
+		if (values.includes(null)) this.#drawNoValueBand(plot, noValueY);
+		// Failures go on top, because they are rare and must not be covered.
+		for (const mark of ["passed", "other", "failed"] as const) this.#drawMarks(ctx, mark);
+		this.#drawBoxes(plot);
+		ctx.restore();
+	}
+
+	#drawNoValueBand({ ctx, bbox }: uPlot, y: number): void {
+		const height = noValueBandPx * uPlot.pxRatio;
+		ctx.fillStyle = readPalette().paper;
+		ctx.fillRect(0, y - height / 2, bbox.left + bbox.width, height);
+		ctx.fillStyle = readPalette().soft;
+		ctx.textAlign = "right";
+		ctx.textBaseline = "middle";
+		ctx.fillText(strings.sweep.noValue, bbox.left - 8 * uPlot.pxRatio, y);
+	}
+
+	/** A dot, a cross or a hollow square. Each is drawn once and then copied, which is much faster than thousands of paths. */
+	#drawMarks(ctx: CanvasRenderingContext2D, mark: Mark): void {
+		const { results } = this.#distribution;
+		const radius = (results.length > 2_000 ? 2 : 3.5) * uPlot.pxRatio;
+		const sprite = drawSprite(mark, radius);
+		const offset = sprite.width / 2;
+		for (const [index, result] of results.entries())
+			if (markOf(result) === mark)
+				ctx.drawImage(sprite, Math.round((this.#positions[2 * index] as number) - offset), Math.round((this.#positions[2 * index + 1] as number) - offset));
+	}
+
+	#drawBoxes(plot: uPlot): void {
+		const { ctx } = plot;
+		ctx.strokeStyle = readPalette().ink;
+		for (const [combination, { spread }] of this.#distribution.columns.entries()) {
+			if (spread === null) continue;
+			const [left, right] = [plot.valToPos(combination - 0.42, "x", true), plot.valToPos(combination + 0.42, "x", true)];
+			const yOf = (value: number): number => plot.valToPos(value, "y", true);
+			ctx.lineWidth = uPlot.pxRatio;
+			ctx.strokeRect(left, yOf(spread.upperQuartile), right - left, yOf(spread.lowerQuartile) - yOf(spread.upperQuartile));
+			ctx.lineWidth = 2 * uPlot.pxRatio;
+			ctx.beginPath();
+			ctx.moveTo(left, yOf(spread.median));
+			ctx.lineTo(right, yOf(spread.median));
+			ctx.stroke();
+		}
+	}
+}
+
+function drawSprite(mark: Mark, radius: number): HTMLCanvasElement {
+	const palette = readPalette();
+	const canvas = document.createElement("canvas");
+	canvas.width = canvas.height = 2 * Math.ceil(radius * 2);
+	const ctx = canvas.getContext("2d");
+	if (ctx === null) return canvas;
+	ctx.translate(canvas.width / 2, canvas.height / 2);
+	ctx.lineWidth = radius / 2;
+	ctx.fillStyle = withOpacity(palette.good, 0.7);
+	ctx.strokeStyle = mark === "failed" ? palette.bad : palette.warning;
+	if (mark === "passed") {
+		ctx.arc(0, 0, radius, 0, 2 * Math.PI);
+		ctx.fill();
+	} else if (mark === "other") ctx.strokeRect(-radius, -radius, 2 * radius, 2 * radius);
+	else {
+		const arm = radius * 1.25;
+		ctx.stroke(new Path2D(`M${-arm} ${-arm}L${arm} ${arm}M${-arm} ${arm}L${arm} ${-arm}`));
+	}
+	return canvas;
+}

@@ -1,0 +1,141 @@
+/** The way into the lab editor: templates, shipped labs, sessions and files to start from, and the user's labs and drafts. */
+import { ArrowRight, FolderOpen } from "lucide-react";
+import { type ReactElement, useId, useState } from "react";
+import { labTemplates } from "../../../shared/lab-editor/templates.ts";
+import { uploadOwnLab } from "../../app/own-labs.ts";
+import { useApp } from "../../parts/context.ts";
+import { NoticeRows } from "../../parts/Notices.tsx";
+import { PickButton } from "../../parts/PickButton.tsx";
+import { TopBar } from "../../parts/TopBar.tsx";
+import { useStore } from "../../state/store.ts";
+import { strings } from "../../strings.ts";
+import { Drafts, OwnLabs } from "../library/OwnLabs.tsx";
+
+const labels = strings.building;
+
+export function BuildScreen(): ReactElement {
+	const app = useApp();
+	return (
+		<div className="screen">
+			<TopBar back={{ label: strings.startPage.toStart, onClick: () => app.goHome() }} title={labels.title} />
+			<main className="labs-page" tabIndex={-1}>
+				<NoticeRows />
+				<div className="labs-body">
+					<div className="build-sources">
+						<Templates />
+						<OtherSources />
+					</div>
+					<div className="sessions-column">
+						<Drafts />
+						<OwnLabs />
+					</div>
+				</div>
+			</main>
+		</div>
+	);
+}
+
+function Templates(): ReactElement {
+	const { editors } = useApp();
+	return (
+		<section aria-labelledby="templates-title">
+			<div className="section-head">
+				<h2 id="templates-title">{labels.templates}</h2>
+			</div>
+			<ul className="cards">
+				{labTemplates.map(({ id, title, shows }) => (
+					<li key={id}>
+						<button type="button" className="card" onClick={() => void editors.open({ kind: "template", template: id })}>
+							<h3>{title}</h3>
+							<p>{id === "empty" ? labels.aboutEmpty : shows}</p>
+							<span className="card-foot">
+								<span className="card-go">
+									{labels.edit} <ArrowRight aria-hidden="true" />
+								</span>
+							</span>
+						</button>
+					</li>
+				))}
+			</ul>
+		</section>
+	);
+}
+
+function OtherSources(): ReactElement {
+	const app = useApp();
+	const labs = useStore(app.store, (state) => state.labs).filter(({ isOwn }) => !isOwn);
+	const sessions = useStore(app.store, (state) => state.sessions).filter(({ content }) => content !== null);
+	return (
+		<section className="build-others" aria-labelledby="others-title">
+			<div className="section-head">
+				<h2 id="others-title">{labels.others}</h2>
+			</div>
+			<SourceList
+				label={labels.shippedLab}
+				action={labels.openLab}
+				options={labs.map(({ id, title }) => ({ id, title })).toSorted((a, b) => a.title.localeCompare(b.title))}
+				onOpen={(lab) => void app.editors.open({ kind: "listed", lab })}
+			/>
+			<SourceList
+				label={labels.session}
+				action={labels.openSession}
+				options={sessions.map(({ session }) => ({ id: session, title: session }))}
+				onOpen={(session) => void app.editors.openSession(session)}
+			/>
+			<OpenLabFileButton />
+		</section>
+	);
+}
+
+interface SourceListProps {
+	readonly label: string;
+	readonly action: string;
+	readonly options: readonly { readonly id: string; readonly title: string }[];
+	onOpen(id: string): void;
+}
+
+function SourceList({ label, action, options, onOpen }: SourceListProps): ReactElement | null {
+	const fieldId = useId();
+	const [chosenId, setChosenId] = useState("");
+	const chosen = options.find(({ id }) => id === chosenId) ?? options[0];
+	if (chosen === undefined) return null;
+	return (
+		<div className="build-source">
+			<div className="field">
+				<label htmlFor={fieldId}>{label}</label>
+				<select id={fieldId} className="select" value={chosen.id} onChange={(event) => setChosenId(event.target.value)}>
+					{options.map(({ id, title }) => (
+						<option key={id} value={id}>
+							{title}
+						</option>
+					))}
+				</select>
+			</div>
+			<button type="button" className="button" onClick={() => onOpen(chosen.id)}>
+				{action}
+			</button>
+		</div>
+	);
+}
+
+/** A file from the native dialog is saved in place; a browser only uploads a copy. */
+function OpenLabFileButton(): ReactElement {
+	const app = useApp();
+	const hasOpenDialog = useStore(app.store, (state) => state.hasOpenDialog);
+	const upload = async ([file]: readonly File[]): Promise<void> => {
+		const lab = file === undefined ? undefined : await uploadOwnLab(app, file, null);
+		if (lab !== undefined) await app.editors.open({ kind: "file", own: lab.own });
+	};
+	const openWithDialog = async (): Promise<void> => {
+		const opened = await app.attempt(app.client.call("files.open", {}));
+		if (opened?.lab) await app.editors.open({ kind: "file", own: opened.lab.own });
+		else if (opened?.session) await app.editors.openSession(opened.session);
+		else if (opened?.text !== undefined) app.notify("warning", labels.notALab(opened.text.name));
+	};
+	if (!hasOpenDialog) return <PickButton label={labels.openFile} accept=".yaml,.yml" isSingle onPick={(files) => void upload(files)} />;
+	return (
+		<button type="button" className="button" onClick={() => void openWithDialog()}>
+			<FolderOpen aria-hidden="true" /> {labels.openFile}
+		</button>
+	);
+}

@@ -1,0 +1,204 @@
+/** The lab editor: palette, plan, forms and the lab file, which all show and change one text. */
+import * as Menu from "@radix-ui/react-dropdown-menu";
+import { ChevronDown, Code, Play, Redo2, Save, Undo2 } from "lucide-react";
+import { type ReactElement, useEffect } from "react";
+import type { AppController } from "../../app/app-controller.ts";
+import { useApp } from "../../parts/context.ts";
+import { NoticeRows } from "../../parts/Notices.tsx";
+import { TopBar } from "../../parts/TopBar.tsx";
+import { useStore } from "../../state/store.ts";
+import { strings } from "../../strings.ts";
+import { Workbench } from "../workbench/Workbench.tsx";
+import { EditingContext, useEditingState } from "./context.ts";
+import { Palette } from "./Palette.tsx";
+import { PlanPane } from "./PlanPane.tsx";
+import { SettingsPane } from "./SettingsPane.tsx";
+import { isError, labTitle } from "./state/editing-state.ts";
+import type { EditorController } from "./state/editor-controller.ts";
+import { TextPane } from "./TextPane.tsx";
+import "./editor.css";
+
+const labels = strings.editor;
+
+interface EditorProps {
+	readonly editor: EditorController;
+}
+
+/** The editor's shortcuts work in fields too, because the fields share the text's undo stack. */
+function shortcutAction(app: AppController, editor: EditorController, event: KeyboardEvent): (() => unknown) | undefined {
+	if (event.defaultPrevented || event.altKey || app.state.dialog !== null) return undefined;
+	const { document } = editor.editing;
+	if (!event.ctrlKey && !event.metaKey) return event.key === "Escape" ? () => editor.editing.setTool("select") : undefined;
+	switch (event.key.toLowerCase()) {
+		case "z":
+			return () => (event.shiftKey ? document.redo() : document.undo());
+		case "y":
+			return () => document.redo();
+		case "s":
+			return () => editor.save();
+		case "enter":
+			return () => app.editors.run();
+		default:
+			return undefined;
+	}
+}
+
+export function EditorScreen({ editor }: EditorProps): ReactElement {
+	const code = useStore(editor.store, (state) => state.code);
+	if (code === null) return <LabScreen editor={editor} />;
+	return (
+		<div className="screen editor">
+			<TopBar back={{ label: labels.toLab, onClick: () => editor.closeProgram() }} title={code.title} />
+			<div>
+				<NoticeRows />
+				<Conflict editor={editor} />
+			</div>
+			<main className="editor-program" tabIndex={-1}>
+				<Workbench source={code} />
+			</main>
+		</div>
+	);
+}
+
+function LabScreen({ editor }: EditorProps): ReactElement {
+	const app = useApp();
+	const status = useStore(editor.store, ({ hasFile, hasUnsavedChanges }) => (hasUnsavedChanges ? "unsaved" : hasFile ? "saved" : "fresh"));
+	useEffect(() => {
+		const onKey = (event: KeyboardEvent): void => {
+			const action = shortcutAction(app, editor, event);
+			if (action === undefined) return;
+			event.preventDefault();
+			action();
+		};
+		window.addEventListener("keydown", onKey);
+		return () => window.removeEventListener("keydown", onKey);
+	}, [app, editor]);
+	return (
+		<EditingContext value={editor.editing}>
+			<div className="screen editor">
+				<Header editor={editor} />
+				<div>
+					<NoticeRows />
+					<Conflict editor={editor} />
+				</div>
+				<main className="editor-body" tabIndex={-1}>
+					<Palette />
+					<PlanPane />
+					<SettingsPane />
+					<TextPane>
+						<span className="soft">{labels.status[status]}</span>
+					</TextPane>
+				</main>
+			</div>
+		</EditingContext>
+	);
+}
+
+function Header({ editor }: EditorProps): ReactElement {
+	const app = useApp();
+	const { document } = editor.editing;
+	const title = useEditingState(labTitle) || labels.untitled;
+	const canUndo = useEditingState((state) => state.canUndo);
+	const canRedo = useEditingState((state) => state.canRedo);
+	const hasPrograms = useStore(editor.store, (state) => state.hasPrograms);
+	const errorCount = useEditingState(({ problems }) => problems.filter(isError).length);
+	return (
+		<TopBar back={{ label: labels.back, onClick: () => app.goHome("build") }} title={title}>
+			<button type="button" className="button quiet" aria-disabled={!canUndo} title={labels.withKey(labels.undo, "Z")} onClick={() => document.undo()}>
+				<Undo2 aria-hidden="true" /> <span className="word">{labels.undo}</span>
+			</button>
+			<button
+				type="button"
+				className="button quiet icon"
+				aria-disabled={!canRedo}
+				aria-label={labels.redo}
+				title={labels.withKey(labels.redo, "Y")}
+				onClick={() => document.redo()}
+			>
+				<Redo2 aria-hidden="true" />
+			</button>
+			<SaveButtons editor={editor} />
+			{hasPrograms && (
+				<button type="button" className="button" onClick={() => void editor.openProgram()}>
+					<Code aria-hidden="true" /> {labels.editProgram}
+				</button>
+			)}
+			<button
+				type="button"
+				className={errorCount > 0 ? "button" : "button primary"}
+				aria-disabled={errorCount > 0}
+				aria-describedby={errorCount > 0 ? "editor-run-hint" : undefined}
+				title={labels.withKey(labels.run, "Enter")}
+				onClick={() => void app.editors.run()}
+			>
+				<Play aria-hidden="true" /> {labels.run}
+			</button>
+			{errorCount > 0 && (
+				<span id="editor-run-hint" className="editor-run-hint">
+					{labels.correctFirst(errorCount)}
+				</span>
+			)}
+		</TopBar>
+	);
+}
+
+function SaveButtons({ editor }: EditorProps): ReactElement {
+	const app = useApp();
+	const exportFile = async (): Promise<void> => {
+		const ticket = await editor.export();
+		if (ticket !== undefined) await app.save(ticket);
+	};
+	return (
+		<span className="editor-save">
+			<button type="button" className="button quiet" title={labels.withKey(labels.save, "S")} onClick={() => void editor.save()}>
+				<Save aria-hidden="true" /> {labels.save}
+			</button>
+			<Menu.Root modal={false}>
+				<Menu.Trigger className="button quiet icon" aria-label={labels.more} title={labels.more}>
+					<ChevronDown aria-hidden="true" />
+				</Menu.Trigger>
+				<Menu.Portal>
+					<Menu.Content className="menu" align="end">
+						<Menu.Item className="menu-item" onSelect={() => void editor.save({ asCopy: true })}>
+							{labels.saveCopy}
+						</Menu.Item>
+						<Menu.Item className="menu-item" onSelect={() => void exportFile()}>
+							{labels.exportFile}
+						</Menu.Item>
+					</Menu.Content>
+				</Menu.Portal>
+			</Menu.Root>
+		</span>
+	);
+}
+
+function Conflict({ editor }: EditorProps): ReactElement {
+	const conflict = useStore(editor.store, (state) => state.conflict);
+	const changedPrograms = useStore(editor.store, (state) => state.changedPrograms);
+	return (
+		<div className="told-rows" role="alert">
+			{(conflict !== null || changedPrograms.length > 0) && (
+				<div className="notice warning editor-conflict">
+					<div>
+						{conflict !== null && <p>{conflict.current === null ? labels.deletedOutside : labels.changedOutside}</p>}
+						{changedPrograms.length > 0 && <p>{labels.programChangedOutside(changedPrograms)}</p>}
+						<p>{labels.conflictAdvice}</p>
+					</div>
+					{conflict?.current !== null && (
+						<>
+							<button type="button" className="button" onClick={() => editor.loadTheirs()}>
+								{labels.loadTheirs}
+							</button>
+							<button type="button" className="button" onClick={() => void editor.save({ asCopy: true })}>
+								{labels.saveCopy}
+							</button>
+						</>
+					)}
+					<button type="button" className="button" onClick={() => void editor.keepMine()}>
+						{labels.keepMine}
+					</button>
+				</div>
+			)}
+		</div>
+	);
+}

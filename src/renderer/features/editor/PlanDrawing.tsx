@@ -1,0 +1,123 @@
+/** Draws the plan with the shared node symbols: regions, links, nodes, the selection and the errors. It handles no input. */
+import type { ReactElement } from "react";
+import type { Point } from "../../../shared/drawing/message-path.ts";
+import { shapeForRole } from "../../../shared/drawing/node-state.ts";
+import { palettes } from "../../../shared/drawing/palette.ts";
+import { displayName, labelSides, lineHeight, notePx } from "../../../shared/drawing/topology/item-sizes.ts";
+import { nodeOutlines, nodeSymbolUrl, symbolImageRatio } from "../../../shared/drawing/topology/node-symbol.ts";
+import { useActiveTheme } from "../../drawing/use-theme.ts";
+import { strings } from "../../strings.ts";
+import { useEditingState } from "./context.ts";
+import type { Gesture, Viewport } from "./plan-graph.ts";
+import type { PlanScene, SceneLink, SceneNode } from "./plan-scene.ts";
+import { errorCountOf, selectedEntry } from "./state/editing-state.ts";
+import "./plan.css";
+
+const labels = strings.editor;
+/** The radius for which `nodeOutlines` are drawn. */
+const outlineRadius = 10;
+const noOffset: Point = { x: 0, y: 0 };
+
+interface PlanDrawingProps {
+	readonly scene: PlanScene;
+	readonly viewport: Viewport;
+	readonly gesture: Gesture | null;
+}
+
+export function PlanDrawing({ scene, viewport, gesture }: PlanDrawingProps): ReactElement {
+	const selected = useEditingState(selectedEntry);
+	const isConnecting = useEditingState((state) => state.tool === "connect");
+	const offsetOf = (node: SceneNode): Point => (gesture?.kind === "move" && gesture.node.entry === node.entry ? gesture.offset : noOffset);
+	const routeOf = ({ ends, points }: SceneLink): readonly Point[] =>
+		ends.every((end) => offsetOf(end) === noOffset) ? points : ends.map((end) => ({ x: end.x + offsetOf(end).x, y: end.y + offsetOf(end).y }));
+	return (
+		<svg className="plan-drawing" aria-hidden="true">
+			<g transform={`translate(${viewport.x} ${viewport.y}) scale(${viewport.zoom})`} fontSize={notePx(scene.style)}>
+				{scene.regions.map(({ id, entry, box: { left, top, right, bottom } }) => (
+					<rect
+						key={id}
+						className={entry === selected ? "plan-region is-selected" : "plan-region"}
+						x={left}
+						y={top}
+						width={right - left}
+						height={bottom - top}
+						rx={14}
+					/>
+				))}
+				{scene.links.map((link) => (
+					<Link key={link.id} link={link} points={routeOf(link)} />
+				))}
+				{gesture?.kind === "link" && isConnecting && (
+					<line className="plan-new-link" x1={gesture.node.x} y1={gesture.node.y} x2={gesture.to.x} y2={gesture.to.y} />
+				)}
+				{gesture?.kind !== "move" &&
+					scene.latencies.map(({ x, y, text }) => (
+						<text key={`${x} ${y}`} className="plan-note" x={x} y={y} textAnchor="middle" dominantBaseline="central">
+							{text}
+						</text>
+					))}
+				{scene.nodes.map((node) => (
+					<g key={node.id} transform={`translate(${offsetOf(node).x} ${offsetOf(node).y})`}>
+						<Node node={node} style={scene.style} />
+					</g>
+				))}
+			</g>
+		</svg>
+	);
+}
+
+function ErrorBadge({ x, y }: Point): ReactElement {
+	return (
+		<g className="plan-badge" transform={`translate(${x} ${y})`}>
+			<circle r={10} />
+			<path d="M0-5V1M0 5v.1" />
+		</g>
+	);
+}
+
+function Link({ link, points }: { readonly link: SceneLink; readonly points: readonly Point[] }): ReactElement {
+	const isSelected = useEditingState(selectedEntry) === link.entry;
+	const hasErrors = useEditingState((state) => link.entry.kind === "link" && errorCountOf(state, link.entry) > 0);
+	const path = points.map(({ x, y }) => `${x},${y}`).join(" ");
+	return (
+		<>
+			{isSelected && <polyline className="plan-ring" points={path} strokeWidth={9} />}
+			<polyline className={isSelected ? "plan-link is-selected" : "plan-link"} points={path} />
+			{hasErrors && <ErrorBadge {...link.middle} />}
+		</>
+	);
+}
+
+function Node({ node, style }: { readonly node: SceneNode; readonly style: PlanScene["style"] }): ReactElement {
+	const { x, y, radius, label, vertex, entry, count } = node;
+	const colours = palettes[useActiveTheme()];
+	const isMarked = useEditingState((state) => (state.linkStart === null ? selectedEntry(state) === entry : state.linkStart === node.name));
+	const errorCount = useEditingState((state) => errorCountOf(state, entry));
+	const isNode = vertex.kind === "node";
+	const role = isNode ? vertex.role : "switch";
+	const imagePx = radius * symbolImageRatio;
+	const note = !isNode ? "" : errorCount > 0 ? labels.errors(errorCount) : count > 1 ? strings.start.nodes(count) : "";
+	const side = labelSides[node.side];
+	const textX = side.x > 0 ? label.left : side.x < 0 ? label.right : (label.left + label.right) / 2;
+	// Without a note, the name moves next to the symbol.
+	const spareHeight = isNode && note === "" ? lineHeight(style) : 0;
+	const nameY = label.top + style.fontPx * 0.85 + (spareHeight * (1 - side.y)) / 2 + side.y * 4;
+	const ringScale = (radius + 6) / outlineRadius;
+	return (
+		<>
+			{isMarked && (
+				<path className="plan-ring" d={nodeOutlines[shapeForRole(role)]} transform={`translate(${x} ${y}) scale(${ringScale})`} strokeWidth={4.5 / ringScale} />
+			)}
+			<image href={nodeSymbolUrl({ role }, colours)} x={x - imagePx / 2} y={y - imagePx / 2} width={imagePx} height={imagePx} />
+			<g textAnchor={side.x > 0 ? "start" : side.x < 0 ? "end" : "middle"}>
+				<text className={isNode ? "plan-name" : "plan-note"} x={textX} y={nameY} fontSize={isNode ? style.fontPx : undefined}>
+					{displayName(count > 1 ? entry.label : node.name)}
+				</text>
+				<text className={errorCount > 0 ? "plan-note is-error" : "plan-note"} x={textX} y={nameY + lineHeight(style)}>
+					{note}
+				</text>
+			</g>
+			{errorCount > 0 && <ErrorBadge x={x + radius * 0.8} y={y - radius * 0.8} />}
+		</>
+	);
+}

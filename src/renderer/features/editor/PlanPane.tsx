@@ -1,0 +1,109 @@
+/** The plan: its tools, the drawing, and a line that says what to do next or why an edit was refused. */
+import { Cable, type LucideIcon, MousePointer2, Trash2 } from "lucide-react";
+import { type DragEvent, type ReactElement, type RefObject, useEffect, useMemo, useRef, useState } from "react";
+import type { Size } from "../../../shared/drawing/boxes.ts";
+import { textScale } from "../../state/text-size.ts";
+import { strings } from "../../strings.ts";
+import { useEditing, useEditingState } from "./context.ts";
+import { PlanDrawing } from "./PlanDrawing.tsx";
+import { PlanHandles } from "./PlanHandles.tsx";
+import { hasDraggedItem, readDraggedItem } from "./palette-drag.ts";
+import { type Gesture, PlanGraph, type Viewport } from "./plan-graph.ts";
+import { buildScene, nodeAt, type PlanScene, positionAt, regionAt } from "./plan-scene.ts";
+import { type EditingState, type Tool, tools } from "./state/editing-state.ts";
+
+const labels = strings.editor;
+const toolIcons: { readonly [tool in Tool]: LucideIcon } = { select: MousePointer2, connect: Cable, delete: Trash2 };
+
+function hintFor({ refusal, isReadable, outline, linkStart, tool }: EditingState): string {
+	if (refusal !== "") return refusal;
+	if (!isReadable) return labels.unreadable;
+	if (outline?.vertices.length === 0) return labels.emptyPlan;
+	return linkStart === null ? labels.toolHints[tool] : labels.linkFrom(linkStart);
+}
+
+export function PlanPane(): ReactElement {
+	const editing = useEditing();
+	const current = useEditingState((state) => state.tool);
+	const hint = useEditingState(hintFor);
+	const isRefusal = useEditingState((state) => state.refusal !== "");
+	return (
+		<section className="editor-plan" aria-labelledby="plan-title">
+			<div className="pane-head">
+				<h2 id="plan-title">{labels.plan}</h2>
+				{tools.map((tool) => {
+					const Icon = toolIcons[tool];
+					return (
+						<button key={tool} type="button" className="button" aria-pressed={tool === current} onClick={() => editing.setTool(tool)}>
+							<Icon aria-hidden="true" /> {labels.tools[tool]}
+						</button>
+					);
+				})}
+			</div>
+			<PlanCanvas />
+			<p className={isRefusal ? "editor-hint is-refusal" : "editor-hint"}>
+				<span role="status">{hint}</span>
+				<span id="plan-keys" className={hint === "" ? "editor-key-hint" : "hidden-visually"}>
+					{labels.planKeys}
+				</span>
+			</p>
+		</section>
+	);
+}
+
+/** The element's size in units that grow with the text size; null until it is known. */
+function useScaledSize(element: RefObject<HTMLElement | null>): Size | null {
+	const [size, setSize] = useState<Size | null>(null);
+	useEffect(() => {
+		const observer = new ResizeObserver(([entry]) => {
+			const { width = 0, height = 0 } = entry?.contentRect ?? {};
+			if (width > 0 && height > 0) setSize({ width: width / textScale(), height: height / textScale() });
+		});
+		if (element.current !== null) observer.observe(element.current);
+		return () => observer.disconnect();
+	}, [element]);
+	return size;
+}
+
+function PlanCanvas(): ReactElement {
+	const editing = useEditing();
+	const outline = useEditingState((state) => state.outline);
+	const tool = useEditingState((state) => state.tool);
+	const isReadable = useEditingState((state) => state.isReadable);
+	const container = useRef<HTMLDivElement>(null);
+	const size = useScaledSize(container);
+	const scene = useMemo(() => (outline === null || size === null ? null : buildScene(outline, size)), [outline, size]);
+	const [graph, setGraph] = useState<PlanGraph | null>(null);
+	const [viewport, setViewport] = useState<Viewport>({ x: 0, y: 0, zoom: 1 });
+	const [gesture, setGesture] = useState<Gesture | null>(null);
+	useEffect(() => {
+		if (container.current === null) return;
+		const created = new PlanGraph(container.current, editing, { onViewport: setViewport, onGesture: setGesture });
+		setGraph(created);
+		return () => created.close();
+	}, [editing]);
+	useEffect(() => (scene === null ? undefined : graph?.show(scene)), [graph, scene]);
+	useEffect(() => graph?.setMovable(tool === "select" && isReadable), [graph, tool, isReadable]);
+
+	const onDrop = (event: DragEvent, shown: PlanScene): void => {
+		const item = readDraggedItem(event.dataTransfer);
+		if (item === undefined) return;
+		event.preventDefault();
+		const { left, top } = event.currentTarget.getBoundingClientRect();
+		const point = { x: (event.clientX - left - viewport.x) / viewport.zoom, y: (event.clientY - top - viewport.y) / viewport.zoom };
+		if ("part" in item) editing.addPart(item.part, { position: positionAt(shown, point), region: regionAt(shown, point)?.name });
+		else editing.addService(item.service, nodeAt(shown, point)?.entry ?? null);
+	};
+	return (
+		// biome-ignore lint/a11y/noStaticElementInteractions: the palette's buttons add the same items with the keyboard
+		<div
+			className={`editor-canvas tool-${tool}`}
+			onDragOver={(event) => hasDraggedItem(event.dataTransfer) && event.preventDefault()}
+			onDrop={(event) => scene !== null && onDrop(event, scene)}
+		>
+			<div className="editor-graph" ref={container} />
+			{scene !== null && <PlanDrawing scene={scene} viewport={viewport} gesture={gesture} />}
+			{scene !== null && <PlanHandles scene={scene} viewport={viewport} />}
+		</div>
+	);
+}

@@ -1,0 +1,71 @@
+/** What the editor shows of a lab, and the values derived from it. Pure. */
+import type { Path } from "../../../../shared/lab/problems.ts";
+import type { LabProblem, Outline, OutlineEntry } from "../../../../shared/lab-editor/model.ts";
+
+const titleCharsMax = 200;
+
+export const tools = ["select", "connect", "delete"] as const;
+export type Tool = (typeof tools)[number];
+
+/** The forms for the lab as a whole, shown while no part of the plan is selected. */
+export const labSections = ["lab", "scenario", "check", "parameter", "variant"] as const;
+export type LabSection = (typeof labSections)[number];
+
+export interface PlacedProblem extends LabProblem {
+	/** The key or value that has the problem; empty if the text is unreadable. */
+	readonly path: Path;
+}
+
+/** A part of the plan that a tool is applied to. */
+export interface PlanTarget {
+	readonly entry: OutlineEntry;
+	/** Of a node, switch or region. */
+	readonly name?: string;
+	/** The ends of a single link. Its entry may stand for more links. */
+	readonly between?: readonly [string, string];
+}
+
+export interface EditingState {
+	readonly text: string;
+	/** From the last text that was readable as YAML; null if there was none. */
+	readonly outline: Outline | null;
+	/** False while the outline is of an earlier text. The plan and the forms cannot edit then. */
+	readonly isReadable: boolean;
+	/** The result of the last check, errors first. */
+	readonly problems: readonly PlacedProblem[];
+	/** The path of the selected entry. */
+	readonly selection: Path | null;
+	readonly section: LabSection;
+	readonly tool: Tool;
+	/** The name of the first end of the link that is being drawn. */
+	readonly linkStart: string | null;
+	/** Why the last edit from the plan or the palette was refused. */
+	readonly refusal: string;
+	/** Counts the changes that were not typed into a field. Fields drop their own copy of the input when it changes. */
+	readonly outsideEdits: number;
+	readonly canUndo: boolean;
+	readonly canRedo: boolean;
+}
+
+export const pathKey = (path: Path): string => JSON.stringify(path);
+
+export const isWithin = (path: Path, parent: Path): boolean => parent.every((step, index) => path[index] === step);
+
+export const isError = ({ severity }: LabProblem): boolean => severity === "error";
+
+export const errorCountOf = ({ problems }: Pick<EditingState, "problems">, { path }: OutlineEntry): number =>
+	problems.filter((problem) => isError(problem) && isWithin(problem.path, path)).length;
+
+export function selectedEntry({ outline, selection }: Pick<EditingState, "outline" | "selection">): OutlineEntry | undefined {
+	return selection === null ? undefined : outline?.entries.find(({ path }) => isWithin(selection, path));
+}
+
+/** The section whose form shows this entry; undefined for the parts of the plan, which have forms of their own. */
+export const sectionOf = (entry: OutlineEntry | undefined): LabSection | undefined => labSections.find((section) => section === entry?.kind);
+
+/** Empty if the lab has no title. */
+export function labTitle({ outline }: Pick<EditingState, "outline">): string {
+	const data = outline?.data;
+	const title = typeof data === "object" && data !== null && "title" in data ? data.title : undefined;
+	return typeof title === "string" || typeof title === "number" ? String(title).slice(0, titleCharsMax) : "";
+}

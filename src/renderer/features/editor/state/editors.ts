@@ -1,0 +1,163 @@
+/** Opens and closes the lab editor, moves between it and its runs, and manages the library's labs and drafts. No rendering. */
+import type { CallReply, CallRequest } from "../../../../shared/contract/calls.ts";
+import type { AppHost } from "../../../shell/app-host.ts";
+import type { EditorRoute, LabSource } from "../../../shell/editor-route.ts";
+import type { RunView } from "../../../state/contract-types.ts";
+import { ignoreRejection } from "../../../state/ignore-rejection.ts";
+import { Store } from "../../../state/store.ts";
+import { strings } from "../../../strings.ts";
+import { canAdvance } from "../../explore/state/run-commands.ts";
+import type { EditorController, EditorHost } from "./editor-controller.ts";
+
+const labels = strings.editor;
+
+export type ListedDraft = CallReply<"drafts.list">["drafts"][number];
+
+export interface EditorsHost extends EditorHost, Pick<AppHost, "goHome" | "storedRuns"> {
+	readonly state: Pick<AppHost["state"], "labs" | "runs">;
+	/** @returns undefined if the run did not start; the user has been notified */
+	start(request: CallRequest<"runs.start">): Promise<RunView | undefined>;
+}
+
+export class Editors {
+	readonly store = new Store<{ readonly current: EditorController | null; readonly route: EditorRoute | null; readonly drafts: readonly ListedDraft[] }>({
+		current: null,
+		route: null,
+		drafts: [],
+	});
+	readonly #host: EditorsHost;
+	/** The session of the last run that the editor started. */
+	#trialSession: string | null = null;
+	#isStarting = false;
+	#closed = Promise.resolve();
+	#lastOpeningId = 0;
+
+	constructor(host: EditorsHost) {
+		this.#host = host;
+	}
+
+	get current(): EditorController | null {
+		return this.store.get().current;
+	}
+
+	/** A library lab continues with its unsaved changes, if it has any. */
+	async open(source: LabSource): Promise<void> {
+		await this.refreshDrafts();
+		const draft = source.kind === "library" ? this.store.get().drafts.find(({ lab }) => lab === source.lab)?.draft : undefined;
+		if ((await this.restore({ draft: draft ?? null, source })) && draft !== undefined) this.#host.notify("note", labels.draftRestored);
+	}
+
+	async openSession(session: string): Promise<void> {
+		const run = await this.#host.storedRuns.open(session);
+		if (run !== undefined) await this.open({ kind: "run", run: run.run });
+	}
+
+	/** Shows the editor of a draft or, if that is gone, of the source. @returns false if it could not be opened */
+	async restore(route: { readonly draft: string | null; readonly source: LabSource | null } & Pick<EditorRoute, "showsProgram">): Promise<boolean> {
+		if (route.draft === null || route.draft !== this.store.get().route?.draft) {
+			const openingId = ++this.#lastOpeningId;
+			await this.#closed;
+			const editor = await this.#host.attempt(import("./open-editor.ts").then(({ openEditor }) => openEditor(this.#host, route)));
+			if (editor === undefined) return false;
+			if (openingId !== this.#lastOpeningId) return editor.close().then(() => false);
+			this.#replace(editor);
+			if (route.showsProgram) await editor.openProgram();
+		}
+		this.show();
+		return true;
+	}
+
+	/** Returns to the open editor, and ends the run that it started. */
+	show(): void {
+		this.#host.goHome("editor");
+		this.#endTrialRun();
+	}
+
+	/** Unsaved changes stay in the draft. */
+	close(): void {
+		this.#lastOpeningId++;
+		this.#replace(null);
+	}
+
+	async run(): Promise<void> {
+		if (this.#isStarting) return;
+		this.#isStarting = true;
+		try {
+			const request = await this.current?.runRequest();
+			if (request !== undefined) this.#trialSession = (await this.#host.start(request))?.session ?? null;
+		} finally {
+			this.#isStarting = false;
+		}
+	}
+
+	/** Adds the commands that the user gave in a run to the scenario of its lab, and shows the editor. */
+	async keepScenario({ run, labId, variant }: RunView): Promise<void> {
+		const { client } = this.#host;
+		const replies = await this.#host.attempt(
+			Promise.all([client.call("editor.scenario", { run }), client.call("editor.read", { origin: { kind: "run", run } })]),
+		);
+		if (replies === undefined) return;
+		const [{ lines }, { document }] = replies;
+		if (lines.length === 0) return this.#host.notify("note", labels.noCommands);
+		if (this.current?.editing.document.matches(document.text)) this.show();
+		else {
+			const source: LabSource = (await this.#isInLibrary(labId, document.text)) ? { kind: "library", lab: labId } : { kind: "run", run };
+			if (!(await this.restore({ draft: null, source }))) return;
+		}
+		const editing = this.current?.editing;
+		if (!editing?.apply({ kind: "addScenario", lines, variant: variant === "" ? undefined : variant })) return;
+		editing.showSection(variant === "" ? "scenario" : "variant");
+		this.#host.notify("note", labels.addedToScenario(lines.length));
+	}
+
+	async refreshDrafts(): Promise<void> {
+		await this.#closed;
+		const reply = await this.#host.attempt(this.#host.client.call("drafts.list", {}));
+		if (reply !== undefined) this.store.set({ drafts: reply.drafts });
+	}
+
+	/** Offers to undo it. */
+	async discardDraft({ draft, title }: ListedDraft): Promise<void> {
+		const { client } = this.#host;
+		const change = (request: Promise<unknown>): Promise<unknown> => this.#host.attempt(request).finally(() => this.refreshDrafts());
+		const found = (await this.#host.attempt(client.call("drafts.read", { draft })))?.found;
+		if (found == null) return this.refreshDrafts();
+		if ((await change(client.call("drafts.discard", { draft, version: found.version }))) === undefined) return;
+		const perform = (): void => void change(client.call("drafts.write", { draft, version: null, title, document: found.document }));
+		this.#host.notify("note", labels.draftDiscarded(title), { action: { label: labels.undo, perform } });
+	}
+
+	/** Offers to undo it. */
+	async trashLab({ id, title }: { readonly id: string; readonly title: string }): Promise<void> {
+		const { client } = this.#host;
+		const reply = await this.#host.attempt(client.call("editor.trash", { lab: id }));
+		if (reply === undefined) return;
+		const perform = (): void => void this.#host.attempt(client.call("editor.restore", reply));
+		this.#host.notify("note", labels.labDeleted(title), { action: { label: labels.undo, perform } });
+	}
+
+	async #isInLibrary(lab: string, text: string): Promise<boolean> {
+		if (!this.#host.state.labs.some(({ id, isOwn }) => id === lab && isOwn)) return false;
+		const reply = await this.#host.client.call("editor.read", { origin: { kind: "library", lab } }).catch(ignoreRejection);
+		return reply?.document.text.replaceAll("\r", "") === text.replaceAll("\r", "");
+	}
+
+	#replace(editor: EditorController | null): void {
+		if (this.current !== null) this.#closed = this.current.close();
+		const publish = (): void => {
+			const state = editor?.store.get();
+			const route = state === undefined ? null : { draft: state.draft, source: state.source, ...(state.code !== null && { showsProgram: true as const }) };
+			if (this.current === editor) this.store.set({ route });
+		};
+		this.store.set({ current: editor });
+		editor?.store.subscribe(publish);
+		publish();
+	}
+
+	/** Otherwise each try would occupy one of the few live runs. The session stays. */
+	#endTrialRun(): void {
+		const { client, state } = this.#host;
+		for (const run of state.runs) if (run.session === this.#trialSession && canAdvance(run)) client.call("runs.stop", { run: run.run }).catch(ignoreRejection);
+		this.#trialSession = null;
+	}
+}

@@ -1,0 +1,62 @@
+/**
+ * The `Action` model behind the menus, buttons and shortcuts of nodes, links, messages and groups. An action is a command, a command
+ * prefix, a submenu or a pure UI action such as inspect. Pure.
+ */
+import { formatCommand } from "../../../../shared/command/command-grammar.ts";
+import type { Plan } from "../../../../shared/plan/plan.ts";
+
+const actionIcons = [
+	"power",
+	"powerOff",
+	"pause",
+	"play",
+	"turtle",
+	"wipe",
+	"drive",
+	"clock",
+	"cut",
+	"oneWay",
+	"heal",
+	"clog",
+	"loss",
+	"delay",
+	"physics",
+	"isolate",
+	"ask",
+	"inspect",
+	"events",
+	"pick",
+	"command",
+] as const;
+export type ActionIcon = (typeof actionIcons)[number];
+
+export interface Action {
+	readonly id: string;
+	readonly label: string;
+	readonly icon: ActionIcon;
+	/** Keyboard shortcut. */
+	readonly key?: string;
+	/** The command line to send; unset for the other kinds of action. */
+	readonly line?: string;
+	/** Why the action is not possible in the current state; unset if it is. */
+	readonly disabledReason?: string | undefined;
+	/** Start of a command that the user completes in the palette. */
+	readonly commandPrefix?: string;
+	/** A submenu; the first item is its default. */
+	readonly items?: readonly Action[];
+	/** Draw a separator before this item. */
+	readonly hasSeparator?: boolean;
+}
+
+/** Replaces each submenu by its items. */
+export function flattenActions(actions: readonly Action[]): readonly Action[] {
+	return actions.flatMap((action) => (action.items === undefined ? [action] : action.items));
+}
+
+/** The command that partitions the selected nodes from the rest; undefined if either side is empty. */
+export function partitionCommand(plan: Plan, selectedNodes: ReadonlySet<number>): string | undefined {
+	const inside = plan.nodes.map((_, node) => node).filter((node) => selectedNodes.has(node));
+	const outside = plan.nodes.map((_, node) => node).filter((node) => !selectedNodes.has(node));
+	if (inside.length === 0 || outside.length === 0) return undefined;
+	return formatCommand({ kind: "partition", groups: [inside, outside] }, plan);
+}

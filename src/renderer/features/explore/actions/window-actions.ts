@@ -1,0 +1,180 @@
+/** Handlers of the window actions. Their labels, shortcuts and menus are in src/shared/contract/window-actions.ts. */
+import { type WindowActionEntry, type WindowActionId, windowActions } from "../../../../shared/contract/window-actions.ts";
+import type { AppController } from "../../../app/app-controller.ts";
+import { openFileDialog } from "../../../app/import-files.ts";
+import { nextSpeed } from "../../../maths/speed-scale.ts";
+import { focusPanel } from "../../../parts/focus.ts";
+import { comparisonStages } from "../../../shell/app-state.ts";
+import { sentence } from "../../../strings/words.ts";
+import { strings } from "../../../strings.ts";
+import { viewsForPlan } from "../../../views/registry.ts";
+import type { RunController } from "../state/run-controller.ts";
+import { type Point, type SidePanelTab, type StageView, shownUs, timeBases } from "../state/run-state.ts";
+import { availableActions } from "./ActionMenu.tsx";
+import { flattenActions, partitionCommand } from "./actions.ts";
+
+type RunHandler = (run: RunController, app: AppController) => void;
+
+/** Position below the focused row or button, for showing a rejection. */
+function focusedPosition(): Point | undefined {
+	const focused = document.activeElement;
+	if (!(focused instanceof HTMLElement) || focused.closest("tr, button") === null) return undefined;
+	const { x, bottom } = focused.getBoundingClientRect();
+	return { x, y: bottom };
+}
+
+/** Creates a handler that runs the selected item's action with this shortcut, or explains why the action is unavailable. */
+const selectionShortcut =
+	(key: string): RunHandler =>
+	(run, app) => {
+		const { selection } = run.state;
+		if (selection?.kind !== "node" && selection?.kind !== "link" && selection?.kind !== "message") {
+			app.notify("note", strings.keys.nothingSelected);
+			return;
+		}
+		const action = flattenActions(availableActions(run, selection)).find((candidate) => candidate.key === key);
+		if (action?.disabledReason !== undefined) app.showRejection(sentence(action.disabledReason), focusedPosition());
+		else if (action?.line !== undefined) void run.command(action.line, focusedPosition());
+		else app.notify("note", selection.kind === "message" && selection.flight.fate === "lost" ? strings.keys.messageAlreadyLost : strings.keys.noAction);
+	};
+
+const showStage =
+	(stage: StageView): RunHandler =>
+	(run, app) => {
+		if (stage === "services" && viewsForPlan(run.plan).length === 0) app.notify("note", strings.services.none);
+		else if (stage === "steps" && run.programNodes.length === 0) app.notify("note", strings.programSteps.noPrograms);
+		else if (app.state.beside === null || comparisonStages.includes(stage)) run.setStage(stage);
+	};
+
+const showSide =
+	(side: SidePanelTab): RunHandler =>
+	(run) => {
+		run.setSide(side);
+		requestAnimationFrame(() => focusPanel());
+	};
+
+/** Also focuses the topology, so that the menu and inspect keys apply to the message rather than to a list row. */
+const selectMessage =
+	(step: 1 | -1): RunHandler =>
+	(run) => {
+		run.selectNextMessage(step);
+		if (run.state.selection?.kind === "message") document.querySelector<HTMLElement>(".topology-graph")?.focus({ preventScroll: true });
+	};
+
+function partitionSelectedNodes(run: RunController): void {
+	const line = partitionCommand(run.plan, run.state.picked);
+	if (line === undefined) return;
+	void run.command(line);
+	run.pick([]);
+}
+
+type RunActionId = Extract<(typeof windowActions)[number], { readonly needsRun: true }>["id"];
+
+const runHandlers: { readonly [id in RunActionId]: RunHandler } = {
+	togglePlay: (run) => void run.togglePlay(),
+	stepEvent: (run) => void run.stepEvent(),
+	stepBack: (run) => void run.stepBack(),
+	stepMessage: (run) => void run.stepMessage(),
+	toStart: (run) => run.toStart(),
+	toEnd: (run) => void run.toEnd(),
+	faster: (run) => void run.setSpeed(nextSpeed(run.state.speed, 1)),
+	slower: (run) => void run.setSpeed(nextSpeed(run.state.speed, -1)),
+	newBranch: (run) => void run.fork(shownUs(run.state)),
+	undo: (run) => void run.commands.undo(),
+	endRun: (run) => void run.commands.end(),
+	firstAction: selectionShortcut("x"),
+	secondAction: selectionShortcut("z"),
+	thirdAction: selectionShortcut("s"),
+	selectForPartition: (run) => {
+		if (run.state.selection?.kind === "node") run.togglePicked(run.state.selection.node);
+	},
+	partition: partitionSelectedNodes,
+	palette: (_, app) => app.openDialog({ kind: "palette", line: "" }),
+	previousMessage: selectMessage(-1),
+	nextMessage: selectMessage(1),
+	clearSelection: (run) => {
+		run.pick([]);
+		void run.select(null);
+	},
+	searchEvents: (run) => {
+		run.setSide("events");
+		requestAnimationFrame(() => document.getElementById("event-search")?.focus());
+	},
+	showSplit: showStage("split"),
+	showTopology: showStage("topology"),
+	showTimeline: showStage("timeline"),
+	showServices: showStage("services"),
+	showBranches: showStage("branches"),
+	showCharts: showStage("charts"),
+	showRequests: showStage("requests"),
+	showSteps: showStage("steps"),
+	showNodes: showSide("nodes"),
+	showEvents: showSide("events"),
+	showInspector: showSide("inspect"),
+	showChecks: showSide("checks"),
+	showNotes: showSide("notes"),
+	showGuide: showSide("guide"),
+	changeTimeBase: (run) => {
+		const next = timeBases[(timeBases.indexOf(run.state.timeBase) + 1) % timeBases.length];
+		if (next !== undefined) run.setTimeBase(next);
+	},
+	export: (_, app) => app.openDialog({ kind: "export" }),
+	sweep: (_, app) => app.openDialog({ kind: "sweep" }),
+	findFailure: (_, app) => app.openDialog({ kind: "search" }),
+	verify: (run, app) => void app.jobs.verify(run.state.run.session),
+};
+
+const appHandlers: { readonly [id in Exclude<WindowActionId, RunActionId>]: (app: AppController) => void } = {
+	toggleTheme: (app) => app.cycleTheme(),
+	shortcuts: (app) => app.openDialog({ kind: "keys" }),
+	newRun: (app) => app.goHome("labs"),
+	open: (app) => void openFileDialog(app),
+	about: (app) => void app.showAbout(),
+};
+
+/** The workbench has one drawing, and its run has neither branches nor a session. */
+const workbenchActions: ReadonlySet<WindowActionId> = new Set([
+	"togglePlay",
+	"stepEvent",
+	"stepBack",
+	"stepMessage",
+	"toStart",
+	"toEnd",
+	"faster",
+	"slower",
+	"firstAction",
+	"secondAction",
+	"thirdAction",
+	"selectForPartition",
+	"partition",
+	"palette",
+	"previousMessage",
+	"nextMessage",
+	"clearSelection",
+]);
+
+function runFor({ state }: AppController, id: WindowActionId): RunController | null {
+	return state.current ?? (workbenchActions.has(id) ? state.workbenchRun : null);
+}
+
+export const isWindowActionAvailable = (app: AppController, id: WindowActionId): boolean => Object.hasOwn(appHandlers, id) || runFor(app, id) !== null;
+
+/** @returns false if the action needs a run and none is open */
+export function runWindowAction(app: AppController, id: WindowActionId): boolean {
+	if (Object.hasOwn(appHandlers, id)) {
+		appHandlers[id as keyof typeof appHandlers](app);
+		return true;
+	}
+	const run = runFor(app, id);
+	if (run === null) return false;
+	runHandlers[id as RunActionId](run, app);
+	return true;
+}
+
+/** Window actions whose label contains every word of `query`, for the palette. */
+export function findWindowActions(query: string): readonly (typeof windowActions)[number][] {
+	const words = query.toLowerCase().split(/\s+/).filter(Boolean);
+	const isMatch = ({ id, text }: Pick<WindowActionEntry, "id" | "text">): boolean =>
+		id !== "palette" && words.every((word) => text.toLowerCase().includes(word));
+	return words.length === 0 ? [] : windowActions.filter(isMatch);
+}

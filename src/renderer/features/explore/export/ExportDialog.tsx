@@ -1,0 +1,137 @@
+/** The export dialog: selects the format and the scope (the whole run or the visible part). */
+import { type ReactElement, useMemo, useState } from "react";
+import { shortDuration } from "../../../../shared/drawing/time-scale.ts";
+import type { ExportFormat } from "../../../../shared/session/export-formats.ts";
+import type { AppController } from "../../../app/app-controller.ts";
+import { useApp, useRun, useRunState } from "../../../parts/context.ts";
+import { Dialog } from "../../../parts/Dialog.tsx";
+import { ignoreRejection } from "../../../state/ignore-rejection.ts";
+import { strings } from "../../../strings.ts";
+import type { RunController } from "../state/run-controller.ts";
+import { buildExportRequest } from "./export-request.ts";
+import { svgToPng } from "./png.ts";
+import { fullScope, type Scope, visibleScope } from "./scope.ts";
+import { renderTimelineSvg, renderTopologySvg } from "./screen-svg.ts";
+
+const labels = strings.export;
+const pngFormats = ["png-topology", "png-timeline"] as const;
+const nameCharsMax = 200;
+type PngFormat = (typeof pngFormats)[number];
+type FormatChoice = ExportFormat | PngFormat;
+
+/** The dialog section of each format. */
+const groupByFormat: { readonly [choice in FormatChoice]: "people" | "drawings" | "programs" } = {
+	html: "people",
+	"svg-topology": "drawings",
+	"png-topology": "drawings",
+	"svg-timeline": "drawings",
+	"png-timeline": "drawings",
+	"csv-excel": "programs",
+	csv: "programs",
+	jsonl: "programs",
+	trace: "programs",
+	otlp: "programs",
+	pcapng: "programs",
+	shiviz: "programs",
+};
+const groups = ["people", "drawings", "programs"] as const;
+const choices = Object.keys(groupByFormat) as FormatChoice[];
+
+function isPngFormat(choice: FormatChoice): choice is PngFormat {
+	return choice === "png-topology" || choice === "png-timeline";
+}
+
+/** Saves the current on-screen drawing as PNG. */
+async function savePng(app: AppController, run: RunController, choice: PngFormat): Promise<void> {
+	const svg = choice === "png-topology" ? renderTopologySvg(run) : renderTimelineSvg(run);
+	const bytes = svg === null ? null : await svgToPng(svg).catch(ignoreRejection);
+	if (bytes === null || bytes === undefined) {
+		app.notify("warning", svg === null ? labels.viewNotOpen : labels.renderFailed);
+		return;
+	}
+	const name = `${run.state.run.session}.${choice.slice("png-".length)}.png`;
+	const stored = await app.attempt(app.client.call("files.keep", { name, mediaType: "image/png", bytes }));
+	if (stored !== undefined) await app.save(stored.ticket);
+}
+
+function scopeText(scope: Scope, run: RunController): string {
+	const time = scope.fromUs === null || scope.toUs === null ? labels.fullTimeRange : labels.range(shortDuration(scope.fromUs), shortDuration(scope.toUs));
+	const nodes = scope.nodes === null ? labels.allNodes : labels.someNodes(scope.nodes.length, run.plan.nodes.length);
+	return [time, nodes, ...(scope.search === null ? [] : [labels.searchFilter(scope.search)])].join(", ");
+}
+
+export function ExportDialog(): ReactElement {
+	const app = useApp();
+	const run = useRun();
+	const [choice, setChoice] = useState<FormatChoice>("html");
+	const [isVisibleOnly, setVisibleOnly] = useState(false);
+	const author = useRunState((state) => state.handedInBy);
+	const visiblePart = useMemo(() => visibleScope(run), [run]);
+	const renderOption = (format: FormatChoice): ReactElement => (
+		<label key={format} className="choice">
+			<input type="radio" name="format" value={format} checked={choice === format} onChange={() => setChoice(format)} />
+			<span>{isPngFormat(format) ? labels.pictures[format] : labels.formats[format]}</span>
+		</label>
+	);
+	return (
+		<Dialog title={labels.title} onClose={() => app.openDialog(null)} className="export-dialog">
+			<form
+				onSubmit={(event) => {
+					event.preventDefault();
+					app.openDialog(null);
+					if (isPngFormat(choice)) void savePng(app, run, choice);
+					else void app.jobs.export(buildExportRequest(run, choice, { scope: isVisibleOnly ? visiblePart : fullScope, author }));
+				}}
+			>
+				{groups.map((group) => (
+					<fieldset key={group} className="choices">
+						<legend className="label">{labels.groups[group]}</legend>
+						{choices.filter((format) => groupByFormat[format] === group).map(renderOption)}
+						{group === "people" && choice === "html" && (
+							<div className="field export-name">
+								<label htmlFor="export-name">{labels.name}</label>
+								<input
+									id="export-name"
+									className="input"
+									// Students share laptops, so the browser must not remember the name.
+									autoComplete="off"
+									spellCheck={false}
+									maxLength={nameCharsMax}
+									value={author}
+									onChange={(event) => run.setReportAuthor(event.target.value)}
+									aria-describedby="export-name-hint"
+								/>
+								<small id="export-name-hint">{labels.nameHint}</small>
+							</div>
+						)}
+					</fieldset>
+				))}
+				<fieldset className="choices" disabled={isPngFormat(choice)}>
+					<legend className="label">{labels.scope}</legend>
+					<label className="choice">
+						<input type="radio" name="scope" value="all" checked={!isVisibleOnly} onChange={() => setVisibleOnly(false)} />
+						<span>{labels.all}</span>
+					</label>
+					<label className="choice">
+						<input type="radio" name="scope" value="shown" checked={isVisibleOnly} onChange={() => setVisibleOnly(true)} />
+						<span>
+							{labels.visiblePart} <small>{scopeText(visiblePart, run)}</small>
+						</span>
+					</label>
+				</fieldset>
+				<div className="dialog-foot">
+					<button
+						type="button"
+						className="button"
+						onClick={() => void app.attempt(app.client.call("files.session", { session: run.state.run.session })).then((file) => file && app.save(file.ticket))}
+					>
+						{labels.session}
+					</button>
+					<button type="submit" className="button primary">
+						{labels.start}
+					</button>
+				</div>
+			</form>
+		</Dialog>
+	);
+}

@@ -1,0 +1,26 @@
+/** Builds the `jobs.export` request. */
+import type { CallRequest } from "../../../../shared/contract/calls.ts";
+import type { ExportFormat } from "../../../../shared/session/export-formats.ts";
+import { currentTheme } from "../../../state/theme.ts";
+import type { RunController } from "../state/run-controller.ts";
+import { shownUs } from "../state/run-state.ts";
+import { fullScope, type Scope } from "./scope.ts";
+
+/** @param author name for the report; if empty, it is taken from the notes */
+export function buildExportRequest(
+	run: RunController,
+	format: ExportFormat,
+	{ scope, author }: { readonly scope: Scope; readonly author: string },
+): CallRequest<"jobs.export"> {
+	const places = [...run.state.positions].map(([vertex, { x, y }]) => ({ vertex, x, y }));
+	const hasDrawing = format === "svg-topology" || format === "svg-timeline" || format === "html";
+	// A drawing of the whole run shows its end; one of the visible part shows the cursor time.
+	const atUs = scope === fullScope ? null : Math.max(0, Math.floor(shownUs(run.state)));
+	return {
+		run: run.id,
+		format,
+		...scope,
+		kinds: null,
+		drawing: hasDrawing ? { atUs, theme: currentTheme(), by: format === "html" ? author.trim() : "", places } : null,
+	};
+}

@@ -1,0 +1,15 @@
+/** Shows a check's observed value, or why it is undecided. */
+import type { ReactElement } from "react";
+import type { CheckStatus } from "../../../../shared/check/result.ts";
+import type { CheckResultView } from "../../../state/contract-types.ts";
+import { strings } from "../../../strings.ts";
+
+const labels = strings.checks;
+
+export function CheckFinding({ check, status }: { readonly check: CheckResultView; readonly status: CheckStatus }): ReactElement | null {
+	const { observed, reason, evidence } = check;
+	if (status === "undecided") return <p>{`${labels.undecidedBecause}: ${reason}`}</p>;
+	// Do not repeat the evidence.
+	if (evidence[0]?.text === observed) return null;
+	return <p className="soft">{`${labels.observed}: ${observed}`}</p>;
+}

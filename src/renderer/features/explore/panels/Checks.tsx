@@ -1,0 +1,71 @@
+/** The checks panel: each check's status and first piece of evidence. The inspector lists the rest. */
+import type { ReactElement } from "react";
+import { checkDescription } from "../../../../shared/check/check.ts";
+import { formatTime } from "../../../../shared/projection/event-text.ts";
+import { useRun, useRunState } from "../../../parts/context.ts";
+import { Scroll } from "../../../parts/Scroll.tsx";
+import { strings } from "../../../strings.ts";
+import { isAtEnd } from "../state/run-state.ts";
+import { CheckFinding } from "./CheckFinding.tsx";
+import { CheckHistory } from "./CheckHistory.tsx";
+import { checkBadge } from "./check-badge.ts";
+
+const labels = strings.checks;
+
+function scrollIntoView(item: HTMLLIElement | null): void {
+	item?.scrollIntoView({ block: "nearest" });
+}
+
+export function Checks(): ReactElement {
+	const run = useRun();
+	const checks = useRunState((state) => state.listed?.checks);
+	const hasEnded = useRunState(isAtEnd);
+	if (checks === undefined || checks.length === 0) return <p className="empty">{labels.none}</p>;
+	const firstFailed = checks.find((check) => checkBadge(check, hasEnded).status === "failed");
+	return (
+		<Scroll label={labels.label}>
+			<ul className="panel-body">
+				{checks.map((check) => {
+					const { status, tone, Icon, text } = checkBadge(check, hasEnded);
+					const [first, ...others] = check.evidence;
+					const inspect = (): void => run.inspect({ kind: "check", id: check.id });
+					return (
+						<li key={check.id} ref={check === firstFailed ? scrollIntoView : undefined} className={`check ${tone}`}>
+							<span className={`state tone-${tone}`}>
+								<Icon size={17} aria-hidden="true" /> {text}
+							</span>
+							<h3>
+								<button type="button" className="row-name" title={strings.actions.inspect} onClick={inspect}>
+									{checkDescription(check.id, run.plan.checks)}
+								</button>
+							</h3>
+							<CheckFinding check={check} status={status} />
+							<CheckHistory check={check} />
+							{first !== undefined && (
+								<button
+									type="button"
+									className="neighbour"
+									onClick={() => {
+										run.seek(first.atUs);
+										run.inspect({ kind: "event", index: first.index });
+									}}
+								>
+									<small className="mono">{formatTime(first.atUs)}</small>
+									{first.text}
+								</button>
+							)}
+							{others.length > 0 && (
+								<button type="button" className="neighbour soft" onClick={inspect}>
+									{labels.moreEvidence(others.length)}
+								</button>
+							)}
+							<code>
+								{check.id}: {check.expression}
+							</code>
+						</li>
+					);
+				})}
+			</ul>
+		</Scroll>
+	);
+}

@@ -1,0 +1,55 @@
+/** Icons for node states and link states, so that each looks the same everywhere. */
+import {
+	ArrowRightLeft,
+	CircleCheck,
+	CirclePause,
+	CircleQuestionMark,
+	CircleX,
+	Crown,
+	Hourglass,
+	type LucideIcon,
+	TrafficCone,
+	Turtle,
+	Wrench,
+} from "lucide-react";
+import type { ReactElement } from "react";
+import { type LinkState, linkTones, type NodeState, nodeTones } from "../../../../shared/drawing/node-state.ts";
+import { strings } from "../../../strings.ts";
+
+const nodeIcons: { readonly [state in NodeState]: LucideIcon } = {
+	up: CircleCheck,
+	leader: Crown,
+	slow: Turtle,
+	paused: CirclePause,
+	suspected: CircleQuestionMark,
+	booting: Hourglass,
+	down: CircleX,
+};
+
+const linkIcons: { readonly [state in LinkState]: LucideIcon } = {
+	up: CircleCheck,
+	changed: Wrench,
+	oneWay: ArrowRightLeft,
+	clogged: TrafficCone,
+	cut: CircleX,
+};
+
+export function NodeStateText({ state }: { readonly state: NodeState }): ReactElement {
+	const Icon = nodeIcons[state];
+	return (
+		<span className={`state tone-${nodeTones[state]}`}>
+			<Icon size={16} strokeWidth={2.4} aria-hidden="true" />
+			{strings.nodeStates[state]}
+		</span>
+	);
+}
+
+export function LinkStateText({ state }: { readonly state: LinkState }): ReactElement {
+	const Icon = linkIcons[state];
+	return (
+		<span className={`state tone-${linkTones[state]}`}>
+			<Icon size={16} strokeWidth={2.4} aria-hidden="true" />
+			{strings.linkStates[state]}
+		</span>
+	);
+}

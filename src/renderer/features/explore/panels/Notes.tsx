@@ -1,0 +1,118 @@
+/** The notes panel: user notes, attached to an event or to the session. */
+import { Pencil, Pin, StickyNote, Trash2 } from "lucide-react";
+import { type ReactElement, useEffect } from "react";
+import { useRun, useRunState } from "../../../parts/context.ts";
+import { Scroll } from "../../../parts/Scroll.tsx";
+import type { NoteView } from "../../../state/contract-types.ts";
+import type { UnsavedItem } from "../../../state/unsaved-work.ts";
+import { strings } from "../../../strings.ts";
+import type { RunController } from "../state/run-controller.ts";
+import { draftOf, useDraft } from "./use-draft.ts";
+
+const labels = strings.notes;
+const editLabels = strings.noteChanges;
+const newNoteKey = "new note";
+const editKey = ({ id }: NoteView): string => `note ${id}`;
+
+/** The note that is being written, and the edits of others. */
+export function listUnsavedNotes(run: RunController): readonly UnsavedItem[] {
+	const edits = run.state.notes.map((note) => draftOf(run, editKey(note))).filter((draft, index) => draft !== run.state.notes[index]?.text);
+	const texts = [draftOf(run, newNoteKey), ...edits].filter((text) => text !== null && text.trim() !== "");
+	return texts.map((text) => ({ place: run.state.run.session, name: strings.unsavedWork.note, text }));
+}
+
+export function Notes(): ReactElement {
+	const run = useRun();
+	const notes = useRunState((state) => state.notes);
+	const selection = useRunState((state) => state.selection);
+	const [draft, setText] = useDraft(newNoteKey);
+	const text = draft ?? "";
+	const eventIndex = selection?.kind === "event" ? selection.index : -1;
+	useEffect(() => {
+		void run.notes.refresh();
+	}, [run]);
+	return (
+		<Scroll label={labels.label}>
+			<div className="panel-body">
+				<form
+					className="field"
+					onSubmit={(event) => {
+						event.preventDefault();
+						if (text.trim() !== "") void run.notes.add(eventIndex, text.trim()).then((isAdded) => isAdded && setText(""));
+					}}
+				>
+					<textarea className="input" aria-label={labels.add} placeholder={labels.placeholder} value={text} onChange={(event) => setText(event.target.value)} />
+					<button type="submit" className="button" disabled={text.trim() === ""}>
+						<StickyNote size={16} aria-hidden="true" /> {labels.add} · {eventIndex < 0 ? labels.pinnedToSession : labels.pinnedTo(eventIndex)}
+					</button>
+				</form>
+				{notes.length === 0 && <p className="soft">{labels.none}</p>}
+				{notes.map((note) => (
+					<Note key={note.id} note={note} />
+				))}
+			</div>
+		</Scroll>
+	);
+}
+
+function Note({ note }: { readonly note: NoteView }): ReactElement {
+	const run = useRun();
+	const { eventIndex, text } = note;
+	const [draft, setDraft] = useDraft(editKey(note));
+	const save = async (): Promise<void> => {
+		const newText = draft?.trim() ?? "";
+		if (newText !== "" && (newText === text || (await run.notes.change(note, newText)))) setDraft(null);
+	};
+	return (
+		<article className="pinned-note">
+			{draft === null ? (
+				<p>{text}</p>
+			) : (
+				<form
+					className="field"
+					onSubmit={(event) => {
+						event.preventDefault();
+						void save();
+					}}
+				>
+					<textarea className="input" aria-label={editLabels.text} value={draft} onChange={(event) => setDraft(event.target.value)} />
+					<div className="note-buttons">
+						<button type="submit" className="button" aria-disabled={draft.trim() === ""}>
+							{editLabels.save}
+						</button>
+						<button type="button" className="button quiet" onClick={() => setDraft(null)}>
+							{strings.app.cancel}
+						</button>
+					</div>
+				</form>
+			)}
+			<div className="note-buttons">
+				{eventIndex < 0 ? (
+					<small>{labels.pinnedToSession}</small>
+				) : (
+					<button type="button" className="neighbour" onClick={() => run.inspect({ kind: "event", index: eventIndex })}>
+						<small>
+							<Pin size={13} aria-hidden="true" /> {labels.pinnedTo(eventIndex)}
+						</small>
+					</button>
+				)}
+				{draft === null && (
+					<>
+						<button type="button" className="button quiet icon" aria-label={editLabels.editNote(text)} title={editLabels.edit} onClick={() => setDraft(text)}>
+							<Pencil aria-hidden="true" />
+						</button>
+						<button
+							type="button"
+							className="button quiet icon"
+							aria-label={editLabels.deleteNote(text)}
+							title={editLabels.delete}
+							onClick={() => void run.notes.change(note, null)}
+						>
+							<Trash2 aria-hidden="true" />
+						</button>
+					</>
+				)}
+			</div>
+		</article>
+	);
+}

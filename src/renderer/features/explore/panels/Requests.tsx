@@ -1,0 +1,207 @@
+/** The requests view: recent requests, and the spans of the selected one as a waterfall. */
+
+import { CircleCheck, CircleDashed, CircleX } from "lucide-react";
+import { type ReactElement, useEffect, useState } from "react";
+import { traceOrders } from "../../../../shared/contract/log-calls.ts";
+import { shortDuration } from "../../../../shared/drawing/time-scale.ts";
+import { messageLabel } from "../../../../shared/events/program-messages.ts";
+import type { ConeSide } from "../../../../shared/projection/causal-cone.ts";
+import { ConeSign } from "../../../parts/ConeSign.tsx";
+import { useApp, useRun, useRunState } from "../../../parts/context.ts";
+import type { ArrowView, SpanView, TraceSummary } from "../../../state/contract-types.ts";
+import { strings } from "../../../strings.ts";
+import { coneSideOfWork, isPlaying, shownUs } from "../state/run-state.ts";
+import { type Extent, layOutRequest } from "./span-tree.ts";
+
+const labels = strings.requests;
+const windowUs = 2_000_000;
+const windowText = shortDuration(windowUs);
+const tracesMax = 200;
+const refreshStepUs = 500_000;
+
+type TraceOrder = (typeof traceOrders)[number];
+
+interface TraceDetail {
+	readonly spans: readonly SpanView[];
+	readonly messages: readonly ArrowView[];
+}
+
+interface TraceList {
+	readonly order: TraceOrder;
+	readonly traces: readonly TraceSummary[];
+	/** Total number of matches, including those beyond the limit. */
+	readonly count: number;
+}
+
+export function Requests(): ReactElement {
+	const app = useApp();
+	const run = useRun();
+	// During play, round to half a second of simulation time, so that not every snapshot triggers a query.
+	const endUs = useRunState((state) => (isPlaying(state) ? Math.ceil(shownUs(state) / refreshStepUs) * refreshStepUs : Math.floor(shownUs(state))));
+	const [order, setOrder] = useState<TraceOrder>("latest");
+	const [list, setList] = useState<TraceList>({ order, traces: [], count: 0 });
+	const { traces } = list;
+	const [selected, setSelected] = useState<TraceSummary | null>(null);
+	const [detail, setDetail] = useState<TraceDetail>({ spans: [], messages: [] });
+	useEffect(() => {
+		const abortController = new AbortController();
+		void run
+			.queryLog("log.traces", { fromUs: Math.max(0, endUs - windowUs), toUs: endUs, order, limit: tracesMax }, abortController.signal)
+			.then((reply) => reply !== undefined && !abortController.signal.aborted && setList({ order, ...reply }));
+		return () => abortController.abort();
+	}, [run, endUs, order]);
+	const select = async (trace: TraceSummary): Promise<void> => {
+		setSelected(trace);
+		const reply = await app.attempt(run.client.call("log.spans", { run: run.id, traceNode: trace.traceNode, traceSequence: trace.traceSequence }));
+		if (reply !== undefined) setDetail(reply);
+	};
+	return (
+		<section className="requests" aria-label={labels.label}>
+			<div className="request-side">
+				<div className="request-head">
+					<fieldset className="segmented" aria-label={labels.order}>
+						{traceOrders.map((option) => (
+							<button key={option} type="button" aria-pressed={order === option} onClick={() => setOrder(option)}>
+								{labels.orders[option]}
+							</button>
+						))}
+					</fieldset>
+					<p className="soft">{formatRequestCount(list)}</p>
+				</div>
+				<ul className="request-list scroll" aria-label={labels.list}>
+					{traces.map((trace) => {
+						const Icon = trace.status === "ok" ? CircleCheck : trace.status === "error" ? CircleX : CircleDashed;
+						const isSelected = selected?.traceNode === trace.traceNode && selected.traceSequence === trace.traceSequence;
+						return (
+							<li key={`${trace.traceNode} ${trace.traceSequence}`}>
+								<button type="button" className="request" aria-pressed={isSelected} onClick={() => void select(trace)}>
+									<Icon
+										size={16}
+										className={trace.status === "ok" ? "tone-good" : trace.status === "error" ? "tone-bad" : "tone-quiet"}
+										aria-label={trace.status}
+									/>
+									<span>
+										{run.plan.names[trace.name]} #{trace.traceSequence}
+									</span>
+									<span className="number soft">{trace.finishedUs < 0 ? labels.open : shortDuration(trace.finishedUs - trace.startedUs)}</span>
+								</button>
+							</li>
+						);
+					})}
+				</ul>
+			</div>
+			{selected === null ? <p className="empty">{labels.pick}</p> : <Waterfall {...detail} />}
+		</section>
+	);
+}
+
+function formatRequestCount({ order, traces, count }: TraceList): string {
+	if (count === 0) return order === "failed" ? labels.noneFailed : labels.none;
+	return (order === "failed" ? labels.failed : labels.startedCount)(count, traces.length, windowText);
+}
+
+function Waterfall({ spans, messages }: TraceDetail): ReactElement {
+	const { plan, inspect } = usePlanAndInspect();
+	const causality = useRunState((state) => state.causality);
+	const { rows, steps, fromUs, toUs } = layOutRequest(spans, messages);
+	const nameOf = (node: number): string => plan.nodes[node]?.name ?? "";
+	return (
+		<div className="waterfall">
+			<p className="soft">
+				{labels.duration} <strong className="number">{shortDuration(toUs - fromUs)}</strong>
+			</p>
+			{rows.map(({ span, depth, ...extent }) => {
+				const name = plan.names[span.name] ?? "";
+				return (
+					<WaterfallBar
+						key={`${span.node} ${span.sequence}`}
+						{...extent}
+						depth={depth}
+						nodeLabel={nameOf(span.node)}
+						name={name}
+						durationText={span.finishedUs < 0 ? labels.open : shortDuration(span.finishedUs - span.startedUs)}
+						variant={span.status}
+						hasSelectedEvent={causality !== null}
+						side={coneSideOfWork(causality, span)}
+						onPress={() => inspect(span.finishIndex >= 0 ? span.finishIndex : Math.max(0, span.startIndex))}
+					/>
+				);
+			})}
+			{steps.length > 0 && <h3>{labels.steps}</h3>}
+			{steps.map((step) => {
+				const durationText = shortDuration(step.toUs - step.fromUs);
+				if (step.kind === "stay")
+					return (
+						<WaterfallBar
+							key={`stay ${step.received.sentIndex}`}
+							{...step}
+							nodeLabel={nameOf(step.node)}
+							name={labels.stay}
+							durationText={durationText}
+							variant="stay"
+							hasSelectedEvent={causality !== null}
+							side={coneSideOfWork(causality, { startIndex: step.received.endIndex, finishIndex: step.received.endIndex })}
+							onPress={() => inspect(step.received.endIndex)}
+						/>
+					);
+				const { message } = step;
+				return (
+					<WaterfallBar
+						key={`message ${message.sentIndex}`}
+						{...step}
+						nodeLabel={`${nameOf(message.from)} \u2192 ${nameOf(message.to)}`}
+						name={messageLabel(message, plan) ?? ""}
+						durationText={message.fate === "delivered" ? durationText : labels.fates[message.fate]}
+						variant={message.fate}
+						hasSelectedEvent={causality !== null}
+						side={coneSideOfWork(causality, { startIndex: message.sentIndex, finishIndex: message.endIndex })}
+						onPress={() => inspect(message.endIndex >= 0 ? message.endIndex : message.sentIndex)}
+					/>
+				);
+			})}
+		</div>
+	);
+}
+
+function usePlanAndInspect() {
+	const run = useRun();
+	return { plan: run.plan, inspect: (index: number) => run.inspect({ kind: "event", index }) };
+}
+
+interface BarProps extends Extent {
+	readonly nodeLabel: string;
+	readonly name: string;
+	readonly durationText: string;
+	/** Selects the bar's style. A `stay` is the time that a node spends between receiving a message and sending the next. */
+	readonly variant: SpanView["status"] | ArrowView["fate"] | "stay";
+	readonly depth?: number;
+	/** Whether an event is selected. If so, bars outside its causal cone (its causes and effects) are dimmed. */
+	readonly hasSelectedEvent: boolean;
+	/** Position in the causal cone; undefined if outside. */
+	readonly side: ConeSide | undefined;
+	onPress(): void;
+}
+
+function WaterfallBar({ nodeLabel, name, durationText, variant, depth = 0, hasSelectedEvent, side, leftRatio, widthRatio, onPress }: BarProps): ReactElement {
+	const isLabelOnLeft = leftRatio + widthRatio > 0.75;
+	return (
+		<div className={hasSelectedEvent && side === undefined ? "span dim" : "span"}>
+			<span style={{ paddingInlineStart: `${depth * 0.9}rem` }}>
+				<strong>{nodeLabel}</strong> <span className="soft">{name}</span>
+				{side !== undefined && <ConeSign side={side} />}
+			</span>
+			<span className="span-track">
+				<button
+					type="button"
+					className={`span-bar ${variant}`}
+					style={{ left: `${leftRatio * 100}%`, width: `${widthRatio * 100}%` }}
+					aria-label={`${nodeLabel} ${name}, ${labels.statusNames[variant]}, ${durationText}`}
+					onClick={onPress}
+				/>
+				<span className="span-time" style={isLabelOnLeft ? { right: `${(1 - leftRatio) * 100}%` } : { left: `${(leftRatio + widthRatio) * 100}%` }}>
+					{durationText}
+				</span>
+			</span>
+		</div>
+	);
+}

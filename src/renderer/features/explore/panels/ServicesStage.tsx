@@ -1,0 +1,177 @@
+/**
+ * The services stage: the topology next to (or above) one tab per service view. Supplies each view with the facts at the displayed
+ * time.
+ */
+import * as Tabs from "@radix-ui/react-tabs";
+import { Columns2, Maximize2 } from "lucide-react";
+import { type ReactElement, useEffect, useMemo, useState } from "react";
+import type { FactEntry } from "../../../../shared/projection/latest-facts.ts";
+import { useApp, useRun, useRunState } from "../../../parts/context.ts";
+import { useStore } from "../../../state/store.ts";
+import { Throttle } from "../../../state/throttle.ts";
+import { strings } from "../../../strings.ts";
+import { ConeLine } from "../../../views/parts/ConeLine.tsx";
+import { EmptyView } from "../../../views/parts/EmptyView.tsx";
+import { type EventSelection, SelectionContext } from "../../../views/parts/FactLink.tsx";
+import { viewsForPlan } from "../../../views/registry.ts";
+import type { ServiceView, ViewProps } from "../../../views/view.ts";
+import { isSameRequest, LatestFactsFeed, type LatestFactsRequest } from "../state/latest-facts-feed.ts";
+import type { RunController } from "../state/run-controller.ts";
+import { isPlaying, type RunState, shownUs } from "../state/run-state.ts";
+import { busyDelayMs } from "../state/snapshot-feed.ts";
+import { Topology } from "../topology/Topology.tsx";
+
+const labels = strings.services;
+/** Faster updates would make numbers unreadable. */
+const renderIntervalMs = 100;
+
+export function ServicesStage(): ReactElement {
+	const run = useRun();
+	const views = useMemo(() => viewsForPlan(run.plan), [run]);
+	// Next to a second run, only the topology or the view fits.
+	const isComparing = useStore(useApp().store, (state) => state.beside !== null);
+	const [isWide, setWide] = useState(isComparing);
+	// A split stage has no room for the topology, and the other pane may already show it.
+	const isSinglePane = useRunState((state) => state.below === null);
+	const hasTopology = isSinglePane && !isWide;
+	const selectedTitle = useRunState((state) => state.serviceView);
+	const selectedView = views.find(({ title }) => title === selectedTitle) ?? views[0];
+	if (selectedView === undefined) return <EmptyView title={labels.none} hint={labels.noneHint} />;
+	return (
+		<div className={`services ${hasTopology ? "" : "is-wide"}`}>
+			{hasTopology && <Topology />}
+			<Tabs.Root
+				className="service-tabs"
+				value={toTabId(selectedView)}
+				onValueChange={(id) => run.setServiceView(views.find((view) => toTabId(view) === id)?.title ?? "")}
+				activationMode="manual"
+			>
+				<div className="service-bar">
+					<Tabs.List className="tabs" aria-label={labels.label}>
+						{views.map((view) => (
+							<Tabs.Trigger key={view.title} value={toTabId(view)} className="tab">
+								{view.title}
+							</Tabs.Trigger>
+						))}
+					</Tabs.List>
+					{isSinglePane && (
+						<button
+							type="button"
+							className="button quiet icon"
+							aria-pressed={isWide}
+							aria-label={labels.hideTopology}
+							title={labels.hideTopology}
+							onClick={() => setWide(!isWide)}
+						>
+							{isWide ? <Columns2 size={16} aria-hidden="true" /> : <Maximize2 size={16} aria-hidden="true" />}
+						</button>
+					)}
+				</div>
+				{views.map((view) => (
+					<Tabs.Content key={view.title} value={toTabId(view)} className="service-view scroll" tabIndex={0}>
+						<p className="view-explains">{view.description}</p>
+						<ServiceViewHost view={view} />
+					</Tabs.Content>
+				))}
+			</Tabs.Root>
+		</div>
+	);
+}
+
+/** Tab values become element ids, which cannot contain spaces. */
+function toTabId({ title }: ServiceView): string {
+	return title.replace(/\W+/g, "-");
+}
+
+const noFacts: readonly FactEntry[] = [];
+
+/** Calls back after the next paint: a timer set in an animation frame fires once that frame is painted. */
+const afterPaint = (callback: () => void): void => void requestAnimationFrame(() => setTimeout(callback));
+
+/** Renders a service view at the displayed time. */
+export function ServiceViewHost({ view }: { readonly view: ServiceView }): ReactElement {
+	const run = useRun();
+	const { plan } = run;
+	const { state, facts, answeredRequest } = useViewData(run, view);
+	const isStale = useRunState((runState) => answeredRequest === null || !isSameRequest(buildFactsRequest(runState), answeredRequest));
+	const isAtRest = useRunState((runState) => !isPlaying(runState) && runState.run.mode !== "failed");
+	useBusyIndicator(run, isStale && isAtRest && answeredRequest !== null);
+	const nodes = state.shown?.view.nodes;
+	const causality = useRunState(({ causality: value }) => value);
+	const { Component } = view;
+	const selection = useMemo<EventSelection>(() => ({ causality, select: (index) => run.inspect({ kind: "event", index }) }), [run, causality]);
+	const callbacks = useMemo<Pick<ViewProps, "nameOf" | "command">>(
+		() => ({ nameOf: ({ name }) => plan.names[name] ?? "", command: (line) => void run.command(line) }),
+		[run, plan],
+	);
+	return (
+		<SelectionContext value={selection}>
+			<div className="view-body" aria-busy={isStale}>
+				<Component plan={plan} atUs={Math.floor(shownUs(state))} facts={facts} statusOf={(node) => nodes?.[node]?.status ?? "down"} {...callbacks} />
+				{causality !== null && <ConeLine facts={facts} causality={causality} />}
+			</div>
+		</SelectionContext>
+	);
+}
+
+/** Shows the run's busy indicator once `isWaiting` has lasted a moment, so that outdated figures are not taken for final ones. */
+function useBusyIndicator({ store }: RunController, isWaiting: boolean): void {
+	useEffect(() => {
+		if (!isWaiting) return;
+		const timer = setTimeout(() => store.set({ busy: store.get().busy ?? "reading" }), busyDelayMs);
+		return () => {
+			clearTimeout(timer);
+			if (store.get().busy === "reading") store.set({ busy: null });
+		};
+	}, [store, isWaiting]);
+}
+
+/** The request for the facts at the time that a run state displays. */
+function buildFactsRequest({ cursorUs, run }: RunState): LatestFactsRequest {
+	return { atUs: cursorUs, version: cursorUs === null ? run.events + run.committedEvents + (run.mode === "ended" ? 0.5 : 0) : 0 };
+}
+
+interface ViewData {
+	readonly state: RunState;
+	readonly facts: readonly FactEntry[];
+	/** The request that produced `facts`; null before the first response. */
+	readonly answeredRequest: LatestFactsRequest | null;
+}
+
+/** Subscribes to the run state and the view's facts, throttled to a readable rate. */
+function useViewData(run: RunController, view: ServiceView): ViewData {
+	const { plan } = run;
+	const [data, setData] = useState<ViewData>(() => ({ state: run.state, facts: noFacts, answeredRequest: null }));
+	useEffect(() => {
+		let [facts, answeredRequest]: [readonly FactEntry[], LatestFactsRequest | null] = [noFacts, null];
+		const throttle = new Throttle({
+			action: () => setData({ state: run.state, facts, answeredRequest }),
+			intervalMs: renderIntervalMs,
+			whenSettled: afterPaint,
+		});
+		const nameIndexes = view.factNames.map((name) => plan.names.indexOf(name)).filter((name) => name >= 0);
+		const feed = new LatestFactsFeed({
+			client: run.client,
+			run: run.id,
+			names: nameIndexes,
+			onFacts: (entries, request) => {
+				[facts, answeredRequest] = [entries, request];
+				throttle.trigger();
+			},
+		});
+		const refresh = (): void => {
+			const request = buildFactsRequest(run.state);
+			if (nameIndexes.length === 0) answeredRequest = request; // nothing to request
+			feed.request(request);
+			throttle.trigger();
+		};
+		const unsubscribe = run.store.subscribe(refresh);
+		refresh();
+		return () => {
+			unsubscribe();
+			feed.close();
+			throttle.close();
+		};
+	}, [run, plan, view]);
+	return data;
+}

@@ -1,0 +1,91 @@
+/** Inspector for a message in flight: route, arrival time, actions and, once its send event is in the log, its body. */
+import { type ReactElement, useEffect, useState } from "react";
+import { type PagedEvent, readEventPage } from "../../../../../shared/contract/event-page.ts";
+import { isCopy } from "../../../../../shared/drawing/flights.ts";
+import { shortDuration } from "../../../../../shared/drawing/time-scale.ts";
+import { decodeEventBody, formatTime } from "../../../../../shared/projection/event-text.ts";
+import { useRun, useRunState } from "../../../../parts/context.ts";
+import { Scroll } from "../../../../parts/Scroll.tsx";
+import type { FlightView } from "../../../../state/contract-types.ts";
+import { strings } from "../../../../strings.ts";
+import { KeyValue, type KeyValueItem } from "../../../../views/parts/KeyValue.tsx";
+import { targetName } from "../../actions/ActionMenu.tsx";
+import type { RunController } from "../../state/run-controller.ts";
+import { isSameFlight } from "../../state/run-state.ts";
+import { ActionButtons } from "./ActionButtons.tsx";
+import { DataTree } from "./DataTree.tsx";
+
+const labels = strings.inspect;
+const searchedEventsMax = 2_000;
+
+/** Searches backwards for the send event, from the time the message entered its current link. */
+async function findSendEvent(run: RunController, { from, sequence, enteredUs }: FlightView): Promise<PagedEvent | undefined> {
+	const filter = { fromIndex: null, toIndex: null, fromUs: null, toUs: enteredUs, text: null, limit: searchedEventsMax, backwards: true };
+	const page = await run.queryLog("log.events", { ...filter, kinds: ["messageSent"], nodes: [from] });
+	return page === undefined ? undefined : readEventPage(page).find(({ fields }) => fields.sequence === sequence);
+}
+
+/** @param nowUs null if the message is no longer in flight, which omits the relative times */
+function timeItems({ enteredUs, arrivesUs, fate, lostUs }: FlightView, nowUs: number | null): readonly KeyValueItem[] {
+	const formatPastTime = (atUs: number): string =>
+		nowUs === null || nowUs < atUs ? formatTime(atUs) : labels.pastTime(formatTime(atUs), shortDuration(nowUs - atUs));
+	const formatFutureTime = (atUs: number): string =>
+		nowUs === null || nowUs > atUs ? formatTime(atUs) : labels.futureTime(formatTime(atUs), shortDuration(atUs - nowUs));
+	const entered = { key: labels.entered, value: formatPastTime(enteredUs) };
+	if (lostUs !== null) return [entered, { key: labels.lostAt, value: formatPastTime(lostUs) }];
+	return [entered, { key: fate === "lost" ? labels.lostAt : labels.arrives, value: arrivesUs < 0 ? labels.unknown : formatFutureTime(arrivesUs) }];
+}
+
+export function MessageInspector({ picked }: { readonly picked: FlightView }): ReactElement {
+	const run = useRun();
+	const liveFlight = useRunState((stateLabel) => stateLabel.listed?.flights.find((flight) => isSameFlight(flight, picked)));
+	const [sendEvent, setSendEvent] = useState<PagedEvent | null>(null);
+	useEffect(() => {
+		let isCancelled = false;
+		void findSendEvent(run, picked).then((event) => event !== undefined && !isCancelled && setSendEvent(event));
+		return () => {
+			isCancelled = true;
+		};
+	}, [run, picked]);
+	const flight = liveFlight ?? picked;
+	const nowUs = useRunState(({ listed }) => listed?.view.virtualUs ?? 0);
+	const nameOfNode = (node: number): string => run.plan.nodes[node]?.name ?? "?";
+	const body = sendEvent === null ? null : decodeEventBody(sendEvent, run.plan, run.bodies);
+	const stateLabel = liveFlight === undefined ? labels.notInTransit : liveFlight.fate === "lost" ? strings.topology.lost : strings.topology.inTransit;
+	return (
+		<Scroll label={strings.side.inspect}>
+			<div className="panel-body">
+				<div className="inspect-head">
+					<h2>{targetName(run, { kind: "message", flight })}</h2>
+					<span className="chip">{stateLabel}</span>
+					{isCopy(flight) && <span className="chip warning">{strings.topology.copy}</span>}
+				</div>
+				{liveFlight !== undefined && <ActionButtons target={{ kind: "message", flight: liveFlight }} />}
+				<KeyValue
+					items={[
+						{ key: labels.from, value: nameOfNode(flight.from) },
+						{ key: labels.to, value: nameOfNode(flight.to) },
+						...timeItems(flight, liveFlight === undefined ? null : nowUs),
+					]}
+				/>
+				{body !== null && (
+					<section className="block">
+						<header>
+							<h3>{labels.body}</h3>
+						</header>
+						<div>
+							<DataTree value={body} />
+						</div>
+					</section>
+				)}
+				{sendEvent !== null && (
+					<div className="inspect-actions">
+						<button type="button" className="button" onClick={() => run.inspect({ kind: "event", index: sendEvent.index })}>
+							{labels.showAllEvents}
+						</button>
+					</div>
+				)}
+			</div>
+		</Scroll>
+	);
+}

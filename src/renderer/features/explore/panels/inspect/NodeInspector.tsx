@@ -1,0 +1,208 @@
+/** Inspector for a node: memory and drives with changes marked, timers and inbox. */
+
+import { type ReactElement, useEffect, useRef, useState } from "react";
+import { factorText } from "../../../../../shared/drawing/band-amounts.ts";
+import { nodeStateOf } from "../../../../../shared/drawing/node-state.ts";
+import { clockText, shortDuration } from "../../../../../shared/drawing/time-scale.ts";
+import { describeFaults } from "../../../../../shared/events/node-faults.ts";
+import { messageLabel } from "../../../../../shared/events/program-messages.ts";
+import { formatDurationText } from "../../../../../shared/units.ts";
+import { useRun, useRunState } from "../../../../parts/context.ts";
+import { Scroll } from "../../../../parts/Scroll.tsx";
+import type { NodeInspection } from "../../../../state/contract-types.ts";
+import { ignoreRejection } from "../../../../state/ignore-rejection.ts";
+import { strings } from "../../../../strings.ts";
+import { KeyValue, type KeyValueItem } from "../../../../views/parts/KeyValue.tsx";
+import type { RunController } from "../../state/run-controller.ts";
+import { isPlaying, shownUs } from "../../state/run-state.ts";
+import { NodeStateText } from "../Icons.tsx";
+import { ActionButtons } from "./ActionButtons.tsx";
+import { DataTree } from "./DataTree.tsx";
+import { Drives } from "./Drives.tsx";
+import { buildDataRows, countChanges } from "./data-rows.ts";
+
+const labels = strings.inspect;
+const refreshIntervalMs = 500;
+const rowsMax = 50;
+
+interface InspectionPair {
+	readonly current: NodeInspection;
+	readonly before: NodeInspection | undefined;
+}
+
+/** Last inspection per run and node, the baseline for marking changes. */
+const lastInspections = new WeakMap<RunController, Map<number, NodeInspection>>();
+
+function swapLastInspection(run: RunController, node: number, current: NodeInspection): NodeInspection | undefined {
+	const byNode = lastInspections.get(run) ?? new Map<number, NodeInspection>();
+	lastInspections.set(run, byNode);
+	const before = byNode.get(node);
+	byNode.set(node, current);
+	return before;
+}
+
+/** Inspects the node again when the displayed state changes, at most twice a second. */
+function useInspection(node: number): { readonly inspections: InspectionPair | null; readonly isFailed: boolean } {
+	const run = useRun();
+	const [inspections, setInspections] = useState<InspectionPair | null>(null);
+	const [isFailed, setFailed] = useState(false);
+	const atUs = useRunState((state) => Math.floor(shownUs(state)));
+	const isPresent = useRunState(({ cursorUs, run: { mode } }) => cursorUs === null && (mode === "running" || mode === "paused"));
+	const eventCount = useRunState(({ cursorUs, shown }) => (cursorUs === null ? (shown?.view.events ?? 0) : 0));
+	const lastRequestAtMs = useRef(Number.NEGATIVE_INFINITY);
+	// biome-ignore lint/correctness/useExhaustiveDependencies: an event can change a node without advancing the time
+	useEffect(() => {
+		let isCancelled = false;
+		const waitMs = Math.max(0, lastRequestAtMs.current + refreshIntervalMs - performance.now());
+		const timer = setTimeout(() => {
+			lastRequestAtMs.current = performance.now();
+			run.client.call("nodes.inspect", { run: run.id, node, atUs: isPresent ? null : atUs }).then(
+				(current) => {
+					if (isCancelled) return;
+					setFailed(false);
+					setInspections({ current, before: swapLastInspection(run, node, current) });
+				},
+				// Keep showing the last result.
+				(error: unknown) => {
+					ignoreRejection(error);
+					if (!isCancelled) setFailed(true);
+				},
+			);
+		}, waitMs);
+		return () => {
+			isCancelled = performance.now() < lastRequestAtMs.current;
+			clearTimeout(timer);
+		};
+	}, [run, node, atUs, isPresent, eventCount]);
+	return { inspections, isFailed };
+}
+
+export function NodeInspector({ node }: { readonly node: number }): ReactElement | null {
+	const view = useRunState((state) => state.listed?.view.nodes[node]);
+	const isLeader = useRunState((state) => state.nodeRoles.leaders.has(node));
+	const suspecterCount = useRunState((state) => state.nodeRoles.suspicionCounts.get(node) ?? 0);
+	const clock = useRunState((state) => state.listed?.clocks[node]);
+	const playing = useRunState(isPlaying);
+	const { inspections, isFailed } = useInspection(node);
+	if (view === undefined) return null;
+	const localTime = clock === undefined ? "" : clockText(clock.wallUs).main;
+	const lastCrashText = `${formatDurationText(view.lastErrorUs)}, ${view.lastError === "command" ? labels.byCommand : view.lastError}`;
+	const faultTexts = [...(view.factorMilli === 1_000 ? [] : [labels.cpuFactor(factorText(view.factorMilli))]), ...describeFaults(view.faults ?? {})];
+	const summaryItems: readonly KeyValueItem[] = [
+		...(faultTexts.length === 0 ? [] : [{ key: labels.faults, value: faultTexts.join(", ") }]),
+		{ key: labels.nodeClock, value: clock === undefined || clock.skewUs === 0 ? localTime : `${localTime} (${labels.skew(shortDuration(clock.skewUs))})` },
+		{ key: labels.load, value: `${Math.round(view.utilisationRatio * 100)}%` },
+		{ key: labels.wait, value: shortDuration(view.cpuWaitUs) },
+		{ key: labels.messages, value: `${view.messagesIn} / ${view.messagesOut}` },
+		{ key: labels.boots, value: `${view.incarnation}` },
+		...(view.lastError === "" ? [] : [{ key: labels.lastError, value: lastCrashText }]),
+	];
+	const services = inspections?.current.services;
+	// No diff during play, when nearly everything changes.
+	const before = playing ? undefined : inspections?.before;
+	const changeCount = before === undefined || services == null ? 0 : countChanges(buildDataRows(services, before.services ?? {}).rows);
+	return (
+		<Scroll label={strings.side.inspect}>
+			<div className="panel-body">
+				<div className="inspect-head">
+					<h2>{view.name}</h2>
+					<NodeStateText state={nodeStateOf(view, { isLeader, isSuspected: suspecterCount > 0 })} />
+					{suspecterCount > 0 && <span className="chip warning">{strings.topology.suspectedBy(suspecterCount)}</span>}
+					<span className="chip">{view.role}</span>
+				</div>
+				<ActionButtons target={{ kind: "node", node }} />
+				<KeyValue items={summaryItems} />
+				<section className="block ram">
+					<header>
+						<h3>{labels.ram}</h3>
+						<span className="soft">{labels.ramHint}</span>
+						{changeCount > 0 && <span className="tree-mark">{labels.changes(changeCount)}</span>}
+					</header>
+					<div>
+						{services === null || view.status === "down" ? (
+							<p className="soft">{labels.down}</p>
+						) : services === undefined ? (
+							<p className="soft" role="status">
+								{isFailed ? labels.failed : labels.loading}
+							</p>
+						) : (
+							Object.entries(services ?? {}).map(([service, value]) => (
+								<div key={service}>
+									<p className="label">{service}</p>
+									<DataTree value={value} before={before === undefined ? undefined : (before.services?.[service] ?? {})} />
+								</div>
+							))
+						)}
+					</div>
+				</section>
+				<section className="block disk">
+					<header>
+						<h3>{labels.disk}</h3>
+						<span className="soft">{labels.diskHint}</span>
+					</header>
+					<div>{inspections !== null && <Drives disks={inspections.current.disks} before={before?.disks} />}</div>
+				</section>
+				{inspections !== null && <TimersAndInbox inspection={inspections.current} />}
+			</div>
+		</Scroll>
+	);
+}
+
+/** The node's pending timers and inbox. */
+function TimersAndInbox({ inspection }: { readonly inspection: NodeInspection }): ReactElement {
+	const { plan } = useRun();
+	const { timers, timersOmitted, inbox, inboxOmitted, atUs } = inspection;
+	return (
+		<>
+			{timers !== null && (
+				<TitledList
+					title={labels.timers}
+					omitted={timersOmitted + Math.max(0, timers.length - rowsMax)}
+					rows={timers.slice(0, rowsMax).map(({ name, dueUs }) => [name, labels.dueIn(shortDuration(Math.max(0, dueUs - atUs)))] as const)}
+				/>
+			)}
+			{inbox !== null && (
+				<TitledList
+					title={labels.inbox}
+					omitted={inboxOmitted + Math.max(0, inbox.length - rowsMax)}
+					rows={inbox
+						.slice(0, rowsMax)
+						.map(({ from, sequence, ...message }) => [`${messageLabel(message, plan) ?? "?"} #${sequence}`, plan.nodes[from]?.name ?? "?"] as const)}
+				/>
+			)}
+		</>
+	);
+}
+
+interface TitledListProps {
+	readonly title: string;
+	readonly rows: readonly (readonly [name: string, text: string])[];
+	readonly omitted: number;
+}
+
+function TitledList({ title, rows, omitted }: TitledListProps): ReactElement {
+	return (
+		<section className="block">
+			<header>
+				<h3>{title}</h3>
+				<span className="soft number">{rows.length + omitted}</span>
+			</header>
+			{rows.length === 0 ? (
+				<div>
+					<p className="soft">{labels.none}</p>
+				</div>
+			) : (
+				<ul className="inspect-list">
+					{rows.map(([name, text], index) => (
+						// biome-ignore lint/suspicious/noArrayIndexKey: two timers can have the same name and due time
+						<li key={index}>
+							<span className="mono">{name}</span>
+							<span className="number">{text}</span>
+						</li>
+					))}
+					{omitted > 0 && <li className="soft">{strings.workspace.moreMessages(omitted)}</li>}
+				</ul>
+			)}
+		</section>
+	);
+}

@@ -1,0 +1,35 @@
+/** A list of related events, each a button that selects it. */
+import type { ReactElement } from "react";
+import { formatTime } from "../../../../../shared/projection/event-text.ts";
+import { useRun } from "../../../../parts/context.ts";
+import { strings } from "../../../../strings.ts";
+
+export interface RelatedEvent {
+	readonly index: number;
+	readonly atUs: number;
+	readonly text: string;
+	/** How it relates to the inspected event. */
+	readonly relation?: keyof typeof strings.inspect.relations;
+}
+
+export function RelatedEvents({ title, items }: { readonly title: string; readonly items: readonly RelatedEvent[] }): ReactElement {
+	const run = useRun();
+	return (
+		<section className="block">
+			<header>
+				<h3>{title}</h3>
+			</header>
+			<div className="neighbours">
+				{items.map(({ index, atUs, relation, text }) => (
+					<button key={index} type="button" className="neighbour" onClick={() => void run.select({ kind: "event", index })}>
+						<small className="mono">
+							{formatTime(atUs)}
+							{relation !== undefined && ` · ${strings.inspect.relations[relation]}`}
+						</small>
+						{text}
+					</button>
+				))}
+			</div>
+		</section>
+	);
+}

@@ -1,0 +1,33 @@
+/** The whole error that stopped a node. For a user's program it has the file, the line and the message being handled. */
+import type { ReactElement } from "react";
+import type { DecodedEvent } from "../../../../../shared/events/event-record.ts";
+import { decodeOrNull } from "../../../../../shared/events/preview.ts";
+import { parseProgramError } from "../../../../../shared/program/program-error.ts";
+import { strings } from "../../../../strings.ts";
+import "./program.css";
+
+const labels = strings.programSteps;
+const errorCharsMax = 8_000;
+
+export type OpenSource = (place: { readonly file: string; readonly line: number }) => void;
+
+/** Empty unless the event is a crash with an error. */
+export function crashErrorOf({ kind, body }: DecodedEvent): string {
+	const error = kind === "nodeCrashed" ? decodeOrNull(body) : null;
+	return typeof error === "string" ? error.slice(0, errorCharsMax) : "";
+}
+
+export function CrashError({ error, onOpenSource }: { readonly error: string; readonly onOpenSource?: OpenSource | undefined }): ReactElement | null {
+	if (error === "") return null;
+	const { path, line } = parseProgramError(error) ?? { path: "", line: null };
+	return (
+		<div className="program-error">
+			<pre>{error}</pre>
+			{onOpenSource !== undefined && line !== null && (
+				<button type="button" className="button" onClick={() => onOpenSource({ file: path, line })}>
+					{labels.openSource(`${path}:${line}`)}
+				</button>
+			)}
+		</div>
+	);
+}

@@ -1,0 +1,128 @@
+/** Steps through the programs of the run in `RunContext`. Fills its parent, from about 480 by 250 pixels. */
+import { ChevronLeft, ChevronRight, LoaderCircle } from "lucide-react";
+import { type KeyboardEvent, type ReactElement, type ReactNode, useRef } from "react";
+import type { StepReply } from "../../../../../shared/contract/step-views.ts";
+import { formatTime } from "../../../../../shared/projection/event-text.ts";
+import { useRun, useRunState } from "../../../../parts/context.ts";
+import { Scroll } from "../../../../parts/Scroll.tsx";
+import { strings } from "../../../../strings.ts";
+import { canAdvance } from "../../state/run-commands.ts";
+import { CrashError, type OpenSource } from "./CrashError.tsx";
+import { StepIn, StepOut, StepState } from "./StepParts.tsx";
+import { useProgramSteps } from "./use-program-steps.ts";
+import "./program.css";
+
+const labels = strings.programSteps;
+const directionByKey: { readonly [key: string]: "previous" | "next" } = { ArrowLeft: "previous", ArrowRight: "next" };
+
+export interface ProgramStepsProps {
+	/** Adds a button that leads from a program's error to its line. */
+	readonly onOpenSource?: OpenSource | undefined;
+}
+
+export function ProgramSteps({ onOpenSource }: ProgramStepsProps): ReactElement {
+	const run = useRun();
+	const { reply, node, isLoading, isStale, failure } = useProgramSteps();
+	const hasNoMessages = useRunState((state) => state.run.detail === "summary");
+	const sectionRef = useRef<HTMLElement>(null);
+	const onKeyDown = (event: KeyboardEvent): void => {
+		const direction = directionByKey[event.key];
+		if (direction === undefined || event.target instanceof HTMLSelectElement || event.altKey || event.ctrlKey || event.metaKey) return;
+		event.preventDefault();
+		// A held key must not queue moves faster than they finish.
+		if (!event.repeat || !isLoading) void run.programSteps.move(direction);
+		keepFocus(event.target);
+	};
+	/** A message's button disappears with its step. */
+	const keepFocus = (target: EventTarget): void => {
+		if (target instanceof Element && target.closest(".step-link") !== null) sectionRef.current?.querySelector<HTMLElement>(".step-body")?.focus();
+	};
+	const notice = hasNoMessages ? labels.notSaved : failure !== "" ? failure : isStale ? labels.repeating : reply === null ? labels.loading : labels.beforeFirst;
+	return (
+		<section ref={sectionRef} className="program-steps" aria-label={labels.label} onKeyDown={onKeyDown} onClick={({ target }) => keepFocus(target)}>
+			<StepBar reply={isStale ? null : reply} node={node} isBusy={isStale && isLoading} />
+			<Scroll label={labels.current} className="scroll step-body">
+				{reply?.step == null || hasNoMessages || isStale || failure !== "" ? (
+					<p className="soft step-notice">{notice}</p>
+				) : (
+					<>
+						<CrashError error={reply.step.error ?? ""} onOpenSource={onOpenSource} />
+						<div className="step-parts">
+							<Part title={labels.in}>
+								<StepIn cause={reply.step.cause} />
+							</Part>
+							<Part title={labels.state}>
+								<StepState step={reply.step} problem={reply.stateProblem} />
+							</Part>
+							<Part title={labels.out}>
+								<StepOut step={reply.step} />
+							</Part>
+						</div>
+					</>
+				)}
+			</Scroll>
+		</section>
+	);
+}
+
+function StepBar({ reply, node, isBusy }: { readonly reply: StepReply | null; readonly node: number | null; readonly isBusy: boolean }): ReactElement {
+	const { plan, programNodes, programSteps } = useRun();
+	const isLive = useRunState((state) => canAdvance(state.run));
+	const step = reply?.step ?? null;
+	return (
+		<div className="step-bar">
+			<MoveButton direction="previous" isPossible={reply?.previous != null} />
+			<MoveButton direction="next" isPossible={reply?.next != null || isLive} />
+			<p className="step-title">
+				{step !== null && (
+					<>
+						<b>{plan.nodes[step.node]?.name}</b> <span className="number">{formatTime(step.atUs)}</span>{" "}
+					</>
+				)}
+				{reply !== null && step !== null && <span className="soft number">{labels.position(reply.position, reply.count)}</span>}
+			</p>
+			{isBusy && <LoaderCircle className="turning step-busy" aria-hidden="true" />}
+			<select
+				className="select"
+				aria-label={labels.nodeChoice}
+				value={node ?? ""}
+				onChange={({ target }) => programSteps.showNode(target.value === "" ? null : Number(target.value))}
+			>
+				<option value="">{labels.allNodes}</option>
+				{programNodes.map((programNode) => (
+					<option key={programNode} value={programNode}>
+						{plan.nodes[programNode]?.name}
+					</option>
+				))}
+			</select>
+		</div>
+	);
+}
+
+/** Keeps the focus at the first and last step, which a disabled button would lose. */
+function MoveButton({ direction, isPossible }: { readonly direction: "previous" | "next"; readonly isPossible: boolean }): ReactElement {
+	const { programSteps } = useRun();
+	const [Icon, key, sign] = direction === "previous" ? [ChevronLeft, "ArrowLeft", "←"] : [ChevronRight, "ArrowRight", "→"];
+	return (
+		<button
+			type="button"
+			className="button icon"
+			aria-label={labels[direction]}
+			title={`${labels[direction]} (${sign})`}
+			aria-keyshortcuts={key}
+			aria-disabled={!isPossible}
+			onClick={() => void programSteps.move(direction)}
+		>
+			<Icon aria-hidden="true" />
+		</button>
+	);
+}
+
+function Part({ title, children }: { readonly title: string; readonly children: ReactNode }): ReactElement {
+	return (
+		<div className="step-part">
+			<h3>{title}</h3>
+			<div>{children}</div>
+		</div>
+	);
+}

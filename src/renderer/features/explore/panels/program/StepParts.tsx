@@ -1,0 +1,138 @@
+/** The three parts of a step: what came in, how the state changed, and what went out. */
+import { CornerDownRight, CornerLeftUp, X } from "lucide-react";
+import type { ReactElement } from "react";
+import type { StepCause, StepMessage, StepReply, StepView } from "../../../../../shared/contract/step-views.ts";
+import { dropText } from "../../../../../shared/projection/event-text.ts";
+import { useRun } from "../../../../parts/context.ts";
+import { strings } from "../../../../strings.ts";
+import { compareStates, type FieldChange } from "../../state/program-state-text.ts";
+import { Fields, fieldsMax } from "./Fields.tsx";
+
+const labels = strings.programSteps;
+
+export function StepIn({ cause }: { readonly cause: StepCause }): ReactElement {
+	const run = useRun();
+	if (cause.kind === "boot") return <p>{cause.isRestart ? labels.causes.restart : labels.causes.boot}</p>;
+	if (cause.kind === "disk")
+		return (
+			<p>
+				{labels.causes.disk} <span className="program-fields soft">{cause.text}</span>
+			</p>
+		);
+	if (cause.kind !== "message") return <p>{labels.causes[cause.kind]}</p>;
+	const { from, type, body, sent, isDuplicate } = cause;
+	const title = (
+		<>
+			<b>{type}</b> {labels.from(run.plan.nodes[from]?.name ?? "?")}
+		</>
+	);
+	return (
+		<p className="step-message">
+			{sent !== null && run.programNodes.includes(from) ? (
+				<button type="button" className="step-link" title={labels.goToSender} onClick={() => run.programSteps.goTo(sent, from)}>
+					{title} <CornerLeftUp aria-hidden="true" />
+				</button>
+			) : (
+				<span>{title}</span>
+			)}{" "}
+			{isDuplicate && <span className="chip warning">{labels.duplicate}</span>} <Fields json={body} />
+		</p>
+	);
+}
+
+export function StepState({ step, problem }: { readonly step: StepView; readonly problem: StepReply["stateProblem"] }): ReactElement {
+	if (problem !== null) return <p className="soft">{labels.stateProblems[problem]}</p>;
+	if (step.after === null)
+		return (
+			<p>
+				{labels.memoryLost} {step.lostWrites > 0 && <span className="tone-warning">{labels.lostWrites(step.lostWrites)}</span>}
+			</p>
+		);
+	const changes = compareStates(step);
+	if (changes.length === 0) return <p className="soft">{labels.noState}</p>;
+	return (
+		<ul className="step-changes">
+			{changes[0]?.kind === "same" && <li className="soft">{labels.noChange}</li>}
+			{changes.slice(0, fieldsMax).map((change, position) => (
+				// biome-ignore lint/suspicious/noArrayIndexKey: truncated names can be equal
+				<li key={position} className={change.kind === "same" ? "program-fields soft" : "program-fields is-changed"}>
+					<span className="soft">{change.name}</span> <ChangeText change={change} />
+				</li>
+			))}
+			{changes.length > fieldsMax && <li className="soft">{labels.moreFields(changes.length - fieldsMax)}</li>}
+		</ul>
+	);
+}
+
+function ChangeText({ change }: { readonly change: FieldChange }): ReactElement {
+	switch (change.kind) {
+		case "same":
+			return <>{change.text}</>;
+		case "added":
+			return <ins>{change.text}</ins>;
+		case "removed":
+			return (
+				<>
+					<del>{change.text}</del> {labels.removed}
+				</>
+			);
+		case "changed":
+			return (
+				<>
+					{change.before} → <ins>{change.text}</ins>
+				</>
+			);
+		case "items":
+			return (
+				<>
+					{change.added !== "" && <ins>+ {change.added}</ins>} {change.removed !== "" && <ins>− {change.removed}</ins>}{" "}
+					<span className="soft">({labels.items(change.length)})</span>
+				</>
+			);
+	}
+}
+
+export function StepOut({ step: { sent, sentOmitted, lines, linesOmitted } }: { readonly step: StepView }): ReactElement {
+	return (
+		<>
+			{sent.length === 0 && <p className="soft">{labels.noMessages}</p>}
+			{sent.map((message) => (
+				<SentMessage key={message.index} message={message} />
+			))}
+			{sentOmitted > 0 && <p className="soft">{labels.moreMessages(sentOmitted)}</p>}
+			{lines.length > 0 && (
+				<div className="step-lines">
+					<span className="soft">{labels.log}</span>
+					<pre>{lines.join("\n")}</pre>
+				</div>
+			)}
+			{linesOmitted > 0 && <p className="soft">{labels.moreLines(linesOmitted)}</p>}
+		</>
+	);
+}
+
+function SentMessage({ message: { to, type, body, fate, reason, end } }: { readonly message: StepMessage }): ReactElement {
+	const run = useRun();
+	const title = (
+		<>
+			<b>{type}</b> {labels.to(run.plan.nodes[to]?.name ?? "?")}
+		</>
+	);
+	return (
+		<p className="step-message">
+			{fate === "delivered" && end !== null && run.programNodes.includes(to) ? (
+				<button type="button" className="step-link" title={labels.goToReceiver} onClick={() => run.programSteps.goTo(end, to)}>
+					{title} <CornerDownRight aria-hidden="true" />
+				</button>
+			) : (
+				<span>{title}</span>
+			)}{" "}
+			{fate === "lost" && (
+				<span className="chip bad">
+					<X aria-hidden="true" /> {labels.lost(dropText(reason ?? ""))}
+				</span>
+			)}
+			{fate === "underWay" && <span className="chip">{labels.inTransit}</span>} <Fields json={body} />
+		</p>
+	);
+}

@@ -1,0 +1,76 @@
+/** Table of links with their state and latency. */
+import { memo, type ReactElement } from "react";
+import { type LinkState, linkStateOf } from "../../../../../shared/drawing/node-state.ts";
+import { shortDuration } from "../../../../../shared/drawing/time-scale.ts";
+import { planIndexOf } from "../../../../../shared/plan/plan-index.ts";
+import type { LinkView } from "../../../../../shared/projection/snapshot.ts";
+import { useRun, useRunState } from "../../../../parts/context.ts";
+import { strings } from "../../../../strings.ts";
+import { LinkStateText } from "../Icons.tsx";
+import { type TableProps, TargetRow } from "./TargetRow.tsx";
+import { TargetTable } from "./TargetTable.tsx";
+
+const labels = strings.workspace;
+
+function formatLatency(link: LinkView, floorUs: number): string {
+	const latencyChange = link.changes.find((change) => change.startsWith("floorUs "));
+	return latencyChange === undefined ? shortDuration(floorUs) : shortDuration(Number(latencyChange.split(" ").at(-1)));
+}
+
+export function LinkTable({ filter, onMenu }: TableProps): ReactElement {
+	const run = useRun();
+	const links = useRunState((state) => state.listed?.view.links);
+	const selection = useRunState((state) => state.selection);
+	const names = planIndexOf(run.plan).vertexNames;
+	const matches = (links ?? []).flatMap((view, index) => {
+		const link = run.plan.links[index];
+		if (link === undefined) return [];
+		const name = `${names[link.a]} – ${names[link.b]}`;
+		return name.includes(filter) ? [{ view, index, name, floorUs: link.forward.floorUs }] : [];
+	});
+	return (
+		<TargetTable
+			title={labels.links}
+			columns={[{ title: labels.link }, { title: labels.state }, { title: labels.delay, isRightAligned: true }]}
+			count={matches.length}
+			row={(rowIndex) => {
+				const match = matches[rowIndex];
+				if (match === undefined) return null;
+				const { view, index, name, floorUs } = match;
+				return (
+					<LinkRow
+						key={view.name}
+						rowIndex={rowIndex}
+						link={index}
+						name={name}
+						state={linkStateOf(view)}
+						delay={formatLatency(view, floorUs)}
+						isSelected={selection?.kind === "link" && selection.link === index}
+						onMenu={onMenu}
+					/>
+				);
+			}}
+		/>
+	);
+}
+
+interface LinkRowProps extends Pick<TableProps, "onMenu"> {
+	readonly rowIndex: number;
+	readonly link: number;
+	readonly name: string;
+	readonly state: LinkState;
+	readonly delay: string;
+	readonly isSelected: boolean;
+}
+
+/** Memoised, because most snapshots change no link. */
+const LinkRow = memo(function LinkRow({ rowIndex, link, name, state, delay, isSelected, onMenu }: LinkRowProps): ReactElement {
+	return (
+		<TargetRow rowIndex={rowIndex} target={{ kind: "link", link }} name={name} isSelected={isSelected} onMenu={onMenu}>
+			<td>
+				<LinkStateText state={state} />
+			</td>
+			<td className="right number">{delay}</td>
+		</TargetRow>
+	);
+});

@@ -1,0 +1,23 @@
+/** Finds where a run first went wrong. */
+import type { CheckResultView } from "../../../state/contract-types.ts";
+import type { RunController } from "./run-controller.ts";
+
+export interface Violation {
+	readonly atUs: number;
+	/** A check that fails at the end may have no event. */
+	readonly eventIndex: number | null;
+}
+
+export function firstViolation(checks: readonly CheckResultView[], endUs: number): Violation | null {
+	const violations = checks
+		.filter(({ result }) => result === "failed")
+		.map(({ evidence: [first] }) => ({ atUs: first?.atUs ?? endUs, eventIndex: first?.index ?? null }));
+	return violations.sort((a, b) => a.atUs - b.atUs)[0] ?? null;
+}
+
+/** Shows a finished run at its first violation, or else at its end. */
+export async function seekFirstViolation(controller: RunController): Promise<void> {
+	const endUs = controller.state.run.virtualUs;
+	const end = await controller.queryLog("log.view", { atUs: endUs });
+	controller.seek(firstViolation(end?.checks ?? [], endUs)?.atUs ?? endUs);
+}

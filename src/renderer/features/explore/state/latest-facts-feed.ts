@@ -1,0 +1,69 @@
+/**
+ * Fetches the latest published facts at the displayed time, for service views. Keeps one request in flight and is throttled below
+ * the rate of status pushes. No rendering.
+ */
+import type { LabClient } from "../../../../shared/contract/client.ts";
+import { statusIntervalMs } from "../../../../shared/contract/pushes.ts";
+import type { FactEntry } from "../../../../shared/projection/latest-facts.ts";
+import { ignoreRejection } from "../../../state/ignore-rejection.ts";
+import { LatestRequest } from "../../../state/latest-request.ts";
+
+const intervalMs = statusIntervalMs * 2;
+/** Extra cooldown per entry: several times the cost of parsing and drawing it, so that the page stays responsive. */
+const cooldownMsPerEntry = 0.1;
+
+export interface LatestFactsRequest {
+	/** Null for the present of a live run. */
+	readonly atUs: number | null;
+	/** Changes when the present advances, which invalidates the previous response. */
+	readonly version: number;
+}
+
+export interface LatestFactsFeedDependencies {
+	readonly client: LabClient;
+	readonly run: string;
+	/** Indexes into the plan's names. */
+	readonly names: readonly number[];
+	/** @param request the request that `entries` answers */
+	onFacts(entries: readonly FactEntry[], request: LatestFactsRequest): void;
+}
+
+export class LatestFactsFeed {
+	readonly #dependencies: LatestFactsFeedDependencies;
+	readonly #requests = new LatestRequest<LatestFactsRequest>({
+		run: (request, signal) => this.#fetch(request, signal),
+		cooldownMs: (durationMs) => this.#spacingMs - durationMs,
+	});
+	#latest: LatestFactsRequest | null = null;
+	/** Minimum time between the starts of two requests; grows with the size of the last response. */
+	#spacingMs = intervalMs;
+
+	constructor(dependencies: LatestFactsFeedDependencies) {
+		this.#dependencies = dependencies;
+	}
+
+	request(request: LatestFactsRequest): void {
+		if (this.#dependencies.names.length === 0 || (this.#latest !== null && isSameRequest(request, this.#latest))) return;
+		this.#latest = request;
+		this.#requests.request(request);
+	}
+
+	close(): void {
+		this.#requests.close();
+	}
+
+	async #fetch(request: LatestFactsRequest, signal: AbortSignal): Promise<void> {
+		const { client, run, names, onFacts } = this.#dependencies;
+		const atUs = request.atUs === null ? null : Math.round(request.atUs);
+		const reply = await client.call("log.board", { run, atUs, names: [...names] }, { signal }).catch(ignoreRejection);
+		if (signal.aborted) return;
+		// The call fails while nothing is committed yet: retry.
+		if (reply === undefined) return this.#requests.request(this.#latest ?? request);
+		this.#spacingMs = intervalMs + reply.entries.length * cooldownMsPerEntry;
+		onFacts(reply.entries, request);
+	}
+}
+
+export function isSameRequest(request: LatestFactsRequest, other: LatestFactsRequest): boolean {
+	return request.atUs === other.atUs && request.version === other.version;
+}

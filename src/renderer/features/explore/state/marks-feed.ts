@@ -1,0 +1,25 @@
+/** Fetches the scrubber's fault markers as a run advances: at most twice a second, one request at a time. No rendering. */
+import type { LabClient } from "../../../../shared/contract/client.ts";
+import { LatestRequest } from "../../../state/latest-request.ts";
+import type { Store } from "../../../state/store.ts";
+import { Throttle } from "../../../state/throttle.ts";
+import type { RunState } from "./run-state.ts";
+
+const intervalMs = 500;
+
+/** @returns the throttle that triggers a refresh, until `closeSignal` is aborted */
+export function createMarksFeed(client: LabClient, store: Store<RunState>, closeSignal: AbortSignal): Throttle {
+	const requests = new LatestRequest({
+		async run() {
+			const { run, untilUs } = store.get().run;
+			const density = await client.call("log.density", { run, fromUs: 0, toUs: untilUs, buckets: 1, nodes: [0] }, { signal: closeSignal });
+			store.set({ marks: density.faults, marksOmitted: density.faultsOmitted });
+		},
+	});
+	const throttle = new Throttle({ action: () => requests.request(), intervalMs });
+	closeSignal.addEventListener("abort", () => {
+		throttle.close();
+		requests.close();
+	});
+	return throttle;
+}

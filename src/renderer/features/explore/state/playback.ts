@@ -1,0 +1,58 @@
+/** Replays a recording by advancing the time cursor on each animation frame at the selected speed. No rendering. */
+
+import type { Store } from "../../../state/store.ts";
+import type { RunState } from "./run-state.ts";
+
+/** Playback speed for "max", in simulated seconds per wall-clock second. */
+const speedRatioMax = 100;
+
+export interface PlaybackHost {
+	requestSnapshot(atUs: number): void;
+	/** Called when the cursor reaches the end of the recording. */
+	onEnd(): void;
+}
+
+export class Playback {
+	readonly #store: Store<RunState>;
+	readonly #host: PlaybackHost;
+	#frameId = 0;
+	#lastMs = 0;
+
+	constructor(store: Store<RunState>, host: PlaybackHost) {
+		this.#store = store;
+		this.#host = host;
+	}
+
+	start(): void {
+		this.#store.set({ isReplaying: true });
+		this.#lastMs = performance.now();
+		this.#frameId = requestAnimationFrame(this.#onFrame);
+	}
+
+	stop(): void {
+		this.cancelFrame();
+		const { isReplaying, cursorUs } = this.#store.get();
+		if (isReplaying) this.#store.set({ isReplaying: false, cursorUs: Math.round(cursorUs ?? 0) });
+	}
+
+	/** Cancels the pending frame without changing the state. */
+	cancelFrame(): void {
+		cancelAnimationFrame(this.#frameId);
+	}
+
+	#onFrame = (nowMs: number): void => {
+		const { cursorUs, isReplaying, speed, run } = this.#store.get();
+		if (!isReplaying || cursorUs === null) return;
+		const ratio = speed === "max" ? speedRatioMax : speed;
+		const nextUs = cursorUs + Math.max(0, nowMs - this.#lastMs) * 1_000 * ratio;
+		this.#lastMs = nowMs;
+		if (nextUs >= run.virtualUs) {
+			this.stop();
+			this.#host.onEnd();
+			return;
+		}
+		this.#store.set({ cursorUs: nextUs, paceRatio: ratio });
+		this.#host.requestSnapshot(Math.floor(nextUs));
+		this.#frameId = requestAnimationFrame(this.#onFrame);
+	};
+}

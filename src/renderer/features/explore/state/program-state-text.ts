@@ -1,0 +1,83 @@
+/** Formats and compares the JSON that programs show and send. Pure. */
+import type { PlainValue } from "../../../../shared/codec.ts";
+import { oneLine, preview } from "../../../../shared/events/preview.ts";
+import { hasFields, type JsonFields } from "../../../../shared/events/program-messages.ts";
+
+const valueCharsMax = 200;
+const depthMax = 4;
+
+export interface FieldText {
+	readonly name: string;
+	readonly text: string;
+}
+
+/** One field of a state, before and after a step. */
+export type FieldChange = { readonly name: string } & (
+	| { readonly kind: "same" | "added" | "removed"; readonly text: string }
+	| { readonly kind: "changed"; readonly before: string; readonly text: string }
+	/** A long list, of which only the difference is shown. */
+	| { readonly kind: "items"; readonly added: string; readonly removed: string; readonly length: number }
+);
+
+/** A value that is not an object becomes a single field without a name. */
+function parseFields(json: string | null): JsonFields {
+	const value = json === null ? null : (JSON.parse(json) as PlainValue);
+	return hasFields(value) ? value : value === null ? {} : { "": value };
+}
+
+const valueText = (value: PlainValue | undefined): string => preview(value ?? null, valueCharsMax);
+const nameText = (name: string): string => oneLine(name, 60);
+
+export function fieldTexts(json: string | null): readonly FieldText[] {
+	return Object.entries(parseFields(json)).map(([name, value]) => ({ name: nameText(name), text: valueText(value) }));
+}
+
+/** A state in a few characters per field, for the topology: lists and objects are counted, as in `3 votes`. */
+export function stateCaption(json: string | null): string {
+	const brief = (name: string, value: PlainValue): string =>
+		typeof value === "object" && value !== null ? `${Object.keys(value).length} ${name}` : `${name} ${oneLine(String(value), 24)}`;
+	const fields = Object.entries(parseFields(json)).slice(0, 4);
+	return fields.map(([name, value]) => brief(oneLine(name, 24), value).trim()).join(" · ");
+}
+
+/** The items of `list` that `other` lacks, counting repetitions. */
+function subtract(list: readonly PlainValue[], other: readonly PlainValue[]): readonly PlainValue[] {
+	const counts = new Map<string, number>();
+	for (const key of other.map((item) => JSON.stringify(item))) counts.set(key, (counts.get(key) ?? 0) + 1);
+	return list.filter((item) => {
+		const key = JSON.stringify(item);
+		counts.set(key, (counts.get(key) ?? 0) - 1);
+		return (counts.get(key) ?? 0) < 0;
+	});
+}
+
+const shortListCharsMax = 10;
+
+function compareValue(name: string, { before, after }: { readonly before: PlainValue; readonly after: PlainValue }, depth: number): readonly FieldChange[] {
+	const [beforeJson, afterJson] = [JSON.stringify(before), JSON.stringify(after)];
+	if (beforeJson === afterJson) return [{ name, kind: "same", text: valueText(after) }];
+	if (hasFields(before) && hasFields(after) && depth < depthMax) {
+		const changes = compareFields({ before, after }, `${name}.`, depth + 1).filter(({ kind }) => kind !== "same");
+		return changes.length > 0 ? changes : [{ name, kind: "same", text: valueText(after) }];
+	}
+	if (Array.isArray(before) && Array.isArray(after) && Math.max(beforeJson.length, afterJson.length) > shortListCharsMax) {
+		const [added, removed] = [subtract(after, before), subtract(before, after)].map((items) => valueText(items).slice(1).replace(/]$/, "")) as [string, string];
+		if (added !== "" || removed !== "") return [{ name, kind: "items", added, removed, length: after.length }];
+	}
+	return [{ name, kind: "changed", before: valueText(before), text: valueText(after) }];
+}
+
+function compareFields({ before, after }: { readonly before: JsonFields; readonly after: JsonFields }, prefix: string, depth: number): readonly FieldChange[] {
+	return [...new Set([...Object.keys(after), ...Object.keys(before)])].flatMap((field): readonly FieldChange[] => {
+		const name = prefix + nameText(field);
+		if (!Object.hasOwn(before, field)) return [{ name, kind: "added", text: valueText(after[field]) }];
+		if (!Object.hasOwn(after, field)) return [{ name, kind: "removed", text: valueText(before[field]) }];
+		return compareValue(name, { before: before[field] as PlainValue, after: after[field] as PlainValue }, depth);
+	});
+}
+
+/** The changed fields first. A changed object is listed by its changed fields, as `votes.n1`. */
+export function compareStates({ before, after }: { readonly before: string | null; readonly after: string | null }): readonly FieldChange[] {
+	const changes = compareFields({ before: parseFields(before), after: parseFields(after) }, "", 0);
+	return [...changes.filter(({ kind }) => kind !== "same"), ...changes.filter(({ kind }) => kind === "same")];
+}

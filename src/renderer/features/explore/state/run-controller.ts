@@ -1,0 +1,423 @@
+/**
+ * Controls one run in the window: playback, seeking, commands, branches and selection. Turns the lab service's pushes and replies
+ * into `RunState`, which views read. No rendering.
+ */
+
+import type { CallName, CallReply, CallRequest } from "../../../../shared/contract/calls.ts";
+import type { LabClient } from "../../../../shared/contract/client.ts";
+import { readEventPage } from "../../../../shared/contract/event-page.ts";
+import { isUnloggedBug } from "../../../../shared/errors.ts";
+import type { EventKind } from "../../../../shared/events/event-schema.ts";
+import type { MessageShapes } from "../../../../shared/plan/body-shape.ts";
+import type { Plan } from "../../../../shared/plan/plan.ts";
+import { programNodesOf } from "../../../../shared/projection/program-nodes.ts";
+import { type Speed, toLiveSpeed } from "../../../maths/speed-scale.ts";
+import type { LineView, PausedPush, RunView, StatusPush, WaitFor } from "../../../state/contract-types.ts";
+import { ignoreRejection } from "../../../state/ignore-rejection.ts";
+import { Store } from "../../../state/store.ts";
+import type { Throttle } from "../../../state/throttle.ts";
+import { strings } from "../../../strings.ts";
+import { CausalityRefresh } from "./causality-refresh.ts";
+import { loadEventDetail } from "./event-detail.ts";
+import { LayoutController } from "./layout-controller.ts";
+import { createMarksFeed } from "./marks-feed.ts";
+import { Playback } from "./playback.ts";
+import { ProgramStepFeed } from "./program-step-feed.ts";
+import { canAdvance, RunCommands } from "./run-commands.ts";
+import type { RunHost } from "./run-host.ts";
+import { RunNotes } from "./run-notes.ts";
+import {
+	initialRunState,
+	isPlaying,
+	isSameFlight,
+	type Point,
+	type RunState,
+	type Selection,
+	type SidePanelTab,
+	type StageView,
+	shownUs,
+	type TimeBase,
+} from "./run-state.ts";
+import { SnapshotFeed } from "./snapshot-feed.ts";
+
+const linesMax = 500;
+/** The read progress is hidden after this long without an update. */
+const readProgressTimeoutMs = 3_000;
+const queryAttemptsMax = 8;
+const queryRetryMs = 400;
+
+type LogCall = Extract<CallName, `log.${string}`>;
+
+export class RunController {
+	readonly store: Store<RunState>;
+	readonly plan: Plan;
+	/** Field names of the services' message bodies. */
+	readonly bodies: MessageShapes;
+	readonly arrangement: LayoutController;
+	readonly commands: RunCommands;
+	readonly notes: RunNotes;
+	/** The nodes that run users' programs. */
+	readonly programNodes: readonly number[];
+	readonly programSteps: ProgramStepFeed = new ProgramStepFeed(this);
+	readonly #host: RunHost;
+	readonly #playback: Playback;
+	readonly #causalityRefresh: CausalityRefresh;
+	readonly #snapshots: SnapshotFeed;
+	readonly #marksThrottle: Throttle;
+	#isClosed = false;
+	/** Label of the pending "run until" condition; empty if there is none. */
+	#waitLabel = "";
+	/** Aborted by `close`. */
+	readonly #lifetime = new AbortController();
+	/** Cancels the requests for the selected event. */
+	#selectionAbort = new AbortController();
+	#readProgressTimer: ReturnType<typeof setTimeout> | undefined;
+
+	constructor(host: RunHost, run: RunView, plan: Plan, bodies: MessageShapes = {}) {
+		this.#host = host;
+		this.plan = plan;
+		this.bodies = bodies;
+		this.programNodes = programNodesOf(plan);
+		this.store = new Store(initialRunState(run, plan));
+		this.#causalityRefresh = new CausalityRefresh({
+			store: this.store,
+			load: (index, signal) => loadEventDetail(host.client, { run: run.run, plan }, index, signal),
+		});
+		this.arrangement = new LayoutController(host.client, plan, this.store);
+		this.#snapshots = new SnapshotFeed({ client: host.client, store: this.store, fail: (error) => host.fail(error) });
+		this.#marksThrottle = createMarksFeed(host.client, this.store, this.#lifetime.signal);
+		this.#playback = new Playback(this.store, {
+			requestSnapshot: (atUs) => this.#snapshots.request(atUs),
+			onEnd: () => (this.canAdvance ? this.#toPresent() : this.seek(this.state.run.virtualUs)),
+		});
+		this.notes = new RunNotes({ client: host.client, store: this.store, attempt: (reply) => this.#attempt(reply) });
+		this.commands = new RunCommands({ host, store: this.store, canAdvance: () => this.canAdvance, stopReplay: () => this.#playback.stop() });
+	}
+
+	static async open(host: RunHost, run: RunView): Promise<RunController> {
+		const described = await host.client.call("runs.describe", { run: run.run });
+		// The schema types the plan's tuples as arrays; the contract has already validated it.
+		const controller = new RunController(host, described.run, described.plan as unknown as Plan, described.bodies);
+		await controller.#initialise();
+		return controller;
+	}
+
+	get state(): RunState {
+		return this.store.get();
+	}
+
+	get client(): LabClient {
+		return this.#host.client;
+	}
+
+	get id(): string {
+		return this.state.run.run;
+	}
+
+	close(): void {
+		this.#isClosed = true;
+		this.#lifetime.abort();
+		this.#selectionAbort.abort();
+		this.#playback.cancelFrame();
+		this.#snapshots.close();
+		this.#causalityRefresh.close();
+		// Fails harmlessly if the run is already gone.
+		this.client.call("runs.unwatch", { run: this.id }).catch(ignoreRejection);
+	}
+
+	// --- pushes from the lab service
+
+	onStatus(status: StatusPush): void {
+		const { run, speed, paceRatio, now } = status;
+		const { cursorUs } = this.state;
+		this.#notifyIfEnded(run);
+		const changes = { run, speed, paceRatio, present: now };
+		if (cursorUs === null) this.#snapshots.show(now, changes);
+		else this.store.set(changes);
+		this.#marksThrottle.trigger();
+		this.#causalityRefresh.onRun();
+	}
+
+	onRun(run: RunView): void {
+		const previous = this.state.run;
+		this.#notifyIfEnded(run);
+		this.store.set({ run });
+		if (previous.mode !== run.mode || previous.committedEvents !== run.committedEvents) this.#marksThrottle.trigger(true);
+		this.#causalityRefresh.onRun();
+	}
+
+	/** Notifies the user when the run ends, unless branching ended it. */
+	#notifyIfEnded({ mode, finished, session }: RunView): void {
+		if (this.state.run.mode === mode || mode !== "ended" || this.state.busy === "forking") return;
+		this.#host.notify("note", finished ? strings.run.ended : strings.run.endedByUser(session), { run: this.id });
+	}
+
+	/** Reports that the "run until" condition was met, which can happen too fast to see. */
+	onPaused({ reason, virtualUs }: PausedPush): void {
+		if (this.#waitLabel !== "" && reason === "predicate") this.#host.notify("note", strings.run.conditionMet(this.#waitLabel, virtualUs), { run: this.id });
+		this.#waitLabel = "";
+	}
+
+	onLines(lines: readonly LineView[]): void {
+		this.store.set({ lines: [...this.state.lines, ...lines].slice(-linesMax) });
+	}
+
+	/** Progress of the first read of a log. An aborted read sends no final update, hence the timeout. */
+	onReading(done: number, total: number): void {
+		clearTimeout(this.#readProgressTimer);
+		this.store.set({ readRatio: done < total ? done / total : null });
+		if (done < total) this.#readProgressTimer = setTimeout(() => this.store.set({ readRatio: null }), readProgressTimeoutMs);
+	}
+
+	// --- time
+
+	async togglePlay(): Promise<void> {
+		if (isPlaying(this.state)) await this.pause();
+		else await this.play();
+	}
+
+	async play(): Promise<void> {
+		const { cursorUs, run } = this.state;
+		if (cursorUs === null) {
+			if (run.mode === "paused") await this.#attempt(this.client.call("runs.play", { run: this.id }));
+			if (this.canAdvance) return;
+			// The run has ended: replay it.
+			this.seek(0);
+			this.#playback.start();
+			return;
+		}
+		if (cursorUs >= run.virtualUs && !this.canAdvance) this.seek(0);
+		this.#playback.start();
+	}
+
+	async pause(): Promise<void> {
+		if (this.state.cursorUs === null) await this.#attempt(this.client.call("runs.pause", { run: this.id }));
+		else this.#playback.stop();
+	}
+
+	/** Whether the run is live and has not ended. */
+	get canAdvance(): boolean {
+		return canAdvance(this.state.run);
+	}
+
+	async setSpeed(speed: Speed): Promise<void> {
+		this.store.set({ speed });
+		if (this.canAdvance) await this.#attempt(this.client.call("runs.setSpeed", { run: this.id, speed: toLiveSpeed(speed) }));
+	}
+
+	/** Moves the cursor to `atUs` and pauses a live run, so that the user misses nothing. */
+	seek(atUs: number): void {
+		const { run, cursorUs } = this.state;
+		const clampedUs = Math.min(Math.max(0, Math.round(atUs)), run.virtualUs);
+		if (cursorUs === null && run.mode === "running") void this.#attempt(this.client.call("runs.pause", { run: this.id }));
+		this.store.set({ cursorUs: clampedUs });
+		this.#snapshots.request(clampedUs);
+	}
+
+	toStart(): void {
+		this.#playback.stop();
+		this.seek(0);
+	}
+
+	/** Returns to the present or, if already there, runs to the end. */
+	async toEnd(): Promise<void> {
+		this.#playback.stop();
+		const { cursorUs, run } = this.state;
+		if (cursorUs === null) {
+			await this.#attempt(this.client.call("runs.toEnd", { run: this.id }));
+			return;
+		}
+		if (this.canAdvance) this.#toPresent();
+		else this.seek(run.virtualUs);
+	}
+
+	#toPresent(): void {
+		const { present } = this.state;
+		this.store.set({ cursorUs: null, isReplaying: false });
+		if (present !== null) this.#snapshots.show(present);
+	}
+
+	async stepEvent(): Promise<void> {
+		if (this.state.cursorUs === null) await this.#attempt(this.client.call("runs.stepEvent", { run: this.id }));
+		else await this.#stepRecorded({ kinds: null, backwards: false });
+	}
+
+	async stepMessage(): Promise<void> {
+		this.#waitLabel = "";
+		if (this.state.cursorUs === null) await this.#attempt(this.client.call("runs.stepMessage", { run: this.id }));
+		else await this.#stepRecorded({ kinds: ["messageDelivered"], backwards: false });
+	}
+
+	async stepBack(): Promise<void> {
+		this.#playback.stop();
+		if (this.state.cursorUs === null && isPlaying(this.state)) await this.pause();
+		await this.#stepRecorded({ kinds: null, backwards: true });
+	}
+
+	/** @param label describes the condition in the notice shown when it is met */
+	async runUntil(until: { readonly untilUs: number | null; readonly waitFor: WaitFor | null }, label = ""): Promise<void> {
+		if (!this.canAdvance) {
+			if (until.untilUs !== null) this.seek(until.untilUs);
+			else this.#host.notify("warning", strings.run.notLive);
+			return;
+		}
+		this.#toPresent();
+		this.#waitLabel = label;
+		await this.#attempt(this.client.call("runs.runUntil", { run: this.id, ...until }));
+	}
+
+	/** Seeks to the next or previous event time and selects that event, unless a node is being inspected. */
+	async #stepRecorded({ kinds, backwards }: { readonly kinds: readonly EventKind[] | null; readonly backwards: boolean }): Promise<void> {
+		const atUs = shownUs(this.state);
+		const bounds = backwards ? { fromUs: null, toUs: Math.max(0, atUs - 1) } : { fromUs: atUs + 1, toUs: null };
+		const page = await this.#attempt(
+			this.client.call("log.events", { run: this.id, fromIndex: null, toIndex: null, ...bounds, kinds, nodes: null, text: null, limit: 1, backwards }),
+		);
+		const event = page === undefined ? undefined : readEventPage(page)[0];
+		if (event !== undefined) {
+			this.seek(event.atUs);
+			// Keep an inspected node selected, so that the user sees what the step changes.
+			const { selection, side } = this.state;
+			if (selection?.kind !== "node" || side !== "inspect") void this.select({ kind: "event", index: event.index });
+		} else if (backwards) this.seek(0);
+		else if (this.canAdvance) this.#toPresent();
+	}
+
+	// --- commands
+
+	/** See `RunCommands.command`. */
+	command(line: string, position?: Point): Promise<boolean> {
+		return this.commands.command(line, position);
+	}
+
+	/** Starts a new branch at `atUs`. */
+	fork(atUs: number): Promise<boolean> {
+		return this.commands.fork(atUs);
+	}
+
+	// --- selection and layout
+
+	async select(selection: Selection): Promise<void> {
+		// Cancel the requests for the previous selection: its causes and effects can be slow to compute.
+		this.#selectionAbort.abort();
+		this.#selectionAbort = new AbortController();
+		const { signal } = this.#selectionAbort;
+		this.store.set({ selection, detail: null, causality: selection?.kind === "event" ? this.state.causality : null });
+		if (selection?.kind !== "event") return;
+		const { index } = selection;
+		this.#causalityRefresh.onSelected();
+		const loaded = await this.#attempt(loadEventDetail(this.client, { run: this.id, plan: this.plan }, index, signal), signal);
+		if (!signal.aborted) this.store.set(loaded ?? { detail: null, causality: null });
+	}
+
+	/** Selects an item and opens the inspector. */
+	inspect(selection: Selection): void {
+		this.store.set({ side: "inspect" });
+		void this.select(selection);
+	}
+
+	/** Cycles the selection through the messages in flight. */
+	selectNextMessage(step: 1 | -1): void {
+		const { selection, shown } = this.state;
+		const flights = shown?.flights ?? [];
+		const position = selection?.kind === "message" ? flights.findIndex((flight) => isSameFlight(flight, selection.flight)) : -1;
+		const flight = flights[position < 0 ? (step > 0 ? 0 : flights.length - 1) : (position + step + flights.length) % flights.length];
+		if (flight !== undefined) void this.select({ kind: "message", flight });
+	}
+
+	/** Sets the nodes that are selected for a partition. */
+	pick(nodes: Iterable<number>): void {
+		this.store.set({ picked: new Set(nodes) });
+	}
+
+	togglePicked(node: number): void {
+		const picked = new Set(this.state.picked);
+		if (!picked.delete(node)) picked.add(node);
+		this.store.set({ picked });
+	}
+
+	setStage(stage: StageView): void {
+		this.store.set({ stage, below: null });
+		if (stage === "branches") void this.refreshBranches();
+	}
+
+	/** Shows a second view below the first; null removes it. */
+	showBelow(below: RunState["below"]): void {
+		const stage = this.state.stage === "split" ? "topology" : this.state.stage;
+		if (below === stage) return;
+		const isSplit = stage === "topology" && below === "timeline";
+		this.store.set(isSplit ? { stage: "split", below: null } : { stage, below });
+		if (below === "branches") void this.refreshBranches();
+	}
+
+	setDivergence(divergence: RunState["divergence"]): void {
+		this.store.set({ divergence });
+	}
+
+	setServiceView(title: string): void {
+		this.store.set({ serviceView: title });
+	}
+
+	setSide(side: SidePanelTab): void {
+		this.store.set({ side });
+		if (side === "notes") void this.notes.refresh();
+	}
+
+	setTimeBase(timeBase: TimeBase): void {
+		this.store.set({ timeBase });
+	}
+
+	setSearch(search: string): void {
+		this.store.set({ search });
+	}
+
+	async refreshBranches(): Promise<void> {
+		const described = await this.#attempt(this.client.call("sessions.describe", { session: this.state.run.session }));
+		if (described !== undefined) this.store.set({ branches: described.branches });
+	}
+
+	/** Sets the author name for this run's report. It is not persisted. */
+	setReportAuthor(handedInBy: string): void {
+		this.store.set({ handedInBy });
+	}
+
+	async #initialise(): Promise<void> {
+		const { run } = this.state;
+		// Requested first because it is the slowest.
+		void this.queryLog("log.view", { atUs: run.kind === "live" ? run.virtualUs : 0 }).then((view) => {
+			if (view !== undefined && this.state.shown === null) this.#snapshots.show(view);
+		});
+		await this.arrangement.restore();
+		await this.#attempt(this.client.call("runs.watch", { run: this.id }));
+		if (run.kind === "live" && !this.canAdvance) this.store.set({ cursorUs: run.virtualUs });
+		this.#marksThrottle.trigger(true);
+	}
+
+	/**
+	 * Queries the event log. Retries a few times, because a new branch is not in the session file at once.
+	 * @param cancelSignal cancels the query, as does closing the run
+	 * @returns undefined if cancelled or if every attempt failed
+	 */
+	async queryLog<Name extends LogCall>(name: Name, request: Omit<CallRequest<Name>, "run">, cancelSignal?: AbortSignal): Promise<CallReply<Name> | undefined> {
+		const signal = cancelSignal === undefined ? this.#lifetime.signal : AbortSignal.any([this.#lifetime.signal, cancelSignal]);
+		for (let attempt = 0; attempt < queryAttemptsMax && !signal.aborted; attempt++) {
+			try {
+				return await this.client.call(name, { ...request, run: this.id } as unknown as CallRequest<Name>, { signal });
+			} catch (error) {
+				if (signal.aborted || isUnloggedBug(error)) return ignoreRejection(error);
+				await new Promise((resolve) => setTimeout(resolve, queryRetryMs));
+			}
+		}
+		return undefined;
+	}
+
+	/** Awaits `reply` and reports a failure, unless the run was closed or `cancelSignal` was aborted. */
+	async #attempt<Reply>(reply: Promise<Reply>, cancelSignal?: AbortSignal): Promise<Reply | undefined> {
+		try {
+			return await reply;
+		} catch (error) {
+			if (!this.#isClosed && cancelSignal?.aborted !== true) this.#host.fail(error);
+			return undefined;
+		}
+	}
+}

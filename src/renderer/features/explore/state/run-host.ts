@@ -1,0 +1,23 @@
+/** The part of the window that a `RunController` depends on. Types only. */
+import type { LabClient } from "../../../../shared/contract/client.ts";
+import type { RunView } from "../../../state/contract-types.ts";
+import type { Notice } from "../../../state/notices.ts";
+import type { Point } from "./run-state.ts";
+
+export interface RunHost {
+	readonly client: LabClient;
+	/** Switches to another run, such as a new branch, and shows `message` as a notice. */
+	show(run: RunView, message: string): void;
+	/** Shows a notice. With `details.run`, it is removed when that run is no longer shown. */
+	notify(tone: "note" | "warning" | "fault", text: string, details?: Partial<Pick<Notice, "run" | "kept" | "advice" | "action">>): void;
+	/** Shows why an action was rejected: at screen position `at`, or else as a notice. */
+	showRejection(text: string, at?: Point): void;
+	fail(error: unknown): void;
+	/**
+	 * Takes over the user's commands, for a host that repeats its run with the command instead of branching.
+	 * @returns why the command was rejected; otherwise empty
+	 */
+	repeatWith?(command: { readonly atUs: number; readonly line: string }): Promise<string>;
+	/** Awaits `reply`. On failure, reports the error and returns undefined. */
+	attempt<Reply>(reply: Promise<Reply>): Promise<Reply | undefined>;
+}

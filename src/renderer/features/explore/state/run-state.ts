@@ -1,0 +1,193 @@
+/** The window's state for one run (time cursor, snapshots, selection and layout) with pure selectors. */
+import type { PagedEvent } from "../../../../shared/contract/event-page.ts";
+import { initialOrder, type LaneOrder } from "../../../../shared/drawing/timeline/lanes.ts";
+import type { Plan } from "../../../../shared/plan/plan.ts";
+import type { CausalCone, ConeMessageSide, ConeSide } from "../../../../shared/projection/causal-cone.ts";
+import type { ConeRings } from "../../../../shared/projection/cone-rings.ts";
+import { type NodeRoles, noNodeRoles } from "../../../../shared/projection/node-roles.ts";
+import type { Speed } from "../../../maths/speed-scale.ts";
+import type { BranchView, EventNeighbour, FlightView, LineView, NoteView, RunView, StateSnapshot } from "../../../state/contract-types.ts";
+
+/** An item that commands can target. */
+export type Target =
+	| { readonly kind: "node"; readonly node: number }
+	| { readonly kind: "link"; readonly link: number }
+	/** A message in flight, as it was when selected. */
+	| { readonly kind: "message"; readonly flight: FlightView };
+
+export type Selection = Target | { readonly kind: "event"; readonly index: number } | { readonly kind: "check"; readonly id: string } | null;
+
+export const stageViews = ["split", "topology", "timeline", "services", "branches", "charts", "requests", "steps"] as const;
+export type StageView = (typeof stageViews)[number];
+
+export const sideTabs = ["nodes", "events", "inspect", "checks", "notes", "guide"] as const;
+export type SidePanelTab = (typeof sideTabs)[number];
+
+export const timeBases = ["true", "local", "causal", "vector"] as const;
+/** The clock on the timeline's horizontal axis. */
+export type TimeBase = (typeof timeBases)[number];
+
+/** The selected event with its direct causal neighbours. */
+export interface EventDetail {
+	readonly event: PagedEvent;
+	readonly neighbours: readonly EventNeighbour[];
+}
+
+/** The causal cone of the selected event: its causes (past) and effects (future), which all views highlight. */
+export interface Causality {
+	/** Index of the selected event. */
+	readonly index: number;
+	/** Event indexes; may be incomplete, see `truncated`. */
+	readonly past: ReadonlySet<number>;
+	readonly future: ReadonlySet<number>;
+	/** The nodes, links and messages that these events touch. */
+	readonly cone: CausalCone;
+	/** The part of the cone that drawings highlight. */
+	readonly rings: ConeRings;
+	readonly truncated: boolean;
+}
+
+export interface Point {
+	readonly x: number;
+	readonly y: number;
+}
+
+export interface RunState {
+	readonly run: RunView;
+	readonly plan: Plan;
+	/** The latest snapshot pushed by a live run. */
+	readonly present: StateSnapshot | null;
+	/** The snapshot to draw: the present, or the state at `cursorUs`. */
+	readonly shown: StateSnapshot | null;
+	/** `shown`, throttled for lists and panels (`snapshot-feed.ts`). */
+	readonly listed: StateSnapshot | null;
+	/** The past time being viewed; null for the present of a live run. */
+	readonly cursorUs: number | null;
+	readonly isReplaying: boolean;
+	readonly speed: Speed;
+	/** Measured simulation seconds per wall-clock second. */
+	readonly paceRatio: number;
+	/** `performance.now()` when `shown` arrived. */
+	readonly shownMs: number;
+	/** Recent lines of output from the run. */
+	readonly lines: readonly LineView[];
+	readonly selection: Selection;
+	/** Nodes selected for a partition. */
+	readonly picked: ReadonlySet<number>;
+	readonly detail: EventDetail | null;
+	readonly causality: Causality | null;
+	readonly positions: ReadonlyMap<number, Point>;
+	readonly lanes: LaneOrder;
+	/** The view in the main area. */
+	readonly stage: StageView;
+	/** A second view below `stage`; null in the split view, which already has two. */
+	readonly below: Exclude<StageView, "split"> | null;
+	/** Title of the selected service view; empty for the first. */
+	readonly serviceView: string;
+	/** The active tab of the side panel. */
+	readonly side: SidePanelTab;
+	readonly timeBase: TimeBase;
+	readonly search: string;
+	/** Author name for reports. Never persisted, because students share laptops. */
+	readonly handedInBy: string;
+	/** Faults over the whole run, for the scrubber. */
+	readonly marks: readonly FaultMark[];
+	/** Number of older faults missing from `marks`. */
+	readonly marksOmitted: number;
+	readonly branches: readonly BranchView[];
+	readonly notes: readonly NoteView[];
+	/** Leaders and suspected nodes, as published by the services. */
+	readonly nodeRoles: NodeRoles;
+	/** The slow operation in progress, for the busy indicator. */
+	readonly busy: "forking" | "reading" | null;
+	/** Progress (0 to 1) of the first read of the log. */
+	readonly readRatio: number | null;
+	/** The first event that differs from the compared run. */
+	readonly divergence: { readonly index: number; readonly atUs: number } | null;
+}
+
+export interface FaultMark {
+	readonly index: number;
+	readonly atUs: number;
+	readonly kind: string;
+	readonly node: number;
+	readonly text: string;
+}
+
+export function initialRunState(run: RunView, plan: Plan): RunState {
+	return {
+		run,
+		plan,
+		present: null,
+		shown: null,
+		listed: null,
+		cursorUs: run.kind === "live" ? null : 0,
+		isReplaying: false,
+		speed: 1,
+		paceRatio: 0,
+		shownMs: 0,
+		lines: [],
+		selection: null,
+		picked: new Set(),
+		detail: null,
+		causality: null,
+		positions: new Map(),
+		lanes: initialOrder(plan.nodes.length),
+		stage: "split",
+		below: null,
+		serviceView: "",
+		side: "nodes",
+		timeBase: "true",
+		search: "",
+		handedInBy: "",
+		marks: [],
+		marksOmitted: 0,
+		branches: [],
+		notes: [],
+		nodeRoles: noNodeRoles,
+		busy: null,
+		readRatio: null,
+		divergence: null,
+	};
+}
+
+export function isPlaying({ run, cursorUs, isReplaying }: RunState): boolean {
+	return cursorUs === null ? run.mode === "running" : isReplaying;
+}
+
+/** Whether the run has finished and its final state is displayed. */
+export function isAtEnd(state: RunState): boolean {
+	const { run, shown } = state;
+	return run.finished && (shown?.view.virtualUs ?? 0) >= run.virtualUs - 1;
+}
+
+/** Compares message identity, ignoring the position on the route. */
+export function isSameFlight(a: FlightView, b: FlightView): boolean {
+	return a.from === b.from && a.sequence === b.sequence && a.copy === b.copy && a.to === b.to;
+}
+
+/** The displayed time. */
+export function shownUs({ cursorUs, run, shown }: RunState): number {
+	return cursorUs ?? shown?.view.virtualUs ?? run.virtualUs;
+}
+
+/** The displayed time, throttled for lists and panels. */
+export function listedUs({ cursorUs, run, listed }: RunState): number {
+	return cursorUs ?? listed?.view.virtualUs ?? run.virtualUs;
+}
+
+/** Causal relation of an event to the selected one; undefined if concurrent or if no event is selected. */
+export function coneSideOfEvent(causality: Causality | null, index: number): ConeMessageSide | "self" | undefined {
+	if (causality === null) return undefined;
+	if (index === causality.index) return "self";
+	return causality.past.has(index) ? "past" : causality.future.has(index) ? "future" : undefined;
+}
+
+/** Causal relation of a work span to the selected event; "both" if it starts in its past and ends in its future. */
+export function coneSideOfWork(causality: Causality | null, work: { readonly startIndex: number; readonly finishIndex: number }): ConeSide | undefined {
+	const [startSide, endSide] = [coneSideOfEvent(causality, work.startIndex), coneSideOfEvent(causality, work.finishIndex)];
+	const isPast = startSide === "past" || endSide === "past" || endSide === "self";
+	const isFuture = startSide === "future" || startSide === "self" || endSide === "future";
+	if (isPast && isFuture) return "both";
+	return isPast ? "past" : isFuture ? "future" : undefined;
+}

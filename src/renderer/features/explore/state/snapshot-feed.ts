@@ -1,0 +1,82 @@
+/**
+ * Publishes the snapshot at the displayed time, whether pushed by a live run or fetched from the log, along with the throttled list
+ * snapshot and the node roles. Keeps one request in flight; the latest seek wins and cancels a slow request. No rendering.
+ */
+import { serviceStanding } from "../../../../os/standing.ts";
+import type { LabClient } from "../../../../shared/contract/client.ts";
+import type { StateSnapshot } from "../../../state/contract-types.ts";
+import { LatestRequest } from "../../../state/latest-request.ts";
+import type { Store } from "../../../state/store.ts";
+import { Throttle } from "../../../state/throttle.ts";
+import { LatestFactsFeed } from "./latest-facts-feed.ts";
+import { isPlaying, type RunState } from "./run-state.ts";
+
+/** A request that takes longer shows the busy indicator. */
+export const busyDelayMs = 350;
+/** Nobody reads numbers faster, and rendering rows is the page's largest cost. Canvases are not throttled. Lists change together with a snapshot where possible, which saves a layout. */
+const listIntervalMs = 125;
+
+export interface SnapshotFeedDependencies {
+	readonly client: LabClient;
+	readonly store: Store<RunState>;
+	fail(error: unknown): void;
+}
+
+export class SnapshotFeed {
+	readonly #dependencies: SnapshotFeedDependencies;
+	readonly #roleFacts: LatestFactsFeed;
+	readonly #listThrottle: Throttle;
+	readonly #requests = new LatestRequest<number>({ run: (atUs, signal) => this.#fetch(atUs, signal) });
+	/** The request in flight has exceeded `busyDelayMs`. */
+	#isSlow = false;
+
+	constructor(dependencies: SnapshotFeedDependencies) {
+		const { client, store } = dependencies;
+		const { plan, run } = store.get();
+		this.#dependencies = dependencies;
+		this.#listThrottle = new Throttle({ action: () => store.set({ listed: store.get().shown }), intervalMs: listIntervalMs, trailingDelayMs: listIntervalMs });
+		this.#roleFacts = new LatestFactsFeed({
+			client,
+			run: run.run,
+			names: serviceStanding.factNameIndexes(plan),
+			onFacts: (entries) => store.set({ nodeRoles: serviceStanding.resolve(plan, entries, store.get().shown?.view.nodes ?? []) }),
+		});
+	}
+
+	close(): void {
+		this.#requests.close();
+		this.#roleFacts.close();
+		this.#listThrottle.close();
+	}
+
+	/** @param changes other fields to set in the same update, because each update runs every selector of the page */
+	show(shown: StateSnapshot, changes: Partial<RunState> = {}): void {
+		const { store } = this.#dependencies;
+		store.set({ ...changes, shown, shownMs: performance.now() });
+		this.#listThrottle.trigger(!isPlaying(store.get()));
+		const { cursorUs } = store.get();
+		this.#roleFacts.request(cursorUs === null ? { atUs: null, version: shown.view.events } : { atUs: shown.view.virtualUs, version: 0 });
+	}
+
+	/** Fetches and shows the snapshot at `atUs`. */
+	request(atUs: number): void {
+		// Fast responses are shown while the user scrubs; a slow one for an old time is not worth waiting for.
+		if (this.#isSlow) this.#requests.abort();
+		this.#requests.request(atUs);
+	}
+
+	async #fetch(atUs: number, signal: AbortSignal): Promise<void> {
+		const { client, store, fail } = this.#dependencies;
+		const busyTimer = setTimeout(() => {
+			this.#isSlow = true;
+			store.set({ busy: store.get().busy ?? "reading" });
+		}, busyDelayMs);
+		const view = await client.call("log.view", { run: store.get().run.run, atUs }, { signal }).catch((error: unknown) => {
+			if (!signal.aborted) fail(error);
+		});
+		clearTimeout(busyTimer);
+		this.#isSlow = false;
+		if (store.get().busy === "reading") store.set({ busy: null });
+		if (view !== undefined && store.get().cursorUs !== null) this.show(view);
+	}
+}

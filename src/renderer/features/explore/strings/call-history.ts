@@ -1,0 +1,15 @@
+/** Strings for the drawing of a failed check's requests. */
+import { plural } from "../../../strings/words.ts";
+
+export const callHistoryStrings = {
+	callHistory: {
+		title: (key: string) => `Requests for ${key}`,
+		drawing: (key: string) => `Requests for ${key} as bars over time, one lane per client`,
+		conflicting: "Conflicting requests",
+		others: (count: number) => plural(count, "other request"),
+		failsAtEnd: "This check fails at the end of the run, because of these requests.",
+		showAll: "Show all requests",
+		legend: "A bar lasts from a request to its answer. Numbered bars conflict. A dashed arrow has no answer. Select a bar to go to its time.",
+		omitted: (count: number) => `Not shown: ${plural(count, "more request")} in this period.`,
+	},
+} as const;

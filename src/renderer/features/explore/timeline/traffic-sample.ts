@@ -1,0 +1,34 @@
+/** Reads the messages around a time from the event log, for the timeline's automatic zoom. No canvas access. */
+import type { LabClient } from "../../../../shared/contract/client.ts";
+import { readEventPage } from "../../../../shared/contract/event-page.ts";
+import type { EventKind } from "../../../../shared/events/event-schema.ts";
+import { messagesMaxFor, type TrafficSample } from "./readable-span.ts";
+
+export interface SampleRequest {
+	readonly run: string;
+	readonly atUs: number;
+	readonly widthPx: number;
+	/** Anchors the sample at the last message before `atUs`, because the log lags behind a running run. */
+	readonly isPlaying: boolean;
+}
+
+export async function sampleTraffic(client: LabClient, { run, atUs, widthPx, isPlaying }: SampleRequest, signal: AbortSignal): Promise<TrafficSample> {
+	const cursorUs = Math.floor(atUs);
+	const readTimes = async (kinds: readonly EventKind[] | null, backwards: boolean): Promise<readonly number[]> => {
+		const range = backwards ? { fromUs: null, toUs: cursorUs } : { fromUs: cursorUs + 1, toUs: null };
+		const filter = { fromIndex: null, toIndex: null, kinds, nodes: null, text: null };
+		const page = await client.call("log.events", { run, ...range, ...filter, limit: messagesMaxFor(widthPx), backwards }, { signal });
+		return readEventPage(page).map((event) => event.atUs);
+	};
+	const readNearest = async (kinds: readonly EventKind[] | null): Promise<readonly number[]> =>
+		(await Promise.all([readTimes(kinds, true), isPlaying ? [] : readTimes(kinds, false)])).flat();
+	const sentUs = await readNearest(["messageSent"]);
+	const timesUs = sentUs.length > 0 ? sentUs : await readNearest(null);
+	const anchorUs = isPlaying && timesUs.length > 0 ? Math.max(...timesUs) : cursorUs;
+	if (sentUs.length === 0) return { anchorUs, timesUs, latenciesUs: [] };
+	const range = { fromUs: Math.min(...sentUs), toUs: Math.max(...sentUs) + 1 };
+	const { messages } = await client.call("log.messages", { run, ...range, nodes: null, limit: 5_000 }, { signal });
+	// Slow messages that only pass through the range would outnumber the fast ones.
+	const delivered = messages.filter((message) => message.fate === "delivered" && (message.sentUs >= range.fromUs || message.endUs <= range.toUs));
+	return { anchorUs, timesUs, latenciesUs: delivered.map((message) => message.endUs - message.sentUs) };
+}

@@ -1,0 +1,68 @@
+/** Geometry for clicks and arrow key navigation. Pure. */
+import { boxAround, contains, inflate } from "../../../../shared/drawing/boxes.ts";
+import { distance, interpolate, type Point } from "../../../../shared/drawing/message-path.ts";
+import { busGapPx, type PlacedVertex, type TopologyLayout } from "../../../../shared/drawing/topology/topology-layout.ts";
+
+export type Hit =
+	| { readonly kind: "node"; readonly node: number }
+	| { readonly kind: "link"; readonly link: number }
+	/** A collapsed group, its links, or the header of an expanded group. */
+	| { readonly kind: "group"; readonly first: number }
+	| { readonly kind: "region"; readonly region: number };
+
+function distanceToPolyline(point: Point, points: readonly Point[]): number {
+	return points.slice(1).reduce((min, to, index) => {
+		const from = points[index] as Point;
+		const [dx, dy] = [to.x - from.x, to.y - from.y];
+		const ratio = ((point.x - from.x) * dx + (point.y - from.y) * dy) / (dx * dx + dy * dy || 1);
+		return Math.min(min, distance(point, interpolate(from, to, Math.min(1, Math.max(0, ratio)))));
+	}, Number.POSITIVE_INFINITY);
+}
+
+const isNamedNode = (vertex: PlacedVertex | undefined): vertex is PlacedVertex => vertex?.item.kind === "node" || vertex?.item.kind === "grid";
+
+/** Inside a group: the link that a member hangs from, the header, or nothing. */
+function hitInGroup({ vertices, linksOf }: TopologyLayout, members: readonly [number, ...number[]], point: Point): Hit | undefined {
+	const first = vertices[members[0]];
+	if (first?.item.kind !== "grid" || point.y < first.y - first.radius - busGapPx * 1.5) return { kind: "group", first: members[0] };
+	const node = members.find((member) => {
+		const { x, y, radius } = vertices[member] as PlacedVertex;
+		return contains(boxAround({ x, y: y - radius - busGapPx / 2 }, { width: radius * 2, height: busGapPx * 1.5 }), point);
+	});
+	const [link, other] = linksOf(node ?? -1);
+	return link === undefined || other !== undefined ? undefined : { kind: "link", link };
+}
+
+/** Finds what a click means: a symbol or a label before a link, and the nearest link before a region. */
+export function hitTest(layout: TopologyLayout, point: Point, linkTolerance: number): Hit | undefined {
+	const { vertices, items, edges, regions } = layout;
+	const symbol = vertices.findIndex((vertex) => isNamedNode(vertex) && distance(vertex, point) <= vertex.radius * 1.2 + (vertex.item.kind === "node" ? 3 : 0));
+	const node = symbol >= 0 ? symbol : vertices.findIndex((vertex) => isNamedNode(vertex) && contains(vertex.label, point));
+	if (node >= 0) return { kind: "node", node };
+	const group = items.find((item) => item.vertices.length > 1 && contains(inflate(item.body, 2), point));
+	if (group !== undefined) return hitInGroup(layout, group.vertices, point);
+	const distances = edges.map(({ points }) => distanceToPolyline(point, points));
+	const edge = edges[distances.indexOf(distances.reduce((min, px) => Math.min(min, px), linkTolerance))];
+	if (edge?.links.length === 1) return { kind: "link", link: edge.links[0] ?? -1 };
+	const summary = [edge?.a, edge?.b].map((item) => items[item ?? -1]).find((item) => item?.kind === "summary");
+	if (summary !== undefined) return { kind: "group", first: summary.vertices[0] };
+	const region = regions.find((box) => contains(box, point));
+	return region === undefined ? undefined : { kind: "region", region: region.region };
+}
+
+/** The nearest node in `direction`, with sideways distance weighted double. Without `from`, the first node. */
+export function nearestInDirection(positions: readonly (Point | undefined)[], from: number | undefined, direction: Point): number | undefined {
+	const start = from === undefined ? undefined : positions[from];
+	if (start === undefined) return positions.length > 0 ? 0 : undefined;
+	let best: number | undefined;
+	let bestCost = Number.POSITIVE_INFINITY;
+	for (const [node, position = start] of positions.entries()) {
+		const [dx, dy] = [position.x - start.x, position.y - start.y];
+		const ahead = dx * direction.x + dy * direction.y;
+		const sideways = Math.abs(dx * direction.y) + Math.abs(dy * direction.x);
+		if (ahead <= 0) continue;
+		const cost = ahead + sideways * 2;
+		if (cost < bestCost) [best, bestCost] = [node, cost];
+	}
+	return best;
+}

@@ -1,0 +1,55 @@
+/** List of learners to continue as. Progress and save time distinguish equal names. */
+import { Users } from "lucide-react";
+import { type ReactElement, useEffect, useRef } from "react";
+import { strings } from "../../strings.ts";
+import type { LearnerChoice } from "./state/learner-names.ts";
+
+const labels = strings.learner;
+
+interface LearnerListProps {
+	readonly choices: readonly LearnerChoice[];
+	onChoose(choice: LearnerChoice): void;
+}
+
+function displayName({ learner, work }: LearnerChoice): string {
+	if (work !== undefined) return labels.student(work.student.name, work.student.number);
+	return learner.people.length === 0 ? labels.nameless : labels.names(learner.people);
+}
+
+export function LearnerList({ choices, onChoose, label = (names) => names }: LearnerListProps & { label?(names: string): string }): ReactElement {
+	const dateFormat = new Intl.DateTimeFormat("en", { dateStyle: "medium", timeStyle: "short", hourCycle: "h23" });
+	return (
+		<ul className="rows learner-others">
+			{choices.map((choice) => {
+				const { learner, work } = choice;
+				const lessons = work?.lessons ?? [learner, ...learner.works].flatMap((scope) => scope.lessons);
+				return (
+					<li key={`${learner.id} ${work?.work}`}>
+						<button type="button" className="shelf-row" onClick={() => onChoose(choice)}>
+							<Users aria-hidden="true" />
+							<span>
+								<strong>{label(displayName(choice))}</strong>
+								<small>{labels.summary(lessons.length, lessons.filter(({ isDone }) => isDone).length, dateFormat.format(learner.savedMs))}</small>
+							</span>
+						</button>
+					</li>
+				);
+			})}
+		</ul>
+	);
+}
+
+/** Offers to continue as a known learner with the entered name. Takes the focus, so that Enter continues the latest work. */
+export function ContinueOffer({ choices, onChoose, onSeparate }: LearnerListProps & { onSeparate(): void }): ReactElement {
+	const section = useRef<HTMLElement>(null);
+	useEffect(() => section.current?.querySelector("button")?.focus(), []);
+	return (
+		<section ref={section} className="learner-offer" aria-label={labels.sameNamePrompt}>
+			<p>{labels.sameNamePrompt}</p>
+			<LearnerList choices={choices} onChoose={onChoose} label={labels.continueAs} />
+			<button type="button" className="button" onClick={onSeparate}>
+				{labels.beginSeparately}
+			</button>
+		</section>
+	);
+}

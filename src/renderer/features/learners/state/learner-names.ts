@@ -1,0 +1,56 @@
+/** Finds learners by the names that students type. Pure. */
+import { identityOf, type Student } from "../../../../shared/assignment/student.ts";
+import { type LearnerView, progressLimits } from "../../../../shared/contract/progress-calls.ts";
+import { lessonLimits } from "../../../../shared/lesson/lesson.ts";
+
+/** Trims names, and drops empty and repeated ones. */
+export function normaliseNames(names: readonly string[]): readonly string[] {
+	const trimmed = names.map((name) => name.trim().replaceAll(/\s+/g, " ").slice(0, progressLimits.nameChars)).filter((name) => name !== "");
+	return [...new Set(trimmed)].slice(0, lessonLimits.people);
+}
+
+const tokenise = (names: readonly string[]): string[] =>
+	names
+		.join(" ")
+		.normalize("NFKD")
+		.replaceAll(/[\u0300-\u036f]/g, "")
+		.toLowerCase()
+		.split(/[\s,]+/)
+		.filter((word) => word !== "");
+
+/** Ignores case, accents and word order. Anonymous learners match nobody. */
+export function isSameName(a: readonly string[], b: readonly string[]): boolean {
+	const key = tokenise(a).sort().join(" ");
+	return key !== "" && key === tokenise(b).sort().join(" ");
+}
+
+/** Learners whose names or student numbers contain every word of the query. */
+export function searchLearners(learners: readonly LearnerView[], query: string): readonly LearnerView[] {
+	const words = tokenise([query]);
+	return learners.filter(({ people, works }) => {
+		const text = tokenise([...people, ...works.flatMap(({ student }) => [student.name, student.number])]).join(" ");
+		return words.every((word) => text.includes(word));
+	});
+}
+
+export interface LearnerChoice {
+	readonly learner: LearnerView;
+	/** The assigned work to continue, if any. */
+	readonly work?: LearnerView["works"][number];
+}
+
+/** Whether the learner has begun the assignment as this student. With a student number, the name may differ. */
+export function hasWork(learner: LearnerView | null, assignment: string, student: Student): boolean {
+	return learner?.works.some((work) => work.assignment === assignment && identityOf(work.student) === identityOf(student)) === true;
+}
+
+/** Work on this assignment under the student's name or number. If there is none, the learners with that name. */
+export function findKnownStudents(learners: readonly LearnerView[], assignment: string, student: Student): readonly LearnerChoice[] {
+	const started = learners.flatMap((learner) =>
+		learner.works
+			.filter((work) => work.assignment === assignment && (work.isActive || work.lessons.length > 0))
+			.filter((work) => identityOf(work.student) === identityOf(student) || isSameName([work.student.name], [student.name]))
+			.map((work) => ({ learner, work })),
+	);
+	return started.length > 0 ? started : learners.filter(({ people }) => isSameName(people, [student.name])).map((learner) => ({ learner }));
+}

@@ -1,0 +1,206 @@
+/** The current learner of this window, and a cached list of all learners. The library's progress database is the source of truth. */
+import type { Student } from "../../../../shared/assignment/student.ts";
+import type { LabClient } from "../../../../shared/contract/client.ts";
+import type { LearnerView, LessonProgress, LogKey, UnreadableFile } from "../../../../shared/contract/progress-calls.ts";
+import { assert } from "../../../../shared/errors.ts";
+import type { ActionLog, LessonLogStore } from "../../../../shared/lesson/action-log.ts";
+import { Store } from "../../../state/store.ts";
+import { uploadParts } from "../../../state/upload.ts";
+import { normaliseNames } from "./learner-names.ts";
+
+export type Learner = LearnerView;
+export type AssignedWork = Learner["works"][number];
+
+export interface LearnerState {
+	/** Most recently saved first. */
+	readonly all: readonly Learner[];
+	readonly current: Learner | null;
+	readonly unreadable: readonly UnreadableFile[];
+}
+
+/** `randomUUID` is unavailable in insecure contexts (plain HTTP from another computer). */
+const randomHex = (bytes: number): string => [...crypto.getRandomValues(new Uint8Array(bytes))].map((byte) => byte.toString(16).padStart(2, "0")).join("");
+
+const storageKey = "quorate.learner";
+
+/** The current learner's ID, stored per tab: it survives a reload, while a new tab asks for the learner's name. */
+const rememberedId = {
+	get: (): string | null => {
+		try {
+			return sessionStorage.getItem(storageKey);
+		} catch {
+			return null; // storage is disabled
+		}
+	},
+	set: (id: string | null): void => {
+		try {
+			if (id === null) sessionStorage.removeItem(storageKey);
+			else sessionStorage.setItem(storageKey, id);
+		} catch {
+			// Without storage, a reload asks for the learner's name again.
+		}
+	},
+};
+
+export interface LearnersDependencies {
+	readonly client: LabClient;
+	/** Receives the errors of the methods that do not throw. */
+	readonly fail: (error: unknown) => void;
+	readonly remembered?: { get(): string | null; set(id: string | null): void };
+}
+
+export class Learners {
+	readonly store = new Store<LearnerState>({ all: [], current: null, unreadable: [] });
+	readonly #client: LabClient;
+	readonly #fail: (error: unknown) => void;
+	readonly #remembered: NonNullable<LearnersDependencies["remembered"]>;
+	/** New learners that are not in the database yet. Each write retries creating them, for example after a full disk. */
+	readonly #unsaved = new Map<string, Learner>();
+	/** Calls run in order, so an older reply never replaces a newer one. */
+	#queue: Promise<unknown> = Promise.resolve();
+
+	constructor({ client, fail, remembered = rememberedId }: LearnersDependencies) {
+		this.#client = client;
+		this.#fail = fail;
+		this.#remembered = remembered;
+	}
+
+	get current(): Learner | null {
+		return this.store.get().current;
+	}
+
+	/** Refreshes the list, which other tabs and processes change too. @throws QuorateError */
+	load(): Promise<void> {
+		return this.#enqueue(async () => {
+			const { learners, unreadable } = await this.#client.call("progress.list", {});
+			const all = [...this.#unsaved.values(), ...learners];
+			const id = this.current?.id ?? this.#remembered.get();
+			this.store.set({ all, unreadable, current: all.find((learner) => learner.id === id) ?? null });
+		});
+	}
+
+	/** Creates a learner, even if the names are known. The learner becomes current at once and is saved in the background. */
+	begin(people: readonly string[]): Learner {
+		const learner = this.#add(people);
+		this.#enqueue(() => this.#ensureSaved(learner.id)).catch(this.#fail);
+		return learner;
+	}
+
+	choose(id: string | null): void {
+		this.#remembered.set(id);
+		this.store.set({ current: this.store.get().all.find((learner) => learner.id === id) ?? null });
+	}
+
+	async rename(people: readonly string[]): Promise<void> {
+		const { id } = this.current ?? this.#add(people);
+		await this.#write(id, () => this.#client.call("progress.rename", { learner: id, people: normaliseNames(people) })).catch(this.#fail);
+	}
+
+	/** @returns null if the current learner has not begun this practice lesson */
+	progressOf(lesson: string): LessonProgress | null {
+		return this.current?.lessons.find((progress) => progress.lesson === lesson) ?? null;
+	}
+
+	/** A new writer, bound to the current learner (an anonymous one if there is none) and to the assignment's active work. */
+	logStore({ lesson, assignment }: { readonly lesson: string; readonly assignment: string | null }): LessonLogStore {
+		const work = assignment === null ? null : this.assignedWork(assignment)?.work;
+		assert(work !== undefined, "an assignment must be started before its lessons are opened");
+		const key: LogKey = { learner: (this.current ?? this.#add([])).id, work, lesson };
+		const writer = randomHex(8);
+		return {
+			append: async (actions) => {
+				if (actions.length === 0) return this.readLog(key);
+				return (await this.#write(key.learner, () => this.#client.call("progress.append", { ...key, writer, actions }))).log;
+			},
+			syncCode: (request) => this.#enqueue(() => this.#client.call("progress.syncCode", { ...key, ...request })),
+		};
+	}
+
+	/** @throws QuorateError */
+	async readLog(key: LogKey): Promise<ActionLog> {
+		return (await this.#enqueue(() => this.#client.call("progress.read", key))).log;
+	}
+
+	/** @returns null if the current learner has not begun the assignment */
+	assignedWork(assignment: string): AssignedWork | null {
+		return this.current?.works.find((work) => work.assignment === assignment && work.isActive) ?? null;
+	}
+
+	/** Begins the assignment for the current learner, or continues their work under this name or number. */
+	async beginAssignedWork(assignment: string, student: Student): Promise<void> {
+		const { id } = this.current ?? this.#add(student.name.split(","));
+		await this.#write(id, () => this.#client.call("progress.selectWork", { learner: id, assignment, student })).catch(this.#fail);
+	}
+
+	/** Makes the assignment ask for a name again. The logs stay, because another tab may be writing them. */
+	async dropAssignedWork(assignment: string): Promise<void> {
+		const id = this.current?.id;
+		if (id !== undefined) await this.#write(id, () => this.#client.call("progress.selectWork", { learner: id, assignment, student: null })).catch(this.#fail);
+	}
+
+	/** Deletes the current learner's practice logs. Names and assignments stay. */
+	async reset(): Promise<void> {
+		const id = this.current?.id;
+		if (id !== undefined) await this.#write(id, () => this.#client.call("progress.reset", { learner: id })).catch(this.#fail);
+	}
+
+	/** @throws QuorateError */
+	remove(id: string): Promise<void> {
+		return this.#enqueue(async () => {
+			if (!this.#unsaved.delete(id)) await this.#client.call("progress.remove", { learner: id });
+			this.store.set({ all: this.store.get().all.filter((learner) => learner.id !== id) });
+			if (this.current?.id === id) this.choose(null);
+		});
+	}
+
+	/** @returns the ticket of a progress file that includes all earlier appends @throws QuorateError */
+	async exportFile({ id }: Learner, name: string): Promise<string> {
+		await this.#enqueue(() => this.#ensureSaved(id));
+		return (await this.#client.call("progress.export", { learner: id, name })).ticket;
+	}
+
+	/** Merges a progress file into the library, and makes its learner current. @throws QuorateError */
+	async importFile(file: File): Promise<Learner> {
+		await this.#queue;
+		const current = this.current?.id ?? null;
+		const { learner } = await uploadParts(this.#client, file, (upload) => this.#client.call("progress.import", { upload, current }));
+		await this.load();
+		this.choose(learner.id);
+		return learner;
+	}
+
+	#add(people: readonly string[]): Learner {
+		const learner: Learner = { id: randomHex(16), people: normaliseNames(people), lesson: null, savedMs: Date.now(), lessons: [], works: [] };
+		this.#unsaved.set(learner.id, learner);
+		this.#cache(learner);
+		this.choose(learner.id);
+		return learner;
+	}
+
+	async #ensureSaved(id: string): Promise<void> {
+		const unsaved = this.#unsaved.get(id);
+		if (unsaved === undefined) return;
+		await this.#client.call("progress.create", { learner: id, people: unsaved.people });
+		this.#unsaved.delete(id);
+	}
+
+	#write<Reply extends { readonly learner: Learner }>(id: string, call: () => Promise<Reply>): Promise<Reply> {
+		return this.#enqueue(async () => {
+			await this.#ensureSaved(id);
+			const reply = await call();
+			this.#cache(reply.learner);
+			return reply;
+		});
+	}
+
+	#cache(learner: Learner): void {
+		const { all, current } = this.store.get();
+		this.store.set({ all: [learner, ...all.filter(({ id }) => id !== learner.id)], current: current?.id === learner.id ? learner : current });
+	}
+
+	#enqueue<Reply>(call: () => Promise<Reply>): Promise<Reply> {
+		const reply = this.#queue.then(call);
+		this.#queue = reply.catch(() => {}); // the caller gets the error
+		return reply;
+	}
+}

@@ -1,0 +1,46 @@
+/** Fault actions for the selected node or link, limited to those that lessons use. */
+
+import { Hourglass } from "lucide-react";
+import type { ReactElement } from "react";
+import { useStore } from "../../state/store.ts";
+import { strings } from "../../strings.ts";
+import { ActionGlyph } from "../explore/actions/ActionGlyph.tsx";
+import { availableActions, targetName } from "../explore/actions/ActionMenu.tsx";
+import type { Action } from "../explore/actions/actions.ts";
+import type { RunController } from "../explore/state/run-controller.ts";
+import { useLesson } from "./context.ts";
+import { singleClick } from "./single-click.ts";
+
+const offeredActionIds = ["crash", "restart", "pause", "resume", "cut", "heal"];
+
+export function ActionBar({ run }: { readonly run: RunController }): ReactElement {
+	const lesson = useLesson();
+	const selection = useStore(run.store, (state) => state.selection);
+	useStore(run.store, (state) => state.listed);
+	const target = selection?.kind === "node" || selection?.kind === "link" ? selection : null;
+	const actions: readonly Action[] = target === null ? [] : availableActions(run, target).filter(({ id }) => offeredActionIds.includes(id));
+	return (
+		<p className="lesson-acts" role="status">
+			{target === null ? (
+				<span className="soft">{strings.lesson.selectToAct}</span>
+			) : (
+				<strong>{strings.lesson.drawing.selected(targetName(run, target))}</strong>
+			)}
+			{actions.map(({ id, label, icon, line, disabledReason }) => (
+				<button
+					key={id}
+					type="button"
+					className="button"
+					aria-disabled={disabledReason !== undefined}
+					title={disabledReason}
+					onClick={singleClick(() => line !== undefined && disabledReason === undefined && lesson.command(line))}
+				>
+					<ActionGlyph icon={icon} /> {label}
+				</button>
+			))}
+			<button type="button" className="button lesson-wait" onClick={() => void lesson.command()}>
+				<Hourglass aria-hidden="true" /> {strings.lesson.wait}
+			</button>
+		</p>
+	);
+}

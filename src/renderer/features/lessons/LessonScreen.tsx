@@ -1,0 +1,152 @@
+/** The lesson page: the step on the left, the run's drawing on the right, and the time bar below it. */
+import * as Menu from "@radix-ui/react-dropdown-menu";
+import { Ellipsis, Presentation, Wrench } from "lucide-react";
+import { type ReactElement, useEffect, useMemo, useState } from "react";
+import glossary from "../../../../docs/glossary.md?raw";
+import { errorSentences, QuorateError } from "../../../shared/errors.ts";
+import { useApp } from "../../parts/context.ts";
+import { NoticeRows } from "../../parts/Notices.tsx";
+import { TopBar } from "../../parts/TopBar.tsx";
+import { useStore } from "../../state/store.ts";
+import { strings } from "../../strings.ts";
+import { positionOnPath } from "../library/state/lesson-path.ts";
+import { LessonContext, useLesson, useLessonState } from "./context.ts";
+import { wouldRevealAnswer } from "./hidden-fault.ts";
+import { TermExplainerContext } from "./LessonText.tsx";
+import { Stage } from "./Stage.tsx";
+import { ProgramStep, Step } from "./Step.tsx";
+import { Summary } from "./Summary.tsx";
+import { hasPendingActions } from "./state/action-journal.ts";
+import type { LessonController } from "./state/lesson-controller.ts";
+import { displayedRunPoint, visibleProgram } from "./state/step-view.ts";
+import { TimeBar } from "./TimeBar.tsx";
+import { type Term, Terms } from "./terms.ts";
+import "./lesson.css";
+import "./program.css";
+import "./summary.css";
+import "../../views/drawing/drawing.css";
+
+const labels = strings.lesson;
+
+function confirmUnload(event: BeforeUnloadEvent): void {
+	// Electron shows no prompt, and would silently refuse to close.
+	if (hasPendingActions() && window.quorate === undefined) event.preventDefault();
+}
+
+export function LessonScreen({ lesson }: { readonly lesson: LessonController }): ReactElement {
+	const terms = useMemo(() => new Terms(lesson.state.lesson.terms, glossary), [lesson]);
+	const [openTerm, setOpenTerm] = useState<Term | null>(null);
+	const termExplainer = useMemo(() => ({ terms, openTerm, setOpenTerm }), [terms, openTerm]);
+	// Never removed, because pending actions outlive the lesson page.
+	useEffect(() => window.addEventListener("beforeunload", confirmUnload), []);
+	useEffect(() => {
+		const refresh = (): void => void lesson.refresh();
+		window.addEventListener("focus", refresh);
+		return () => window.removeEventListener("focus", refresh);
+	}, [lesson]);
+	return (
+		<LessonContext value={lesson}>
+			<TermExplainerContext value={termExplainer}>
+				<Page />
+			</TermExplainerContext>
+		</LessonContext>
+	);
+}
+
+function Page(): ReactElement {
+	const app = useApp();
+	const lesson = useLessonState((state) => state.lesson);
+	const isOnSummary = useLessonState((state) => state.isOnSummary);
+	const isAssigned = useLessonState((state) => state.isAssigned);
+	const classPage = useLessonState((state) => state.classPage);
+	const canExplore = useLessonState((state) => state.work.isDone && state.run !== null && state.activity !== "running" && !wouldRevealAnswer(state));
+	const program = useLessonState((state) => visibleProgram(state.step));
+	const isTextOnly = useLessonState((state) => displayedRunPoint(state, state.step) === null);
+	const layoutClass = classPage !== null ? `is-class shows-${classPage}` : isTextOnly ? "is-alone" : "";
+	const hasStage = classPage !== "text" && !isTextOnly;
+	const lessonNumber = useStore(app.store, ({ lessons }) => positionOnPath(lessons, lesson.id));
+	const title = lessonNumber === 0 ? lesson.title : `${lessonNumber}. ${lesson.title}`;
+	return (
+		<div className="lesson-screen">
+			<TopBar back={{ label: isAssigned ? strings.assignment.back : labels.all, onClick: () => app.lessons.leave() }} title={title}>
+				{classPage !== null && !isOnSummary && program === undefined && <ClassPageButton />}
+				{canExplore && (
+					<button type="button" className="button" onClick={() => void app.lessons.explore()}>
+						<Wrench aria-hidden="true" /> {labels.explore}
+					</button>
+				)}
+				{(program === undefined || isOnSummary) && <MoreMenu />}
+			</TopBar>
+			<div>
+				<NoticeRows />
+				<SaveWarning />
+			</div>
+			{isOnSummary ? (
+				<Summary />
+			) : program !== undefined ? (
+				<main className="lesson-program" tabIndex={-1}>
+					<ProgramStep key={program.id} block={program} />
+				</main>
+			) : (
+				<main className={`lesson ${layoutClass}`} tabIndex={-1}>
+					<Step />
+					{hasStage && <Stage />}
+					{hasStage && <TimeBar />}
+				</main>
+			)}
+		</div>
+	);
+}
+
+function SaveWarning(): ReactElement | null {
+	const error = useLessonState((state) => state.saveError);
+	if (error === null) return null;
+	return (
+		<p className="lesson-unsaved" role="alert">
+			<strong>{labels.unsaved}</strong> {error instanceof QuorateError ? errorSentences(error).join(" ") : error.message}
+		</p>
+	);
+}
+
+/** Switches the class view between text and drawing. */
+function ClassPageButton(): ReactElement {
+	const lesson = useLesson();
+	const isText = useLessonState((state) => state.classPage === "text");
+	return (
+		<button type="button" className="button" onClick={() => lesson.classView.showPage(isText ? "drawing" : "text")}>
+			{isText ? labels.class.drawing : labels.class.text}
+		</button>
+	);
+}
+
+function MoreMenu(): ReactElement {
+	const app = useApp();
+	const lesson = useLesson();
+	const isLocked = useLessonState(wouldRevealAnswer);
+	const hasRun = useLessonState(({ run, activity }) => run !== null && activity === "idle");
+	const isClassView = useLessonState((state) => state.classPage !== null);
+	const canExplore = !isLocked && hasRun;
+	return (
+		<Menu.Root modal={false}>
+			<Menu.Trigger asChild>
+				<button type="button" className="button quiet icon" aria-label={labels.menu} title={labels.menu}>
+					<Ellipsis aria-hidden="true" />
+				</button>
+			</Menu.Trigger>
+			<Menu.Portal>
+				<Menu.Content className="menu" align="end" collisionPadding={8}>
+					<Menu.Item className="menu-item" aria-disabled={!canExplore} onSelect={(event) => (canExplore ? void app.lessons.explore() : event.preventDefault())}>
+						<Wrench size={16} aria-hidden="true" />
+						<span>
+							{labels.explore}
+							{isLocked && <small className="menu-why">{labels.exploreLater}</small>}
+						</span>
+					</Menu.Item>
+					<Menu.Item className="menu-item" onSelect={() => lesson.classView.toggle()}>
+						<Presentation size={16} aria-hidden="true" /> {isClassView ? labels.classViewEnd : labels.classView}
+					</Menu.Item>
+				</Menu.Content>
+			</Menu.Portal>
+		</Menu.Root>
+	);
+}

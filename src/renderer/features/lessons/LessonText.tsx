@@ -1,0 +1,84 @@
+/** Renders lesson Markdown with run values, clickable glossary terms, and links to times in the run. */
+import { createContext, type ReactElement, type ReactNode, useContext } from "react";
+import { programBlocksOf } from "../../../shared/lesson/exercise.ts";
+import { parseTimeLink } from "../../../shared/lesson/lesson-text.ts";
+import type { StepProgress } from "../../../shared/lesson/progress.ts";
+import { CodeText } from "../../parts/CodeText.tsx";
+import { Markdown } from "../../parts/Markdown.tsx";
+import { strings } from "../../strings.ts";
+import { useLesson, useLessonState } from "./context.ts";
+import { interpolateValues } from "./state/step-view.ts";
+import type { Term, Terms } from "./terms.ts";
+
+/** Shares the lesson's terms, and the one whose definition is displayed, between the texts and the definition box. */
+export interface TermExplainer {
+	readonly terms: Terms;
+	readonly openTerm: Term | null;
+	setOpenTerm(term: Term | null): void;
+}
+
+export const TermExplainerContext = createContext<TermExplainer | null>(null);
+
+interface LessonTextProps {
+	readonly text: string;
+	/** Index of the block in its step. Values are read from the run just before that block. */
+	readonly blockIndex: number;
+	/** Renders inline, without a paragraph, e.g. in a heading or an answer option. */
+	readonly isInline?: boolean;
+}
+
+export function LessonText({ text, blockIndex, isInline = false }: LessonTextProps): ReactElement {
+	const interpolated = useLessonState((state) => interpolateValues(text, state.values.byBlockIndex[Math.max(0, blockIndex)], state.lesson));
+	const explainer = useContext(TermExplainerContext);
+	const lesson = useLesson();
+	const precedingText = useLessonState((state) => textBefore(state.step, blockIndex));
+	const renderLink = (label: string, href: string): ReactNode => {
+		const atUs = parseTimeLink(href);
+		if (atUs === undefined) return label;
+		return (
+			<button type="button" className="lesson-time-link number" aria-label={strings.lesson.goTo(label)} onClick={() => lesson.player.seek(atUs)}>
+				{label}
+			</button>
+		);
+	};
+	// Inline text has no term buttons: in an answer option, a click must select the option.
+	const renderPlain = (part: string): ReactNode =>
+		isInline || explainer === null ? part : <WithTerms text={part} fullText={interpolated} precedingText={precedingText} explainer={explainer} />;
+	const isExercise = programBlocksOf(lesson.state.lesson.steps).length > 0;
+	const renderCode = (code: string, isBlock: boolean): ReactNode =>
+		isBlock ? <CodeText code={code} /> : isExercise ? <code className="lesson-code">{code}</code> : <strong className="lesson-name">{code}</strong>;
+	const markdown = <Markdown text={interpolated} headingLevel={3} code={renderCode} plain={renderPlain} link={renderLink} />;
+	return isInline ? <span className="lesson-line">{markdown}</span> : <div className="lesson-text">{markdown}</div>;
+}
+
+const textBefore = ({ blocks }: StepProgress, blockIndex: number): string =>
+	blocks
+		.slice(0, blockIndex)
+		.map(({ block: earlier }) => ("text" in earlier ? earlier.text : ""))
+		.join("\n");
+
+interface WithTermsProps {
+	readonly text: string;
+	readonly fullText: string;
+	readonly precedingText: string;
+	readonly explainer: TermExplainer;
+}
+
+function WithTerms({ text, fullText, precedingText, explainer: { terms, openTerm, setOpenTerm } }: WithTermsProps): ReactNode {
+	return terms.split(text, fullText, precedingText).map((part) =>
+		typeof part === "string" ? (
+			part
+		) : (
+			<button
+				key={part.term}
+				type="button"
+				className="lesson-term"
+				aria-expanded={openTerm?.text === part.text}
+				title={strings.lesson.explainTerm(part.term)}
+				onClick={() => setOpenTerm(openTerm?.text === part.text ? null : part)}
+			>
+				{part.term}
+			</button>
+		),
+	);
+}

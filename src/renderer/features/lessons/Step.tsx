@@ -1,0 +1,177 @@
+/** The current step's text, questions and main button: in the left pane of a lesson, or inside the workbench. */
+import { ArrowLeft, X } from "lucide-react";
+import { type ReactElement, useContext, useEffect, useRef } from "react";
+import { type ProgramBlock, programBlocksOf } from "../../../shared/lesson/exercise.ts";
+import type { BlockProgress } from "../../../shared/lesson/progress.ts";
+import { isFocusLost } from "../../parts/focus.ts";
+import { Scroll } from "../../parts/Scroll.tsx";
+import { strings } from "../../strings.ts";
+import { Workbench } from "../workbench/Workbench.tsx";
+import { Goal } from "./blocks/Goal.tsx";
+import { NumberQuestion } from "./blocks/NumberQuestion.tsx";
+import { Options } from "./blocks/Options.tsx";
+import { OrderQuestion } from "./blocks/OrderQuestion.tsx";
+import { ProgramTask } from "./blocks/ProgramTask.tsx";
+import { Result } from "./blocks/Result.tsx";
+import { TryTask } from "./blocks/TryTask.tsx";
+import { WriteQuestion } from "./blocks/WriteQuestion.tsx";
+import { useLesson, useLessonState } from "./context.ts";
+import { LessonText, TermExplainerContext } from "./LessonText.tsx";
+import { StepFooter } from "./StepFooter.tsx";
+import { openBlockIndex } from "./state/step-view.ts";
+
+const labels = strings.lesson;
+
+export function Step(): ReactElement {
+	return (
+		<section className="lesson-step" aria-label={labels.stepLabel}>
+			<StepIndicator />
+			<Scroll label={labels.text} className="lesson-words scroll">
+				<StepText />
+			</Scroll>
+			<TermDefinition />
+			<StepFooter />
+		</section>
+	);
+}
+
+/** A step with a `program` block: the workbench takes the whole page, and shows the step's text beside the editor. */
+export function ProgramStep({ block }: { readonly block: ProgramBlock }): ReactElement {
+	const source = useLesson().codeSourceOf(block);
+	const description = (
+		<div className="lesson-words lesson-program-task">
+			<StepText />
+			<TermDefinition />
+		</div>
+	);
+	const actions = (
+		<div className="lesson-program-actions">
+			<BackButton />
+			<StepFooter />
+		</div>
+	);
+	return <Workbench source={source} description={description} actions={actions} />;
+}
+
+/** Step index -1 is the review question from an earlier lesson, which precedes the lesson's own steps. */
+function StepText(): ReactElement {
+	const step = useLessonState((state) => state.step);
+	const stepIndex = step.index;
+	// The page is rebuilt when it changes to or from the workbench.
+	const hasProgram = useLessonState(({ lesson }) => programBlocksOf(lesson.steps).length > 0);
+	const headingRef = useRef<HTMLHeadingElement>(null);
+	const previousIndex = useRef(stepIndex);
+	// Move focus to the heading when the step changes, for screen readers.
+	useEffect(() => {
+		if (previousIndex.current !== stepIndex || (stepIndex > 0 && hasProgram && isFocusLost())) headingRef.current?.focus();
+		previousIndex.current = stepIndex;
+	}, [stepIndex, hasProgram]);
+	return (
+		<>
+			<h2 ref={headingRef} tabIndex={-1}>
+				<LessonText text={stepIndex < 0 ? labels.earlier(step.heading) : step.heading} blockIndex={0} isInline />
+			</h2>
+			{step.blocks.slice(0, openBlockIndex(step) + 1).map((progress, index) => (
+				<Block key={progress.key} progress={progress} index={index} />
+			))}
+		</>
+	);
+}
+
+function BackButton(): ReactElement | null {
+	const lesson = useLesson();
+	const { step, progress, activity } = useLessonState((state) => state);
+	if (step === progress[0]) return null;
+	return (
+		<button
+			type="button"
+			className="button quiet icon"
+			aria-label={labels.back}
+			title={labels.back}
+			aria-disabled={activity !== "idle"}
+			onClick={() => void lesson.back()}
+		>
+			<ArrowLeft aria-hidden="true" />
+		</button>
+	);
+}
+
+/** Back button, step number and one dot per required step. The review question (index -1) has a label instead of a number. */
+function StepIndicator(): ReactElement {
+	const {
+		lesson: { steps },
+		step,
+		work,
+	} = useLessonState((state) => state);
+	const requiredCount = steps.filter(({ isOptional }) => !isOptional).length;
+	return (
+		<div className="lesson-steps">
+			<BackButton />
+			<span>{step.index < 0 ? labels.stepEarlier : step.isOptional ? labels.stepExtra : labels.step(step.index + 1, requiredCount)}</span>
+			<ol aria-hidden="true">
+				{[...steps.keys()].slice(0, requiredCount).map((index) => (
+					<li key={index} className={`lesson-dot ${index === step.index ? "is-here" : index < work.reached ? "is-done" : ""}`} />
+				))}
+			</ol>
+		</div>
+	);
+}
+
+function Block({ progress, index }: { readonly progress: BlockProgress; readonly index: number }): ReactElement | null {
+	const { block } = progress;
+	switch (block.kind) {
+		case "text":
+			return <LessonText text={block.text} blockIndex={index} />;
+		case "predict":
+		case "choice":
+			return <Options block={block} progress={progress} index={index} />;
+		case "number":
+			return <NumberQuestion block={block} progress={progress} index={index} />;
+		case "order":
+			return <OrderQuestion block={block} progress={progress} index={index} />;
+		case "write":
+			return <WriteQuestion block={block} progress={progress} index={index} />;
+		case "result":
+			return <Result block={block} index={index} />;
+		case "try":
+			return <TryTask block={block} progress={progress} index={index} />;
+		case "select":
+		case "wait":
+		case "task":
+			return <Goal block={block} progress={progress} index={index} />;
+		case "program":
+			return <ProgramTask block={block} progress={progress} index={index} />;
+		case "note":
+			return (
+				<aside className="lesson-note" aria-label={block.title}>
+					<strong>{block.title}</strong>
+					<LessonText text={block.text} blockIndex={index} />
+				</aside>
+			);
+		case "run":
+		case "continue":
+		case "compare":
+		case "show":
+			return null;
+	}
+}
+
+/** The definition of the clicked term. Laid out in the flow, so that it covers no text. */
+function TermDefinition(): ReactElement {
+	const explainer = useContext(TermExplainerContext);
+	const openTerm = explainer?.openTerm ?? null;
+	return (
+		<div role="status">
+			{openTerm !== null && (
+				<div className="lesson-explanation">
+					<p>
+						<strong>{openTerm.term}</strong>: {openTerm.text}
+					</p>
+					<button type="button" className="button quiet icon" aria-label={labels.closeTerm} onClick={() => explainer?.setOpenTerm(null)}>
+						<X aria-hidden="true" />
+					</button>
+				</div>
+			)}
+		</div>
+	);
+}

@@ -1,0 +1,92 @@
+/** The footer of a step: its main button, and the buttons that skip or restart a task. */
+import { ArrowRight, Check, Hand, LoaderCircle, type LucideIcon, Play, RotateCcw, SkipForward } from "lucide-react";
+import type { ReactElement } from "react";
+import type { LessonBlock } from "../../../shared/lesson/lesson.ts";
+import { findOpenBlock, isTaskBlock } from "../../../shared/lesson/progress.ts";
+import { useApp } from "../../parts/context.ts";
+import { strings } from "../../strings.ts";
+import { useLesson, useLessonState } from "./context.ts";
+import { singleClick } from "./single-click.ts";
+import { chooseMainAction, isAtEnd, type LessonState } from "./state/lesson-state.ts";
+import { openBlockIndex } from "./state/step-view.ts";
+
+const labels = strings.lesson;
+const { go } = labels;
+
+type LabelsByKind = { readonly [kind in LessonBlock["kind"]]?: string };
+const incompleteLabels: LabelsByKind = { number: go.number, try: go.number, write: go.write, select: go.select, wait: go.act, task: go.act };
+const submitLabels: LabelsByKind = { choice: go.check, number: go.check, order: go.checkOrder, write: go.compareText };
+
+function describeMainButton(state: LessonState): { readonly text: string; readonly icon: LucideIcon; readonly isDisabled?: boolean } {
+	const { activity, isAssigned, lesson, step } = state;
+	if (activity === "starting" || activity === "running") return { text: go[activity], icon: LoaderCircle, isDisabled: true };
+	const action = chooseMainAction(state);
+	if (action.kind === "next") {
+		if (step.index < lesson.steps.length - 1) return { text: go.next, icon: ArrowRight };
+		return isAssigned && isAtEnd(state) ? { text: strings.assignment.toAssignment, icon: ArrowRight } : { text: go.finish, icon: Check };
+	}
+	const { block } = action.target;
+	if (action.kind === "rejected") return { text: block.kind === "try" ? go.otherValue : go.otherAnswer, icon: Hand, isDisabled: true };
+	if (block.kind === "program") return { text: isAssigned ? go.writeProgram : go.passTest, icon: Hand, isDisabled: true };
+	if (action.kind === "incomplete")
+		return {
+			text: incompleteLabels[block.kind] ?? (block.kind === "choice" && block.severalRight ? go.chooseSeveral : go.choose),
+			icon: Hand,
+			isDisabled: true,
+		};
+	if ("button" in block) return { text: block.button, icon: Play };
+	return { text: (isAssigned ? undefined : submitLabels[block.kind]) ?? go.give, icon: Check };
+}
+
+export function StepFooter(): ReactElement {
+	const app = useApp();
+	const lesson = useLesson();
+	const state = useLessonState((lessonState) => lessonState);
+	const { step, activity, isAssigned } = state;
+	const { text, icon: Icon, isDisabled = false } = describeMainButton(state);
+	const action = chooseMainAction(state);
+	const openBlock = findOpenBlock(step);
+	const hasTask = step.blocks.slice(0, openBlockIndex(step) + 1).some(({ block }) => isTaskBlock(block));
+	const isQuestion = openBlock !== undefined && openBlock.block.kind in submitLabels;
+	const canSkip = isTaskBlock(openBlock?.block) || openBlock?.block.kind === "program" || (isQuestion && isAssigned);
+	const isAnimating = activity === "running" && openBlock?.clock == null;
+	return (
+		<footer className="lesson-foot">
+			<button
+				type="button"
+				className={isDisabled ? "button go" : "button go is-ready"}
+				aria-disabled={isDisabled || activity !== "idle"}
+				aria-busy={activity !== "idle"}
+				onClick={singleClick(() => (isAssigned && isAtEnd(state) ? app.lessons.leave() : lesson.performMainAction()))}
+			>
+				{Icon !== ArrowRight && <Icon className={Icon === LoaderCircle ? "turning" : ""} aria-hidden="true" />} {text}
+				{Icon === ArrowRight && <Icon aria-hidden="true" />}
+			</button>
+			{isAnimating && (
+				<button type="button" className="button quiet" onClick={() => lesson.player.skip()}>
+					{labels.skipToResult}
+				</button>
+			)}
+			{!isAnimating && (hasTask || canSkip) && (
+				<div className="lesson-exits">
+					{hasTask && (
+						<button type="button" className="button quiet" onClick={singleClick(() => lesson.restartStep())}>
+							<RotateCcw aria-hidden="true" /> {labels.restartStep}
+						</button>
+					)}
+					{canSkip && (
+						<button type="button" className="button quiet" onClick={singleClick(() => lesson.skip())}>
+							<SkipForward aria-hidden="true" /> {labels.skip}
+						</button>
+					)}
+				</div>
+			)}
+			{isQuestion && openBlock.verdict !== null && (
+				<button type="button" className="button quiet" onClick={singleClick(() => lesson.revealSolution())}>
+					{labels.showAnswer}
+				</button>
+			)}
+			{!isDisabled && action.kind === "run" && action.prediction !== null && <p className="soft">{labels.changeUntilRun}</p>}
+		</footer>
+	);
+}

@@ -1,0 +1,92 @@
+/** The page after the required part of a lesson: what was learned, its textbook terms, a real system, and where to go next. */
+import { ArrowLeft, ArrowRight, Check } from "lucide-react";
+import { type ReactElement, useContext, useEffect, useRef } from "react";
+import { programBlocksOf } from "../../../shared/lesson/exercise.ts";
+import { useApp } from "../../parts/context.ts";
+import { Scroll } from "../../parts/Scroll.tsx";
+import { useStore } from "../../state/store.ts";
+import { strings } from "../../strings.ts";
+import { lessonPath } from "../library/state/lesson-path.ts";
+import { useLesson, useLessonState } from "./context.ts";
+import { LessonText, TermExplainerContext } from "./LessonText.tsx";
+import { singleClick } from "./single-click.ts";
+
+const labels = strings.lesson.summary;
+
+export function Summary(): ReactElement {
+	const app = useApp();
+	const controller = useLesson();
+	const { id, recap, goals, terms, steps } = useLessonState((state) => state.lesson);
+	const isAfterOptional = useLessonState(({ step }) => step.isOptional);
+	const skippedCount = useLessonState(({ progress }) => progress.flatMap(({ blocks }) => blocks).filter(({ status }) => status === "skipped").length);
+	const glossary = useContext(TermExplainerContext)?.terms;
+	const isExercise = programBlocksOf(steps).length > 0;
+	const path = lessonPath(useStore(app.store, (state) => state.lessons)).filter((listed) => (listed.isExercise ?? false) === isExercise);
+	const nextLesson = path[path.findIndex((listed) => listed.id === id) + 1];
+	const learned = recap?.learned ?? goals;
+	const textbookTerms = recap?.called ?? Object.keys(terms);
+	const headingRef = useRef<HTMLHeadingElement>(null);
+	useEffect(() => headingRef.current?.focus(), []);
+	return (
+		<main className="lesson-summary" tabIndex={-1}>
+			<Scroll label={labels.title} className="summary-body scroll">
+				<header>
+					<h2 ref={headingRef} tabIndex={-1}>
+						{labels.title}
+					</h2>
+					{skippedCount > 0 && <p className="soft">{labels.skipped(skippedCount)}</p>}
+				</header>
+				<div className="summary-column">
+					{learned.length > 0 && (
+						<section>
+							<h3>{recap === undefined ? labels.goals : labels.learned}</h3>
+							<ul>
+								{learned.map((line) => (
+									<li key={line} className="lesson-goal-line">
+										<Check className="lesson-goal-sign" aria-hidden="true" /> <LessonText text={line} blockIndex={0} isInline />
+									</li>
+								))}
+							</ul>
+						</section>
+					)}
+					{recap !== undefined && (
+						<section>
+							<h3>{labels.realSystem}</h3>
+							<LessonText text={recap.realSystem} blockIndex={0} isInline />
+						</section>
+					)}
+				</div>
+				{textbookTerms.length > 0 && (
+					<section>
+						<h3>{labels.termsHeading}</h3>
+						<dl>
+							{textbookTerms.map((term) => (
+								<div key={term}>
+									<dt>{term}</dt>
+									<dd>{glossary?.find(term)?.text}</dd>
+								</div>
+							))}
+						</dl>
+					</section>
+				)}
+			</Scroll>
+			<footer className="summary-foot">
+				<button type="button" className="button quiet" onClick={singleClick(() => controller.back())}>
+					<ArrowLeft aria-hidden="true" /> {labels.back}
+				</button>
+				{!isAfterOptional && steps.at(-1)?.isOptional === true && (
+					<button type="button" className="button" onClick={singleClick(() => controller.openOptional())}>
+						{labels.optional}
+					</button>
+				)}
+				<button
+					type="button"
+					className="button primary"
+					onClick={singleClick(() => (nextLesson === undefined ? app.lessons.leave() : app.lessons.open(nextLesson.id)))}
+				>
+					{nextLesson === undefined ? labels.allLessons : labels.next(nextLesson.title)} <ArrowRight aria-hidden="true" />
+				</button>
+			</footer>
+		</main>
+	);
+}

@@ -1,0 +1,59 @@
+/** The text of a `program` block beside the editor: the task, its hints, and the earlier versions of the student's code. */
+import { CircleCheck } from "lucide-react";
+import type { ReactElement } from "react";
+import { CodeText } from "../../../parts/CodeText.tsx";
+import { useStore } from "../../../state/store.ts";
+import { strings } from "../../../strings.ts";
+import { useLesson, useLessonState } from "../context.ts";
+import { LessonText } from "../LessonText.tsx";
+import type { ExerciseSource } from "../state/exercise-source.ts";
+import type { BlockProps } from "./block-props.ts";
+
+const labels = strings.lesson.program;
+
+export function ProgramTask({ block, progress: { status }, index }: BlockProps<"program">): ReactElement {
+	const source = useLesson().codeSourceOf(block);
+	const isAssigned = useLessonState((state) => state.isAssigned);
+	const isSaveFailed = useLessonState((state) => state.saveError !== null);
+	return (
+		<>
+			<LessonText text={block.text} blockIndex={index} />
+			{status === "done" && isAssigned && !isSaveFailed && <p className="soft">{labels.marked}</p>}
+			{status === "done" && !isAssigned && (
+				<div className="goal is-done">
+					<CircleCheck className="goal-sign" aria-hidden="true" />
+					<div className="goal-body">
+						<strong className="tone-good">{labels.passed}</strong>
+						<LessonText text={block.feedback} blockIndex={index + 1} />
+					</div>
+				</div>
+			)}
+			{block.hints.map((hint, position) => (
+				<details key={hint} className="lesson-fold">
+					<summary>{labels.hint(position + 1)}</summary>
+					<LessonText text={hint} blockIndex={index} />
+				</details>
+			))}
+			<EarlierVersions source={source} />
+		</>
+	);
+}
+
+function EarlierVersions({ source }: { readonly source: ExerciseSource }): ReactElement | null {
+	const versions = useStore(source.store, (state) => state.earlierVersions);
+	if (versions.length === 0) return null;
+	return (
+		<>
+			<h3>{labels.earlierVersions}</h3>
+			{versions.map((code, position) => (
+				<details key={code} className="lesson-fold">
+					<summary>{labels.version(versions.length - position, code.trimEnd().split("\n").length)}</summary>
+					<CodeText code={code} />
+					<button type="button" className="button" onClick={() => void source.restore(code)}>
+						{labels.useVersion}
+					</button>
+				</details>
+			))}
+		</>
+	);
+}

@@ -1,0 +1,10 @@
+/** Props common to all block components. */
+import type { BlockOf, LessonBlock } from "../../../../shared/lesson/lesson.ts";
+import type { BlockProgress } from "../../../../shared/lesson/progress.ts";
+
+export interface BlockProps<Kind extends LessonBlock["kind"]> {
+	readonly block: BlockOf<Kind>;
+	readonly progress: BlockProgress;
+	/** Position in the step. */
+	readonly index: number;
+}

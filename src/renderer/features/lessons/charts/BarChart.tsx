@@ -1,0 +1,227 @@
+/** A bar chart of a run's values over time. Counts and rates are stacked; other series are drawn side by side. */
+
+import { type ReactElement, useEffect, useMemo, useRef, useState } from "react";
+import type { CallReply } from "../../../../shared/contract/calls.ts";
+import type { BlockOf } from "../../../../shared/lesson/lesson.ts";
+import { stripMarkdown } from "../../../../shared/lesson/lesson-text.ts";
+import { formatThousands } from "../../../../shared/units.ts";
+import { measureTextWidth, sansFont } from "../../../drawing/canvas.ts";
+import { labelMarks } from "../../../parts/fault-marks.ts";
+import { timeText } from "../../../parts/time-text.ts";
+import { LatestRequest } from "../../../state/latest-request.ts";
+import { useStore } from "../../../state/store.ts";
+import { strings } from "../../../strings.ts";
+import { useDrawingSize } from "../../../views/drawing/use-drawing-size.ts";
+import type { RunController } from "../../explore/state/run-controller.ts";
+import { isPlaying } from "../../explore/state/run-state.ts";
+import { useSharedAxisMax } from "./ChartScale.tsx";
+import { axisMax, type ChartSpan, chooseChartSpan, stack, withCommonUnit } from "./chart-bars.ts";
+
+const labels = strings.lesson.chart;
+type Series = BlockOf<"show">["series"];
+type Reply = CallReply<"log.chart">;
+type Unit = Reply["series"][number]["unit"];
+
+const refreshIntervalMs = 1_000;
+/** Width of a tick label such as `120 days`, with padding. */
+const tickLabelWidth = 105;
+/** Gap between a fault's line and its label. Near the end of the chart the label is on the left. */
+const markGap = 8;
+const markFont = `700 17px ${sansFont}`;
+const isNearEnd = (atUs: number, { toUs }: ChartSpan): boolean => atUs > toUs * 0.7;
+const margin = { left: 70, right: 14, bottom: 30 };
+/** Height of a label row above the bars. */
+const lineHeight = 24;
+
+function formatValue(value: number, unit: Unit): string {
+	if (unit === "ratio") return `${Math.round(value * 100)}%`;
+	if (unit === "us") return timeText(value, 2);
+	return value >= 1_000 ? formatThousands(Math.round(value)) : String(Number(value.toFixed(1)));
+}
+
+interface ChartData {
+	readonly span: ChartSpan;
+	readonly reply: Reply;
+}
+
+export function useChartData(run: RunController, series: Series): ChartData | null {
+	const [data, setData] = useState<ChartData | null>(null);
+	useEffect(() => {
+		const requests = new LatestRequest<number>({
+			async run(virtualUs, signal) {
+				const span = chooseChartSpan(virtualUs);
+				const query = { fromUs: 0, toUs: span.toUs, points: span.points, expressions: series.map(({ expression }) => expression) };
+				const reply = await run.queryLog("log.chart", query, signal);
+				if (reply !== undefined) setData({ span, reply: { ...reply, series: [...withCommonUnit(reply.series, reply.stepUs)] } });
+			},
+			cooldownMs: () => (isPlaying(run.state) ? refreshIntervalMs : 0),
+		});
+		let requestedUs = -1;
+		const refresh = (): void => {
+			const { virtualUs } = run.state.run;
+			if (virtualUs === requestedUs || virtualUs === 0) return;
+			requestedUs = virtualUs;
+			requests.request(virtualUs);
+		};
+		refresh();
+		const unsubscribe = run.store.subscribe(refresh);
+		return () => {
+			unsubscribe();
+			requests.close();
+		};
+	}, [run, series]);
+	return data;
+}
+
+export function BarChart({ run, series, heading }: { readonly run: RunController; readonly series: Series; readonly heading: string }): ReactElement {
+	const containerRef = useRef<HTMLDivElement>(null);
+	const size = useDrawingSize(containerRef);
+	const data = useChartData(run, series);
+	const seriesNames = series.map(({ label }) => label);
+	return (
+		<div ref={containerRef} className="lesson-figure">
+			{data === null && <p className="soft">{labels.none}</p>}
+			{data !== null && size !== null && (
+				<svg
+					viewBox={`0 0 ${size.width} ${size.height}`}
+					className="lesson-drawing"
+					role="img"
+					aria-label={labels.label(stripMarkdown(heading), seriesNames.join(", "))}
+				>
+					<Bars run={run} data={data} width={size.width} height={size.height} unitName={seriesNames.length === 1 ? (seriesNames[0] ?? "") : ""} />
+				</svg>
+			)}
+			{data !== null && <ChartTable data={data} seriesNames={seriesNames} />}
+		</div>
+	);
+}
+
+interface BarsProps {
+	readonly run: RunController;
+	readonly data: ChartData;
+	readonly width: number;
+	readonly height: number;
+	readonly unitName: string;
+}
+
+function Bars({ run, data: { span, reply }, width, height, unitName }: BarsProps): ReactElement {
+	const marks = useStore(run.store, (state) => state.marks);
+	const unit = reply.series[0]?.unit ?? "count";
+	const isStacked = unit === "count" || unit === "perSecond";
+	const numbers = reply.series.map((item) => item.numbers);
+	const bars = isStacked ? stack(numbers) : numbers.map((row) => row.map((number) => ({ from: 0, to: number ?? 0 })));
+	const yMax = useSharedAxisMax(axisMax(Math.max(unit === "ratio" ? 0.1 : 1, ...bars.flatMap((row) => row.map(({ to }) => to)))));
+	const plotWidth = width - margin.left - margin.right;
+	const timeToX = (atUs: number): number => margin.left + (atUs / span.toUs) * plotWidth;
+	const faultLabels = useMemo(() => {
+		const widthToUs = (labelWidth: number): number => (labelWidth / plotWidth) * span.toUs;
+		return labelMarks(marks, run.plan, (text, { fromUs }) => {
+			const widthUs = widthToUs(measureTextWidth(text, markFont) + 2 * markGap);
+			return isNearEnd(fromUs, span) ? { fromUs: fromUs - widthUs, toUs: fromUs } : { fromUs, toUs: fromUs + widthUs };
+		});
+	}, [marks, run, span, plotWidth]);
+	// The unit label shares a row with the fault labels if it fits, and otherwise goes above them.
+	const unitWidth = measureTextWidth(unitName, markFont) + markGap;
+	const isLeftFree = faultLabels.every(({ fromUs }) => timeToX(fromUs) > margin.left + unitWidth);
+	const isRightFree = faultLabels.every(({ toUs }) => timeToX(toUs) < width - margin.right - unitWidth);
+	const marksTop = unitName === "" || isLeftFree || isRightFree ? 0 : lineHeight;
+	const plotTop = marksTop + lineHeight + 10;
+	const valueToY = (value: number): number => plotTop + (height - plotTop - margin.bottom) * (1 - value / yMax);
+	const isUnitLeft = isLeftFree || !isRightFree;
+	const intervalWidth = plotWidth / span.points;
+	const barWidth = (intervalWidth * 0.82) / (isStacked ? 1 : bars.length);
+	const rects = bars.flatMap((row, series) =>
+		row.flatMap(({ from, to }, point) => {
+			const x = margin.left + point * intervalWidth + intervalWidth * 0.09 + (isStacked ? 0 : series * barWidth);
+			const barHeight = valueToY(from) - valueToY(to);
+			return barHeight <= 0
+				? []
+				: [{ key: `${series} ${point}`, className: `lesson-bar series-${series % 3}`, x, y: valueToY(to), width: barWidth, height: barHeight }];
+		}),
+	);
+	const tickEvery = Math.max(1, Math.ceil(span.points / Math.floor(plotWidth / tickLabelWidth)));
+	return (
+		<>
+			<defs>
+				<pattern id="bar-hatch" width="8" height="8" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
+					<rect className="hatch-ground" width="8" height="8" />
+					<path className="hatch-line" d="M0 0v8" />
+				</pattern>
+			</defs>
+			{[0, 0.5, 1].map((ratio) => (
+				<g key={ratio}>
+					<path className="chart-grid" d={`M${margin.left} ${valueToY(yMax * ratio)}H${width - margin.right}`} />
+					<text className="fact number" x={margin.left - 10} y={valueToY(yMax * ratio) + 6} textAnchor="end">
+						{formatValue(yMax * ratio, unit)}
+					</text>
+				</g>
+			))}
+			<text className="fact" x={isUnitLeft ? margin.left : width - margin.right} y={18} textAnchor={isUnitLeft ? "start" : "end"}>
+				{unitName}
+			</text>
+			{rects.map(({ key, ...rect }) => (
+				<rect key={key} {...rect} />
+			))}
+			<path className="chart-axis" d={`M${margin.left} ${valueToY(0)}H${width - margin.right}`} />
+			{Array.from({ length: span.points + 1 }, (_, point) => point)
+				.filter((point) => point % tickEvery === 0)
+				.map((point) => (
+					<text
+						key={point}
+						className="fact number"
+						x={timeToX(point * span.stepUs)}
+						y={height - 8}
+						textAnchor={point === 0 ? "start" : point === span.points ? "end" : "middle"}
+					>
+						{timeText(point * span.stepUs, 2)}
+					</text>
+				))}
+			{faultLabels.map(({ text, markers }) => {
+				const [first] = markers;
+				if (first === undefined || first.atUs > span.toUs) return null;
+				const { atUs } = first;
+				const isHealed = markers.every((marker) => marker.isHealed);
+				const gap = isNearEnd(atUs, span) ? -markGap : markGap;
+				return (
+					<g key={atUs}>
+						<path className={isHealed ? "chart-mark is-healed" : "chart-mark"} d={`M${timeToX(atUs)} ${marksTop + 6}V${valueToY(0)}`} />
+						<text className={isHealed ? "fact is-good" : "fact is-bad"} x={timeToX(atUs) + gap} y={marksTop + 18} textAnchor={gap < 0 ? "end" : "start"}>
+							{text}
+						</text>
+					</g>
+				);
+			})}
+		</>
+	);
+}
+
+/** The chart's data as a table for screen readers. */
+export function ChartTable({ data: { span, reply }, seriesNames }: { readonly data: ChartData; readonly seriesNames: readonly string[] }): ReactElement {
+	return (
+		<table className="hidden-visually">
+			<caption>{labels.table}</caption>
+			<thead>
+				<tr>
+					<th scope="col">{labels.time}</th>
+					{seriesNames.map((label) => (
+						<th key={label} scope="col">
+							{label}
+						</th>
+					))}
+				</tr>
+			</thead>
+			<tbody>
+				{Array.from({ length: span.points }, (_, point) => (
+					// biome-ignore lint/suspicious/noArrayIndexKey: rows are never reordered
+					<tr key={point}>
+						<th scope="row">{timeText(point * span.stepUs, 2)}</th>
+						{reply.series.map(({ numbers, unit }, index) => {
+							const value = numbers[point];
+							return <td key={seriesNames[index]}>{value === null || value === undefined ? "" : formatValue(value, unit)}</td>;
+						})}
+					</tr>
+				))}
+			</tbody>
+		</table>
+	);
+}

@@ -1,0 +1,70 @@
+/**
+ * A chart with one row of bars per series, for more series than a bar chart can distinguish. A row named after a node selects that
+ * node.
+ */
+import type { CSSProperties, ReactElement } from "react";
+import type { BlockOf } from "../../../../shared/lesson/lesson.ts";
+import { planIndexOf } from "../../../../shared/plan/plan-index.ts";
+import { timeText } from "../../../parts/time-text.ts";
+import { useStore } from "../../../state/store.ts";
+import { strings } from "../../../strings.ts";
+import type { RunController } from "../../explore/state/run-controller.ts";
+import { ChartTable, useChartData } from "./BarChart.tsx";
+import "./row-chart.css";
+
+type Series = BlockOf<"show">["series"];
+
+const barSeriesMax = 3;
+
+export const needsRowChart = ({ view, series }: Pick<BlockOf<"show">, "view" | "series">): boolean => view === "chart" && series.length > barSeriesMax;
+
+interface RowChartProps {
+	readonly run: RunController;
+	readonly series: Series;
+	/** Whether the student can select nodes. */
+	readonly isSelectable: boolean;
+}
+
+export function RowChart({ run, series, isSelectable }: RowChartProps): ReactElement {
+	const data = useChartData(run, series);
+	if (data === null) return <p className="soft">{strings.lesson.chart.none}</p>;
+	const { span, reply } = data;
+	const numbers = reply.series.map((item) => item.numbers.map((number) => number ?? 0));
+	const yMax = Math.max(1, ...numbers.flat());
+	return (
+		<div className="row-chart" style={{ "--points": span.points } as CSSProperties}>
+			{series.map(({ label }, row) => (
+				<div key={label} className="row-chart-row">
+					<RowName run={run} label={label} isSelectable={isSelectable} />
+					<div className="row-chart-bars" aria-hidden="true">
+						{numbers[row]?.map((number, point) => (
+							// biome-ignore lint/suspicious/noArrayIndexKey: intervals are never reordered
+							<i key={point} style={{ "--height": number === 0 ? 0 : Math.max(0.15, Math.sqrt(number / yMax)) } as CSSProperties} />
+						))}
+					</div>
+				</div>
+			))}
+			<div className="row-chart-row soft number" aria-hidden="true">
+				<span />
+				<div className="row-chart-times">
+					{Array.from({ length: span.points + 1 }, (_, point) => (
+						// biome-ignore lint/suspicious/noArrayIndexKey: ticks are never reordered
+						<span key={point}>{timeText(point * span.stepUs, 2)}</span>
+					))}
+				</div>
+			</div>
+			<ChartTable data={data} seriesNames={series.map(({ label }) => label)} />
+		</div>
+	);
+}
+
+function RowName({ run, label, isSelectable }: { readonly run: RunController; readonly label: string; readonly isSelectable: boolean }): ReactElement {
+	const node = planIndexOf(run.plan).nodeNames.indexOf(label);
+	const isSelected = useStore(run.store, ({ selection }) => selection?.kind === "node" && selection.node === node);
+	if (!isSelectable || node < 0) return <strong className="row-chart-name">{label}</strong>;
+	return (
+		<button type="button" className="button row-chart-name" aria-pressed={isSelected} onClick={() => void run.select({ kind: "node", node })}>
+			{label}
+		</button>
+	);
+}

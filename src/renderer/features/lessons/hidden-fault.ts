@@ -1,0 +1,77 @@
+/**
+ * Masks a fault that the student has to find: the run is drawn without fault marks, and with healthy nodes and links. Symptoms, such
+ * as unanswered messages, stay visible.
+ */
+
+import { noNodeFaults } from "../../../shared/events/node-faults.ts";
+import { asksForHiddenFault } from "../../../shared/lesson/selection.ts";
+import type { Store } from "../../state/store.ts";
+import type { RunController } from "../explore/state/run-controller.ts";
+import type { RunState } from "../explore/state/run-state.ts";
+import { isPredictionOpen, type LessonState } from "./state/lesson-state.ts";
+
+/**
+ * Whether a question about the run's hidden fault is still open. Always true for such a lesson in an assignment, where answers can
+ * be changed.
+ */
+export function isFaultHidden({ lesson, progress, run, isAssigned }: Pick<LessonState, "isAssigned" | "lesson" | "progress" | "run">): boolean {
+	if (run?.controller.plan.hiddenFaults === undefined) return false;
+	const closedKeys = new Set(progress.flatMap(({ blocks }) => blocks.filter(({ status }) => status !== "open").map(({ key }) => key)));
+	return lesson.steps.some(({ blocks }) => blocks.some((block) => "id" in block && asksForHiddenFault(block) && (isAssigned || !closedKeys.has(block.id))));
+}
+
+/** Whether opening the run in the full workspace ("Explore with all tools") would reveal the answer to an open question. */
+export const wouldRevealAnswer = (state: LessonState): boolean => isPredictionOpen(state) || isFaultHidden(state);
+
+type RunSnapshot = NonNullable<RunState["shown"]>;
+
+function withoutFaults(snapshot: RunSnapshot | null): RunSnapshot | null {
+	if (snapshot === null) return null;
+	const { view } = snapshot;
+	const nodes = view.nodes.map(
+		(node) => ({ ...node, status: "up", factorMilli: 1_000, faults: noNodeFaults, crashes: 0, lastError: "", lastErrorUs: -1 }) as const,
+	);
+	const links = view.links.map((link) => ({ ...link, forward: "up", backward: "up", changes: [] }) as const);
+	return { ...snapshot, view: { ...view, nodes, links, partition: null, faults: [] }, checks: [] };
+}
+
+/** Caches the last result, so that an unchanged input causes no re-render. */
+function memoiseLast<From, To>(compute: (from: From) => To): (from: From) => To {
+	let last: { readonly from: From; readonly to: To } | null = null;
+	return (from) => {
+		if (last === null || last.from !== from) last = { from, to: compute(from) };
+		return last.to;
+	};
+}
+
+const maskedControllers = new WeakMap<RunController, RunController>();
+
+/** A proxy of the controller whose state has the faults masked. */
+export function withoutHiddenFault(controller: RunController): RunController {
+	const cached = maskedControllers.get(controller);
+	if (cached !== undefined) return cached;
+	const [maskPresent, maskShown, maskListed] = [memoiseLast(withoutFaults), memoiseLast(withoutFaults), memoiseLast(withoutFaults)];
+	const maskState = memoiseLast(
+		(state: RunState): RunState => ({
+			...state,
+			present: maskPresent(state.present),
+			shown: maskShown(state.shown),
+			listed: maskListed(state.listed),
+			nodeRoles: { ...state.nodeRoles, suspicionCounts: new Map() },
+			marks: [],
+			marksOmitted: 0,
+			lines: [],
+		}),
+	);
+	const store: Pick<Store<RunState>, "get" | "subscribe"> = { get: () => maskState(controller.store.get()), subscribe: controller.store.subscribe };
+	const masked = new Proxy(controller, {
+		get(target, key) {
+			if (key === "store") return store;
+			if (key === "state") return store.get();
+			const value: unknown = Reflect.get(target, key, target);
+			return typeof value === "function" ? value.bind(target) : value;
+		},
+	});
+	maskedControllers.set(controller, masked);
+	return masked;
+}

@@ -1,0 +1,144 @@
+/** Stores the workbench's code for a `program` block in the student's action log, and polls its copy for other editors. */
+import type { ActionLog, LessonLogStore } from "../../../../shared/lesson/action-log.ts";
+import { codeDigest, currentCode, labTextWithCode, type ProgramBlock, starterCode } from "../../../../shared/lesson/exercise.ts";
+import { lessonLimits } from "../../../../shared/lesson/lesson.ts";
+import { foldLog } from "../../../../shared/lesson/lesson-work.ts";
+import type { LessonCase } from "../../../../shared/lesson/progress.ts";
+import type { SourceFiles } from "../../../../shared/program/attached-files.ts";
+import { Store } from "../../../state/store.ts";
+import { strings } from "../../../strings.ts";
+import type { RunHost } from "../../explore/state/run-host.ts";
+import type { CodeSource, CodeState, CodeTestResult } from "../../workbench/state/code-source.ts";
+import type { ActionJournal } from "./action-journal.ts";
+
+const pollIntervalMs = 1_000;
+/** An edit that deletes this many characters, and most of the code, keeps the text before it as a version. */
+const deletedCharsMin = 200;
+
+export interface ExerciseState extends CodeState {
+	/** Stored versions other than the current code, newest first. */
+	readonly earlierVersions: readonly string[];
+}
+
+export interface ExerciseSourceDependencies {
+	readonly host: Pick<RunHost, "notify" | "fail">;
+	readonly journal: ActionJournal;
+	readonly logStore: Pick<LessonLogStore, "syncCode">;
+	readonly closed: AbortSignal;
+}
+
+export class ExerciseSource implements CodeSource {
+	readonly store: Store<ExerciseState>;
+	readonly title: string;
+	readonly setup: CodeSource["setup"];
+	readonly closed: AbortSignal;
+	readonly starter: SourceFiles;
+	readonly fileCharsMax = lessonLimits.codeChars;
+	readonly #lesson: LessonCase["lesson"];
+	readonly #block: ProgramBlock;
+	readonly #starterCode: string;
+	readonly #dependencies: ExerciseSourceDependencies;
+	#pollTimer: ReturnType<typeof setTimeout> | undefined;
+	#reportedProblem = "";
+
+	constructor({ lesson, seed }: LessonCase, block: ProgramBlock, dependencies: ExerciseSourceDependencies) {
+		this.#lesson = lesson;
+		this.#block = block;
+		this.#dependencies = dependencies;
+		this.#starterCode = starterCode(lesson, block);
+		this.title = lesson.title;
+		this.setup = { variant: block.variant, parameters: block.parameters, story: [], seed: block.seed ?? seed };
+		this.closed = dependencies.closed;
+		this.starter = new Map([[block.file, this.#starterCode]]);
+		const labText = labTextWithCode(lesson, block, this.#starterCode);
+		this.store = new Store<ExerciseState>({ labText, files: this.starter, saveState: "saved", saveError: "", earlierVersions: [] });
+		this.update();
+		this.closed.addEventListener("abort", () => clearTimeout(this.#pollTimer));
+		void this.pollCopy();
+	}
+
+	get #code(): string {
+		return this.store.get().files.get(this.#block.file) ?? "";
+	}
+
+	/** Call when the journal has changed. */
+	update(): void {
+		const { log, stored, error, isSaved } = this.#dependencies.journal;
+		const { id, file } = this.#block;
+		const code = currentCode(this.#lesson, this.#block, foldLog(log).blocks.get(id));
+		// From the stored log, which has no intermediate texts of this tab's typing.
+		const versions = foldLog(stored).blocks.get(id)?.codeVersions.slice(0, -1) ?? [];
+		const earlierVersions = versions.filter((version) => version !== code && version !== this.#starterCode).reverse();
+		const before = this.store.get().earlierVersions;
+		this.store.set({
+			...(code !== this.#code && { files: new Map([[file, code]]) }),
+			...((before.length !== earlierVersions.length || before.some((version, index) => version !== earlierVersions[index])) && { earlierVersions }),
+			saveState: error !== null ? "failed" : isSaved ? "saved" : "saving",
+			saveError: error?.message ?? "",
+		});
+	}
+
+	change(_path: string, text: string): void {
+		const isDiscarding = text === this.#starterCode || this.#code.length - text.length > Math.max(deletedCharsMin, text.length);
+		void this.#replaceCode(text, { keepsCurrent: isDiscarding });
+	}
+
+	async save(files: SourceFiles): Promise<void> {
+		const { file } = this.#block;
+		this.change(file, files.get(file) ?? this.#code);
+		await this.#dependencies.journal.sync();
+	}
+
+	/** Makes an earlier version current, and keeps the code that it replaces. */
+	restore(version: string): Promise<void> {
+		this.store.set({ chosenText: version });
+		return this.#replaceCode(version, { keepsCurrent: true });
+	}
+
+	onTested({ files, isPassed }: CodeTestResult): void {
+		const { id, file } = this.#block;
+		void this.#dependencies.journal.append([{ kind: "tested", block: id, digest: codeDigest(files.get(file) ?? ""), isPassed }]);
+	}
+
+	async editElsewhere(): Promise<string> {
+		const path = await this.#syncCopy({ create: true });
+		this.#schedulePoll();
+		return path ?? "";
+	}
+
+	/** Synchronises the copy for other editors, and keeps doing so if there is one. Never rejects. */
+	async pollCopy(): Promise<void> {
+		try {
+			if ((await this.#syncCopy({ create: false })) === null) return;
+			this.#reportedProblem = "";
+		} catch (error) {
+			const problem = String(error);
+			if (problem !== this.#reportedProblem && !this.closed.aborted) this.#dependencies.host.fail(error);
+			this.#reportedProblem = problem;
+		}
+		this.#schedulePoll();
+	}
+
+	#schedulePoll(): void {
+		clearTimeout(this.#pollTimer);
+		if (!this.closed.aborted) this.#pollTimer = setTimeout(() => void this.pollCopy(), pollIntervalMs);
+	}
+
+	async #syncCopy({ create }: { readonly create: boolean }): Promise<string | null> {
+		const { journal, logStore, host } = this.#dependencies;
+		const { id, file } = this.#block;
+		if (!journal.isSaved) await journal.sync();
+		const result = await logStore.syncCode?.({ block: id, file, starter: this.#starterCode, create });
+		if (result?.path == null) return null;
+		if (result.digest !== codeDigest(this.#code)) await journal.sync();
+		if (result.isConflict) host.notify("warning", strings.lesson.program.conflict(file));
+		return result.path;
+	}
+
+	async #replaceCode(text: string, { keepsCurrent }: { readonly keepsCurrent: boolean }): Promise<void> {
+		if (text === this.#code) return;
+		const block = this.#block.id;
+		const kept: ActionLog = keepsCurrent && this.#code !== this.#starterCode ? [{ kind: "code", block, text: this.#code, isKept: true }] : [];
+		await this.#dependencies.journal.append([...kept, { kind: "code", block, text }]);
+	}
+}

@@ -1,0 +1,384 @@
+/**
+ * Connects the lesson UI to the lesson engine. Each user input is appended to the student's action log; the controller then derives
+ * the progress from the log, advances the displayed simulation run to match, and updates the store. Inputs are handled one at a
+ * time.
+ *
+ * A lesson consists of steps (pages), and a step of blocks (texts, questions, tasks, run buttons). The open block is the first one
+ * that still needs input. A run point (`RunPoint`) is a run's inputs plus a simulation time. An assigned lesson is graded later and
+ * gives no feedback; any other is a practice lesson.
+ */
+import { type ActionLog, type AnswerInput, isProgramAction, type LessonAction, type LessonLogStore } from "../../../../shared/lesson/action-log.ts";
+import { deriveProgress } from "../../../../shared/lesson/engine.ts";
+import { codeStatus, type ProgramBlock, programBlocksOf } from "../../../../shared/lesson/exercise.ts";
+import { foldLog } from "../../../../shared/lesson/lesson-work.ts";
+import { findCorrectSelection } from "../../../../shared/lesson/marking.ts";
+import { type BlockProgress, findOpenBlock, isTaskBlock, type LessonCase, type LessonProgress, stepAt } from "../../../../shared/lesson/progress.ts";
+import { formatSelected, parseSelected } from "../../../../shared/lesson/selection.ts";
+import { buildCommandActions, buildNextStepActions, buildPassedExerciseActions, buildRestartActions } from "../../../../shared/lesson/student-actions.ts";
+import type { RunView } from "../../../state/contract-types.ts";
+import { ignoreRejection } from "../../../state/ignore-rejection.ts";
+import { Store } from "../../../state/store.ts";
+import { strings } from "../../../strings.ts";
+import type { RunHost } from "../../explore/state/run-host.ts";
+import { ActionJournal, flushJournals } from "./action-journal.ts";
+import { ClassView } from "./class-view.ts";
+import { ExerciseSource } from "./exercise-source.ts";
+import { HintTimer } from "./hint-timer.ts";
+import { chooseMainAction, currentInput, type LessonState } from "./lesson-state.ts";
+import { type Animation, RunPlayer } from "./run-player.ts";
+import { SimulationClient } from "./simulation-client.ts";
+import { displayedRunPoint, queryStepValues } from "./step-view.ts";
+
+/** How long an operation may take before the busy indicator appears. */
+const busyIndicatorDelayMs = 200;
+
+/** Counts the actions that can change the progress; drafts and votes cannot. Those of programs replace each other, and are not counted. */
+const countProgressActions = (log: ActionLog): number =>
+	log.filter((action) => action.kind !== "draft" && action.kind !== "vote" && !isProgramAction(action)).length;
+
+/** Chooses the part of a run to animate when a block changes from `previous` to its state in `progress`. Null if there is none. */
+function chooseAnimation(previous: BlockProgress, progress: LessonProgress): Animation | null {
+	const current = progress.flatMap(({ blocks }) => blocks).find(({ key }) => key === previous.key);
+	if (current === undefined || current.after === null || (current.verdict !== null && "problem" in current.verdict && current.status === "open")) return null;
+	const { block, before, after: to, compared, status, clock } = current;
+	if (compared !== null) return { slot: "compared", kind: "segment", from: null, to: compared };
+	if (clock !== null && status !== "revealed") return { slot: "run", kind: "turn", from: previous.after, to };
+	if (clock !== null || block.kind === "continue") return { slot: "run", kind: "segment", from: before, to };
+	return block.kind === "run" || block.kind === "try" ? { slot: "run", kind: "segment", from: null, to } : null;
+}
+
+const codeStatuses = ({ lesson, work }: LessonState): string =>
+	programBlocksOf(lesson.steps)
+		.map((block) => codeStatus(lesson, block, work.blocks.get(block.id)))
+		.join();
+
+interface LessonControllerParts {
+	readonly journal: ActionJournal;
+	readonly logStore: LessonLogStore;
+	readonly simulation: SimulationClient;
+}
+
+export class LessonController {
+	readonly store: Store<LessonState>;
+	readonly player: RunPlayer;
+	readonly classView: ClassView;
+	readonly #host: RunHost;
+	readonly #journal: ActionJournal;
+	readonly #logStore: LessonLogStore;
+	/** By block id. */
+	readonly #codeSources = new Map<string, ExerciseSource>();
+	readonly #closing = new AbortController();
+	readonly #simulation: SimulationClient;
+	readonly #hintTimer: HintTimer;
+	/** Copies of the lesson's runs made by `explore`, keyed by their serialised `RunPoint`. */
+	readonly #exploredRuns = new Map<string, RunView>();
+	#queue: Promise<void> = Promise.resolve();
+	#queuedInputCount = 0;
+	/** `countProgressActions` of the log that the store's progress was derived from. */
+	#derivedActionCount = 0;
+	#hintedBlockKey = "";
+	#unwatchSelection: () => void = () => {};
+
+	private constructor(host: RunHost, state: LessonState, { journal, logStore, simulation }: LessonControllerParts) {
+		this.#host = host;
+		this.#journal = journal;
+		this.#logStore = logStore;
+		this.#simulation = simulation;
+		this.store = new Store(state);
+		this.player = new RunPlayer(this.store, host);
+		this.classView = new ClassView(this.store, (actions) => void journal.append(actions));
+		this.#hintTimer = new HintTimer({
+			onHint: (shownHintCount) => this.store.set({ shownHintCount }),
+			onSolutionAvailable: () => this.store.set({ canShowSolution: !state.isAssigned }),
+		});
+		journal.onChange = () => this.#onLogChange();
+		void this.#enqueue(() => this.#apply([]));
+	}
+
+	/**
+	 * Loads the student's log and resumes the lesson where they left it.
+	 * @param lessonCase the lesson, the student's seed, and whether the lesson is assigned
+	 * @throws QuorateError if the log cannot be read, or its runs cannot be rebuilt
+	 */
+	static async open(host: RunHost, lessonCase: LessonCase, logStore: LessonLogStore): Promise<LessonController> {
+		await flushJournals();
+		const journal = new ActionJournal(lessonCase.lesson, logStore, await logStore.append([]));
+		const simulation = new SimulationClient(host.client, lessonCase.lesson);
+		const work = foldLog(journal.log);
+		const progress = await simulation.run(deriveProgress(lessonCase, work));
+		const step = stepAt(progress, work.step);
+		const state: LessonState = {
+			...lessonCase,
+			work,
+			progress,
+			step,
+			isOnSummary: work.isOnSummary && !lessonCase.isAssigned,
+			values: await simulation.run(queryStepValues(lessonCase.lesson, step)),
+			saveError: null,
+			run: null,
+			compared: null,
+			activity: "starting",
+			shownHintCount: 0,
+			canShowSolution: false,
+			pace: "normal",
+			classPage: null,
+			discussed: new Set(),
+		};
+		return new LessonController(host, state, { journal, logStore, simulation });
+	}
+
+	get state(): LessonState {
+		return this.store.get();
+	}
+
+	get id(): string {
+		return this.state.lesson.id;
+	}
+
+	/** Resolves when every input so far has been handled. */
+	get settled(): Promise<void> {
+		return this.#queue;
+	}
+
+	get #isClosed(): boolean {
+		return this.#closing.signal.aborted;
+	}
+
+	/** The same object for as long as the lesson is open, so that the workbench keeps its undo history and its run. */
+	codeSourceOf(block: ProgramBlock): ExerciseSource {
+		const dependencies = { host: this.#host, journal: this.#journal, logStore: this.#logStore, closed: this.#closing.signal };
+		const source = this.#codeSources.get(block.id) ?? new ExerciseSource(this.state, block, dependencies);
+		this.#codeSources.set(block.id, source);
+		return source;
+	}
+
+	close(): void {
+		this.#closing.abort();
+		this.#hintTimer.stop();
+		this.#unwatchSelection();
+		this.player.close();
+		for (const { run } of this.#exploredRuns.values()) this.#host.client.call("runs.stop", { run }).catch(ignoreRejection);
+	}
+
+	/** Applies actions logged by other tabs, without changing the displayed step. */
+	async refresh(): Promise<void> {
+		await this.#journal.sync();
+		if (this.#queuedInputCount === 0 && countProgressActions(this.#journal.log) !== this.#derivedActionCount) await this.#enqueue(() => this.#apply([]));
+	}
+
+	/** Performs the step's primary action: submits the open question, executes the step's run block, or goes to the next step. */
+	async performMainAction(): Promise<void> {
+		const { state } = this;
+		if (state.activity !== "idle") return;
+		const action = chooseMainAction(state);
+		const toAnswerAction = (target: BlockProgress): LessonAction => ({ kind: "answer", block: target.key, ...currentInput(state, target) });
+		if (action.kind === "next") await this.#enqueueActions(buildNextStepActions(state, state.step));
+		if (action.kind === "submit") await this.#enqueueActions([toAnswerAction(action.target)], action.target);
+		if (action.kind !== "run") return;
+		const { target, prediction } = action;
+		// The next step explains the run, so advance to it automatically.
+		const navigationActions = state.step.index < state.lesson.steps.length - 1 ? buildNextStepActions(state, state.step) : [];
+		await this.#enqueueActions(
+			[...(prediction === null ? [] : [toAnswerAction(prediction)]), { kind: "run", block: target.key }, ...navigationActions],
+			target,
+		);
+	}
+
+	/** Goes to the previous step, or from the end-of-lesson summary to the step before it. */
+	async back(): Promise<void> {
+		const { step, progress, isOnSummary, activity } = this.state;
+		if (activity === "idle" && (isOnSummary || step !== progress[0]))
+			await this.#enqueueActions([{ kind: "back", to: isOnSummary ? step.index : step.index - 1 }]);
+	}
+
+	/** Leaves the summary, which follows the last required step, for the first optional step. */
+	openOptional(): Promise<void> {
+		return this.#enqueueActions([{ kind: "next", to: this.state.lesson.steps.findIndex(({ isOptional }) => isOptional) }]);
+	}
+
+	/** Saves unsubmitted input as a draft. */
+	edit(target: BlockProgress, changes: Partial<AnswerInput>): Promise<void> {
+		return this.#journal.append([{ kind: "draft", block: target.key, ...currentInput(this.state, target), ...changes }]);
+	}
+
+	submit({ key }: BlockProgress, input: AnswerInput): Promise<void> {
+		return this.#enqueueActions([{ kind: "answer", block: key, ...input }]);
+	}
+
+	/** Turns a submitted or skipped answer back into an editable draft. */
+	reopen({ key }: BlockProgress): Promise<void> {
+		return this.#enqueueActions([{ kind: "reopen", block: key }]);
+	}
+
+	/** Discards the attempts at the current step's tasks. */
+	restartStep(): Promise<void> {
+		return this.#enqueueActions(buildRestartActions(this.state.step));
+	}
+
+	/** Closes the open block without solving it. */
+	skip(): Promise<void> {
+		return this.#enqueueForOpenBlock(({ key }) => this.#apply([{ kind: "skip", block: key }]));
+	}
+
+	/** Closes the open block by showing its solution. For a `select` block, selects the first correct item. */
+	revealSolution(): Promise<void> {
+		return this.#enqueueForOpenBlock(async (target) => {
+			await this.#apply([{ kind: "reveal", block: target.key }], target);
+			const controller = this.state.run?.controller;
+			if (target.block.kind === "select" && controller !== undefined)
+				await controller.select(parseSelected(await this.#simulation.run(findCorrectSelection(target.block, target.before)), controller.plan));
+		});
+	}
+
+	/**
+	 * Issues the commands to the open task's run, all at the same simulation time, then advances the run by the task's `turnUs`. With
+	 * no commands, advances by its `waitUs`. Commands issued while the run is advancing are queued until it stops.
+	 */
+	command(...commandLines: readonly string[]): Promise<void> {
+		return this.#enqueueForOpenBlock(async (target) => {
+			if (target.before === null) return;
+			for (const commandLine of commandLines) {
+				const { ok, text } = await this.#host.client.call("lessons.simulate", {
+					query: { kind: "validate", setup: target.before.setup, line: commandLine },
+					watch: [],
+				});
+				if (!ok) return this.#host.showRejection(strings.run.rejected(commandLine, text));
+			}
+			await this.#apply(buildCommandActions(target, commandLines), target);
+		});
+	}
+
+	/**
+	 * Forks the displayed run into a separate session, so that experiments with it cannot affect the lesson. Reuses an earlier fork of
+	 * the same run point. Null if there is no run.
+	 */
+	async explore(): Promise<RunView | null> {
+		await this.settled;
+		const { run, step, isAssigned } = this.state;
+		const point = displayedRunPoint(this.state, step);
+		if (run === null || point === null) return null;
+		const { client } = this.#host;
+		const key = JSON.stringify(point);
+		const existing = (await client.call("runs.list", {})).runs.find((view) => view.run === this.#exploredRuns.get(key)?.run);
+		if (existing !== undefined) return existing;
+		const fork = await client.call("runs.fork", {
+			run: run.controller.id,
+			atUs: point.atUs,
+			commands: [],
+			untilUs: null,
+			separate: true,
+			speed: 1,
+			startPaused: true,
+		});
+		this.#exploredRuns.set(key, fork.run);
+		if (isAssigned) await this.#journal.append([{ kind: "attach", session: fork.run.session }]);
+		return fork.run;
+	}
+
+	/**
+	 * Queues `handle` for the currently open block. It is dropped if that block closes first, so that the input cannot reach the next
+	 * block.
+	 */
+	#enqueueForOpenBlock(operation: (target: BlockProgress) => Promise<void>): Promise<void> {
+		const key = findOpenBlock(this.state.step)?.key;
+		return this.#enqueue(async () => {
+			const target = findOpenBlock(this.state.step);
+			if (target !== undefined && target.key === key) await operation(target);
+		});
+	}
+
+	#enqueueActions(actions: ActionLog, animatedBlock?: BlockProgress): Promise<void> {
+		return this.#enqueue(() => this.#apply(actions, animatedBlock));
+	}
+
+	#enqueue(operation: () => Promise<void>): Promise<void> {
+		if (this.#queuedInputCount++ > 0) this.player.skip();
+		if (this.state.activity === "idle") this.store.set({ activity: "saving" });
+		const busyTimer = setTimeout(() => this.state.activity === "saving" && this.store.set({ activity: "starting" }), busyIndicatorDelayMs);
+		this.#queue = this.#queue
+			.then(operation)
+			.catch((error: unknown) => this.#reportError(error))
+			.finally(() => {
+				clearTimeout(busyTimer);
+				if (--this.#queuedInputCount === 0) this.store.set({ activity: "idle" });
+			});
+		return this.#queue;
+	}
+
+	#onLogChange(): void {
+		const statusesBefore = codeStatuses(this.state);
+		this.store.set({ work: foldLog(this.#journal.log), saveError: this.#journal.error });
+		for (const source of this.#codeSources.values()) source.update();
+		if (codeStatuses(this.state) !== statusesBefore) void this.#enqueue(() => this.#apply([]));
+	}
+
+	#reportError(error: unknown): void {
+		if (!this.#isClosed) this.#host.fail(error);
+	}
+
+	/**
+	 * Appends the actions to the log, derives the new progress, and updates the store and the displayed runs.
+	 * @param animatedBlock a block whose effect on the run is animated before the store gets the new progress
+	 */
+	async #apply(actions: ActionLog, animatedBlock?: BlockProgress): Promise<void> {
+		if (actions.length > 0) await this.#journal.append(actions);
+		if (this.#isClosed) return;
+		const previousState = this.state;
+		this.#derivedActionCount = countProgressActions(this.#journal.log);
+		const progress = await this.#simulation.run(deriveProgress(previousState, previousState.work));
+		const finishing = buildPassedExerciseActions(previousState, this.state.work, progress);
+		this.#derivedActionCount += finishing.length;
+		if (finishing.length > 0) await this.#journal.append(finishing);
+		const navigation = actions.findLast((action) => action.kind === "next" || action.kind === "back");
+		const step = stepAt(progress, navigation?.to ?? previousState.step.index);
+		const isOnSummary = navigation === undefined && !previousState.isAssigned && (previousState.isOnSummary || actions.at(-1)?.kind === "finish");
+		const animation = animatedBlock === undefined ? null : chooseAnimation(animatedBlock, progress);
+		if (animation !== null) this.classView.showPage("drawing");
+		const [values] = await Promise.all([
+			this.#simulation.run(queryStepValues(previousState.lesson, step)),
+			// A failed animation must not block the student's progress.
+			animation === null ? undefined : this.player.play(animation, () => this.#queuedInputCount > 1).catch((error: unknown) => this.#reportError(error)),
+		]);
+		this.store.set({ progress, step, isOnSummary, values });
+		if (navigation !== undefined || animatedBlock?.block.kind === "try") this.classView.showPage("text");
+		await this.#updateView();
+	}
+
+	async #updateView(): Promise<void> {
+		const { step, progress, lesson } = this.state;
+		const openBlock = findOpenBlock(step);
+		this.#offerHints(openBlock);
+		this.#unwatchSelection();
+		// The second run of a `compare` block remains visible during the following step, unless a task is open there.
+		const candidateSteps = [progress[progress.indexOf(step) - 1], step.index === lesson.steps.length - 1 ? step : undefined];
+		const compared = candidateSteps.map((candidate) => candidate?.blocks.at(-1)?.compared).findLast((point) => point != null) ?? null;
+		await this.player.show("compared", isTaskBlock(openBlock?.block) ? null : compared);
+		await this.player.show("run", displayedRunPoint(this.state, step), { maySeek: openBlock === undefined && step !== progress.at(-1) });
+		if (openBlock?.block.kind === "select") this.#watchSelection(openBlock);
+	}
+
+	/** Restarts the hint timer whenever a different block becomes the open one. */
+	#offerHints(openBlock: BlockProgress | undefined): void {
+		if (this.#isClosed || this.#hintedBlockKey === openBlock?.key) return;
+		this.#hintedBlockKey = openBlock?.key ?? "";
+		this.#hintTimer.stop();
+		this.store.set({ shownHintCount: 0, canShowSolution: false });
+		if (isTaskBlock(openBlock?.block)) this.#hintTimer.start(openBlock.block.hints.length);
+	}
+
+	/** Records what the student selects in the drawing: as answer attempts in a practice lesson, or as a draft in an assigned one. */
+	#watchSelection(target: BlockProgress): void {
+		const controller = this.state.run?.controller;
+		if (controller === undefined) return;
+		if (currentInput(this.state, target).text === "") void controller.select(null);
+		let lastSelection = controller.state.selection;
+		this.#unwatchSelection = controller.store.subscribe(() => {
+			const { selection } = controller.state;
+			if (selection === lastSelection) return;
+			lastSelection = selection;
+			if (selection?.kind !== "node" && selection?.kind !== "link" && selection?.kind !== "event") return;
+			const input = { chosen: [], text: formatSelected(selection, controller.plan) };
+			void (this.state.isAssigned ? this.edit(target, input) : this.submit(target, input));
+		});
+	}
+}

@@ -1,0 +1,179 @@
+/** The lesson path on the start screen: completed lessons, the current one, and a button to continue. The exercises follow it. */
+import { ArrowRight, Check, Code, TriangleAlert } from "lucide-react";
+import type { ReactElement } from "react";
+import { useApp } from "../../parts/context.ts";
+import { Logo } from "../../parts/Logo.tsx";
+import type { AppState } from "../../shell/app-state.ts";
+import { useStore } from "../../state/store.ts";
+import { strings } from "../../strings.ts";
+import { lessonPath } from "./state/lesson-path.ts";
+import { ClusterThumbnail } from "./Thumbnail.tsx";
+
+const labels = strings.startPage;
+type ListedLesson = AppState["lessons"][number];
+/** Up to this many lessons are laid out in one row, with their summaries. */
+const singleRowLessonsMax = 4;
+
+export function Lessons(): ReactElement {
+	const app = useApp();
+	const unordered = useStore(app.store, (state) => state.lessons);
+	const invalid = useStore(app.store, (state) => state.invalidLessons);
+	const learner = useStore(app.learners.store, (state) => state.current);
+	const unreadable = useStore(app.learners.store, (state) => state.unreadable);
+	const lessons = lessonPath(unordered).filter(({ isExercise }) => !isExercise);
+	const exercises = lessonPath(unordered).filter(({ isExercise }) => isExercise);
+	const isDone = ({ id }: ListedLesson): boolean => app.learners.progressOf(id)?.isDone === true;
+	const doneCount = lessons.filter(isDone).length;
+	const lastOpenedLesson = lessons.find(({ id }) => id === learner?.lesson);
+	const currentLesson = lastOpenedLesson !== undefined && !isDone(lastOpenedLesson) ? lastOpenedLesson : lessons.find((lesson) => !isDone(lesson));
+	const renderItem = (lesson: ListedLesson): ReactElement => (
+		<PathItem key={lesson.id} lesson={lesson} position={lessons.indexOf(lesson) + 1} isDone={isDone(lesson)} isCurrent={lesson === currentLesson} />
+	);
+	return (
+		<section className="chapter" aria-labelledby="chapter-title">
+			<div className="chapter-head">
+				<h1 id="chapter-title">{labels.title}</h1>
+				{lessons.length > 0 && (
+					<div className="progress">
+						<span>{labels.done(doneCount, lessons.length)}</span>
+						<ol aria-hidden="true">
+							{lessons.map((lesson) => (
+								<li key={lesson.id} className={isDone(lesson) ? "done" : lesson === currentLesson ? "here" : ""} />
+							))}
+						</ol>
+					</div>
+				)}
+			</div>
+			<FileProblems summary={strings.learner.unreadable(unreadable.length)} files={unreadable} />
+			{lessons.length > 0 && <NextLessonCard lesson={currentLesson} position={currentLesson === undefined ? 0 : lessons.indexOf(currentLesson) + 1} />}
+			<nav aria-label={labels.lessons}>
+				{lessons.length <= singleRowLessonsMax ? (
+					<ol className="path-row">{lessons.map(renderItem)}</ol>
+				) : (
+					<div className="path">
+						{[...Map.groupBy(lessons, ({ chapter, isOwn }) => (isOwn ? strings.building.ownLessons : chapter))].map(([chapter, group]) => (
+							<section key={chapter} className="path-part">
+								<h2>{chapter}</h2>
+								<ol>{group.map(renderItem)}</ol>
+							</section>
+						))}
+					</div>
+				)}
+			</nav>
+			{exercises.length > 0 && <Exercises exercises={exercises} isDone={isDone} />}
+			<FileProblems summary={labels.invalidLessons(invalid.map(({ file }) => file))} files={invalid} />
+		</section>
+	);
+}
+
+/** Exercises have no order, so they are a list rather than a path. */
+function Exercises({ exercises, isDone }: { readonly exercises: readonly ListedLesson[]; isDone(lesson: ListedLesson): boolean }): ReactElement {
+	const app = useApp();
+	return (
+		<nav className="exercises" aria-labelledby="exercises-title">
+			<header>
+				<h2 id="exercises-title">{labels.exercises}</h2>
+				<p className="soft">{labels.exercisesAbout}</p>
+			</header>
+			<ul>
+				{exercises.map((exercise) => (
+					<li key={exercise.id}>
+						<button type="button" className="shelf-row" title={exercise.summary} onClick={() => app.lessons.choose(exercise.id)}>
+							{isDone(exercise) ? <Check className="tone-good" aria-hidden="true" /> : <Code aria-hidden="true" />}
+							<span>
+								<strong>{exercise.title}</strong>
+								<small>
+									{isDone(exercise) ? labels.isDone : labels.minutes(exercise.minutes)}
+									{exercise.isOwn && ` · ${strings.building.inLibrary}`}
+								</small>
+							</span>
+						</button>
+					</li>
+				))}
+			</ul>
+		</nav>
+	);
+}
+
+function FileProblems({ summary, files }: { readonly summary: string; readonly files: AppState["invalidLessons"] }): ReactElement | null {
+	if (files.length === 0) return null;
+	return (
+		<details className="invalid-labs">
+			<summary>
+				<TriangleAlert aria-hidden="true" /> {summary}
+			</summary>
+			<dl>
+				{files.map(({ file, problem }) => (
+					<div key={file}>
+						<dt className="mono">{file}</dt>
+						<dd>{problem}</dd>
+					</div>
+				))}
+			</dl>
+		</details>
+	);
+}
+
+/** The card for the next lesson, with the screen's main button. */
+function NextLessonCard({ lesson, position }: { readonly lesson: ListedLesson | undefined; readonly position: number }): ReactElement {
+	const app = useApp();
+	const lab = useStore(app.store, ({ labs }) => labs.find(({ id }) => id === lesson?.lab));
+	const step = lesson === undefined ? 0 : Math.min(Math.max(0, app.learners.progressOf(lesson.id)?.step ?? 0), lesson.steps - 1);
+	if (lesson === undefined)
+		return (
+			<div className="card next">
+				<div>
+					<h2>{labels.allDone}</h2>
+					<p>{labels.allDoneNext}</p>
+					<button type="button" className="button primary go" onClick={() => app.goHome("labs")}>
+						{labels.allLabs} <ArrowRight aria-hidden="true" />
+					</button>
+				</div>
+				<Logo />
+			</div>
+		);
+	return (
+		<div className="card next">
+			<div>
+				<p className="soft">{step === 0 ? labels.lesson(position) : labels.lessonAndStep(position, step + 1, lesson.steps)}</p>
+				<h2>{lesson.title}</h2>
+				<p>{lesson.summary}</p>
+				<button type="button" className="button primary go" onClick={() => app.lessons.choose(lesson.id)}>
+					{step === 0 ? labels.start : labels.continue} <ArrowRight aria-hidden="true" />
+				</button>
+			</div>
+			{lab === undefined ? <Logo /> : <ClusterThumbnail cluster={lab.cluster} />}
+		</div>
+	);
+}
+
+interface PathItemProps {
+	readonly lesson: ListedLesson;
+	/** Position on the path, from 1. Gaps in the lessons' own numbers are closed. */
+	readonly position: number;
+	readonly isDone: boolean;
+	readonly isCurrent: boolean;
+}
+
+function PathItem({ lesson, position, isDone, isCurrent }: PathItemProps): ReactElement {
+	const app = useApp();
+	return (
+		<li className={isDone ? "done" : isCurrent ? "here" : ""}>
+			<button type="button" className="stop" aria-current={isCurrent ? "step" : undefined} onClick={() => app.lessons.choose(lesson.id)}>
+				<b>{position}</b>
+				<span className="stop-title">{lesson.title}</span>
+				<small>
+					{isDone && <Check aria-hidden="true" />} {isDone ? labels.isDone : isCurrent ? labels.currentLesson : labels.minutes(lesson.minutes)}
+				</small>
+				<span className="stop-summary">{lesson.summary}</span>
+			</button>
+		</li>
+	);
+}
+
+/** The exercises are below the lessons, out of sight on a laptop. */
+export function showExercises(): void {
+	const list = document.querySelector("nav.exercises");
+	list?.scrollIntoView({ block: "center" });
+	list?.querySelector("button")?.focus();
+}

@@ -1,0 +1,174 @@
+/** The new-run dialog: variant, seed, parameters and additional commands. */
+import { CircleCheckBig, Dices, Play, SlidersHorizontal, TriangleAlert } from "lucide-react";
+import { type ReactElement, useEffect, useState } from "react";
+import type { CallReply } from "../../../shared/contract/calls.ts";
+import type { RunOptions } from "../../../shared/lab/run-flags.ts";
+import { formatDurationUs } from "../../../shared/units.ts";
+import { initialSpeed } from "../../maths/speed-scale.ts";
+import { useApp } from "../../parts/context.ts";
+import { Dialog } from "../../parts/Dialog.tsx";
+import { ignoreRejection } from "../../state/ignore-rejection.ts";
+import { strings } from "../../strings.ts";
+import { ParameterField } from "./ParameterField.tsx";
+import { changesToSend, type ParameterChanges, resolveParameters } from "./parameter-values.ts";
+
+const labels = strings.newRun;
+const defaultSeed = 42;
+const seedMax = 999_999;
+/** Longer numbers may exceed `Number.MAX_SAFE_INTEGER`. */
+const seedDigitsMax = 15;
+
+/**
+ * The `RunOptions` props are the initial field values.
+ * @param like ID of a run or user lab file whose lab to use instead of the bundled lab of that name
+ */
+export function NewRunDialog({ lab, like, ...initial }: { readonly lab: string; readonly like?: string } & Partial<RunOptions>): ReactElement {
+	const app = useApp();
+	const [describeReply, setDescribeReply] = useState<CallReply<"labs.describe"> | null>(null);
+	const [variant, setVariant] = useState(initial.variant ?? "");
+	const [seed, setSeed] = useState(String(initial.seed ?? defaultSeed));
+	const [parameterChanges, setParameterChanges] = useState<ParameterChanges>(initial.parameters ?? {});
+	const [scenario, setScenario] = useState((initial.story ?? []).join("\n"));
+	const [validation, setValidation] = useState<{ readonly optionsKey: string; readonly remarks: readonly string[] } | null>(null);
+	useEffect(() => {
+		void app.attempt(app.client.call("labs.describe", { lab, ...(like === undefined ? {} : { like }) })).then((reply) => reply && setDescribeReply(reply));
+	}, [app, lab, like]);
+	const description = describeReply?.lab;
+	const failingCheck = description?.variants.find(({ id }) => id === variant)?.breaks;
+	const fields = description === undefined ? [] : resolveParameters(description, variant, parameterChanges);
+	const changeParameter = (name: string, text: string | null): void => {
+		const { [name]: _, ...others } = parameterChanges;
+		setParameterChanges(text === null ? others : { ...others, [name]: text });
+	};
+	/** The form's values. Validation warnings (`remarks`) block only the first attempt to start. */
+	const options = {
+		lab,
+		...(like === undefined ? {} : { like }),
+		variant: variant === "" ? null : variant,
+		parameters: changesToSend(fields),
+		untilUs: initial.untilUs ?? null,
+		story: scenario.split("\n").filter((line) => line.trim() !== ""),
+		...(initial.withoutScenario === true ? { withoutScenario: true } : {}),
+		...(initial.invariants === undefined ? {} : { invariants: initial.invariants }),
+	};
+	const optionsKey = JSON.stringify(options);
+	const warnings = validation?.optionsKey === optionsKey ? validation.remarks : [];
+	const start = async (startPaused: boolean): Promise<void> => {
+		if (validation?.optionsKey !== optionsKey) {
+			const reply = await app.client.call("labs.remarks", options).catch(ignoreRejection); // `app.start` reports invalid options
+			setValidation({ optionsKey, remarks: reply?.remarks ?? [] });
+			if (reply !== undefined && reply.remarks.length > 0) return;
+		}
+		const parsedSeed = Number.parseInt(seed, 10);
+		await app.start({
+			...options,
+			seed: Number.isSafeInteger(parsedSeed) && parsedSeed >= 0 ? parsedSeed : "random",
+			detail: "full",
+			speed: initialSpeed(initial.untilUs ?? description?.durationUs ?? 0),
+			startPaused,
+			exploreRaces: false,
+			session: null,
+		});
+	};
+	return (
+		<Dialog title={description?.title ?? lab} onClose={() => app.openDialog(null)}>
+			<form
+				className="new-run"
+				onSubmit={(event) => {
+					event.preventDefault();
+					void start(false);
+				}}
+			>
+				<p className="wide prose">{description?.shows}</p>
+				<div className="field wide">
+					<label htmlFor="variant">{labels.variant}</label>
+					<select id="variant" className="select" value={variant} aria-describedby="variant-breaks" onChange={(event) => setVariant(event.target.value)}>
+						<option value="">{labels.noVariant}</option>
+						{description?.variants.map(({ id, title }) => (
+							<option key={id} value={id}>
+								{title}
+							</option>
+						))}
+					</select>
+					<small id="variant-breaks" className="soft">
+						{failingCheck !== undefined &&
+							failingCheck !== "" &&
+							labels.failsCheck(description?.checks.find(({ id }) => id === failingCheck)?.shows ?? failingCheck)}
+					</small>
+				</div>
+				<div className="field">
+					<label htmlFor="seed">{labels.seed}</label>
+					<span style={{ display: "flex", gap: "0.4rem" }}>
+						<input
+							id="seed"
+							className="input mono"
+							inputMode="numeric"
+							value={seed}
+							onChange={(event) => setSeed(event.target.value.replace(/\D/g, "").slice(0, seedDigitsMax))}
+							placeholder={strings.parameters.randomSeed}
+							aria-describedby="seed-hint"
+						/>
+						<button type="button" className="button" onClick={() => setSeed(String(Math.floor(Math.random() * seedMax)))}>
+							<Dices size={17} aria-hidden="true" /> {labels.random}
+						</button>
+					</span>
+					<small id="seed-hint" className="soft">
+						{labels.seedHint}
+					</small>
+				</div>
+				{fields.map((field) => (
+					<ParameterField key={field.parameter.name} field={field} onChange={(text) => changeParameter(field.parameter.name, text)} />
+				))}
+				<details className="wide" open={(initial.story ?? []).length > 0}>
+					<summary>{labels.extraCommands}</summary>
+					<textarea
+						className="input mono"
+						rows={3}
+						aria-label={labels.extraCommands}
+						placeholder={labels.extraCommandsHint}
+						value={scenario}
+						onChange={(event) => setScenario(event.target.value)}
+					/>
+				</details>
+				{initial.withoutScenario === true && <p className="wide soft">{strings.search.scenarioLeftOut}</p>}
+				{initial.untilUs !== undefined && (
+					<p className="wide soft">
+						{labels.until} {formatDurationUs(initial.untilUs)}
+					</p>
+				)}
+				{description !== undefined && description.checks.length > 0 && (
+					<div className="wide">
+						<p className="label">{labels.checks}</p>
+						<ul className="check-list">
+							{description.checks.map(({ id, shows }) => (
+								<li key={id}>
+									<CircleCheckBig size={15} className="tone-good" aria-hidden="true" /> {shows}
+								</li>
+							))}
+						</ul>
+					</div>
+				)}
+				<div className="wide dialog-foot">
+					{warnings.length > 0 && (
+						<div className="run-remarks" role="alert">
+							<p className="label">
+								<TriangleAlert size={17} aria-hidden="true" /> {strings.parameters.warningsHeading}
+							</p>
+							<ul>
+								{warnings.map((warning) => (
+									<li key={warning}>{warning}</li>
+								))}
+							</ul>
+						</div>
+					)}
+					<button type="button" className="button" disabled={description === undefined} onClick={() => void start(true)}>
+						<SlidersHorizontal size={17} aria-hidden="true" /> {labels.startPaused}
+					</button>
+					<button type="submit" className="button primary" disabled={description === undefined}>
+						<Play size={17} aria-hidden="true" /> {warnings.length > 0 ? strings.parameters.startAnyway : labels.start}
+					</button>
+				</div>
+			</form>
+		</Dialog>
+	);
+}

@@ -1,0 +1,132 @@
+/** One row of the session library: thumbnail, status, and actions by menu or shortcut. */
+import * as Menu from "@radix-ui/react-dropdown-menu";
+import { Check, CirclePause, CirclePlay, CircleQuestionMark, MoreHorizontal, TriangleAlert } from "lucide-react";
+import type { KeyboardEvent, ReactElement } from "react";
+import { shortDuration } from "../../../shared/drawing/time-scale.ts";
+import type { AppController } from "../../app/app-controller.ts";
+import { useApp } from "../../parts/context.ts";
+import type { SessionView } from "../../state/contract-types.ts";
+import { useStore } from "../../state/store.ts";
+import { strings } from "../../strings.ts";
+import { canAdvance } from "../explore/state/run-commands.ts";
+import { Thumbnail } from "./Thumbnail.tsx";
+
+const labels = strings.start;
+
+interface SessionAction {
+	readonly label: string;
+	readonly key?: string;
+	readonly perform: () => void;
+}
+
+function sessionActions(app: AppController, { session, content, problem }: SessionView): readonly SessionAction[] {
+	const run = app.state.runs.find((candidate) => candidate.session === session && canAdvance(candidate));
+	const canContinue = content !== null && problem === null && !content.finished && run === undefined;
+	const refreshAfter = (operation: Promise<unknown>): void => void app.attempt(operation).then(() => app.listings.refreshSessions());
+	return [
+		...(canContinue ? [{ label: labels.continue, perform: () => void app.continueSession(session) }] : []),
+		...(run === undefined ? [] : [{ label: labels.endRunAction, perform: () => void app.endRun(run).then(() => app.listings.refreshRuns()) }]),
+		{ label: labels.verify, perform: () => void app.jobs.verify(session) },
+		{ label: labels.download, perform: () => void app.attempt(app.client.call("files.session", { session })).then((file) => file && app.save(file.ticket)) },
+		{ label: labels.rename, key: "F2", perform: () => app.openDialog({ kind: "rename", session }) },
+		{ label: labels.duplicate, key: "Ctrl D", perform: () => refreshAfter(app.client.call("sessions.duplicate", { session })) },
+		{
+			label: labels.trash,
+			key: "Delete",
+			perform: () => refreshAfter(app.client.call("sessions.trash", { session }).then(() => app.notify("note", labels.trashed(session)))),
+		},
+	];
+}
+
+/** Formats a wall-clock time in the local time zone. */
+export function formatDate(ms: number): string {
+	return new Date(ms).toLocaleString("en", { month: "short", day: "numeric", hour: "2-digit", minute: "2-digit", hour12: false });
+}
+
+/** @param isShort show only the date and how far the run got */
+export function SessionRow({ view, isShort = false }: { readonly view: SessionView; readonly isShort?: boolean }): ReactElement {
+	const app = useApp();
+	const { session, content, problem } = view;
+	const mode = useStore(app.store, ({ runs }) => runs.find((run) => run.session === session && canAdvance(run))?.mode);
+	const actions = sessionActions(app, view);
+	const onKey = (event: KeyboardEvent): void => {
+		const key = event.ctrlKey ? `Ctrl ${event.key.toUpperCase()}` : event.key;
+		const action = actions.find((candidate) => candidate.key === key);
+		if (action === undefined) return;
+		event.preventDefault();
+		event.stopPropagation();
+		action.perform();
+	};
+	const { checksFailed: failed = 0, checksUndecided: undecided = 0 } = content ?? {};
+	const StatusIcon = failed > 0 ? TriangleAlert : undecided > 0 ? CircleQuestionMark : Check;
+	const tone = failed > 0 ? "tone-bad" : undecided > 0 ? "tone-warning" : "tone-good";
+	return (
+		<li className="session">
+			<button type="button" className="session-open" onClick={() => void app.openSession(session)} onKeyDown={onKey} aria-keyshortcuts="F2 Delete Control+D">
+				<Thumbnail content={content} />
+				<span className="session-text">
+					<span className="session-name">{session}</span>
+					{content === null ? (
+						<span className="session-facts tone-bad">{problem?.message}</span>
+					) : isShort && mode === undefined ? (
+						<span className="session-facts">
+							{formatDate(view.changedMs)}, {content.finished ? strings.startPage.complete : strings.startPage.stoppedAt(shortDuration(content.untilUs))}
+						</span>
+					) : (
+						<span className="session-facts">
+							{mode !== undefined && <LiveChip isPaused={mode === "paused"} />}
+							{problem !== null ? (
+								<span className="chip bad" title={problem.message}>
+									{labels.incomplete}
+								</span>
+							) : (
+								!content.finished && mode === undefined && <span className="chip warning">{labels.unfinished}</span>
+							)}
+							<span>{formatDate(view.changedMs)}</span>
+							<span>{labels.events(content.events)}</span>
+							<span>{shortDuration(content.untilUs)}</span>
+							{content.branches > 1 && <span>{labels.branches(content.branches)}</span>}
+							{!content.isFromLesson && (failed > 0 || content.finished) && (
+								<span className={`state ${tone}`}>
+									<StatusIcon size={13} aria-hidden="true" />
+									{labels.checkResults(failed, undecided)}
+								</span>
+							)}
+						</span>
+					)}
+				</span>
+			</button>
+			<SessionMenu session={session} actions={actions} />
+		</li>
+	);
+}
+
+/** Status of the session's live run, with the same labels as the list of runs. */
+function LiveChip({ isPaused }: { readonly isPaused: boolean }): ReactElement {
+	const Icon = isPaused ? CirclePause : CirclePlay;
+	return (
+		<span className="chip accent">
+			<Icon size={13} aria-hidden="true" /> {isPaused ? labels.paused : labels.running}
+		</span>
+	);
+}
+
+function SessionMenu({ session, actions }: { readonly session: string; readonly actions: readonly SessionAction[] }): ReactElement {
+	return (
+		<Menu.Root modal={false}>
+			<Menu.Trigger className="button quiet icon" aria-label={labels.actions(session)}>
+				<MoreHorizontal size={18} aria-hidden="true" />
+			</Menu.Trigger>
+			<Menu.Portal>
+				<Menu.Content className="menu" align="end">
+					{actions.map(({ label, key, perform }) => (
+						<Menu.Item key={label} className="menu-item" onSelect={perform}>
+							{label}
+							{key !== undefined && <kbd>{key}</kbd>}
+						</Menu.Item>
+					))}
+				</Menu.Content>
+			</Menu.Portal>
+		</Menu.Root>
+	);
+}

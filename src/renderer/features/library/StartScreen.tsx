@@ -1,0 +1,119 @@
+/** The start screen: lessons, current learner and recent sessions. */
+import { ChevronRight, Code, FlaskConical, GraduationCap, PencilRuler } from "lucide-react";
+import type { ReactElement } from "react";
+import { useApp } from "../../parts/context.ts";
+import { NoticeRows } from "../../parts/Notices.tsx";
+import { OpenFileButton } from "../../parts/OpenFileButton.tsx";
+import { TopBar } from "../../parts/TopBar.tsx";
+import { useStore } from "../../state/store.ts";
+import { strings } from "../../strings.ts";
+import { LearnerButton } from "../learners/LearnerButton.tsx";
+import { Lessons, showExercises } from "./Lessons.tsx";
+import { Drafts } from "./OwnLabs.tsx";
+import { SessionRow } from "./SessionRow.tsx";
+
+const labels = strings.startPage;
+const recentMax = 3;
+
+export function StartScreen(): ReactElement {
+	return (
+		<div className="screen">
+			<TopBar>
+				<LearnerButton />
+			</TopBar>
+			<main className="start" tabIndex={-1}>
+				<NoticeRows />
+				<div className="start-body">
+					<Lessons />
+					<aside className="shelf">
+						<RecentSessions />
+						<Drafts />
+						<MoreLinks />
+					</aside>
+				</div>
+			</main>
+		</div>
+	);
+}
+
+function RecentSessions(): ReactElement {
+	const app = useApp();
+	const sessions = useStore(app.store, (state) => state.sessions);
+	return (
+		<section aria-labelledby="recent-title">
+			<h2 id="recent-title">{labels.recent}</h2>
+			{sessions.length === 0 ? (
+				<p className="soft">{strings.start.sessionsHint}</p>
+			) : (
+				<ul className="rows">
+					{sessions.slice(0, recentMax).map((session) => (
+						<SessionRow key={session.session} view={session} isShort />
+					))}
+					{sessions.length > recentMax && (
+						<li>
+							<button type="button" className="shelf-row" onClick={() => app.goHome("labs")}>
+								<span>{labels.allSessions(sessions.length)}</span>
+								<ChevronRight aria-hidden="true" />
+							</button>
+						</li>
+					)}
+				</ul>
+			)}
+			<OpenFileButton className="button wide" />
+		</section>
+	);
+}
+
+function MoreLinks(): ReactElement {
+	const app = useApp();
+	const labCount = useStore(app.store, (state) => state.labs.length);
+	const areAnswersOff = useStore(app.store, (state) => state.areAnswersOff);
+	const hasExercises = useStore(app.store, (state) => state.lessons.some(({ isExercise }) => isExercise));
+	return (
+		<section aria-labelledby="more-title">
+			<h2 id="more-title">{labels.more}</h2>
+			<ul className="rows">
+				{hasExercises && (
+					<li>
+						<button type="button" className="shelf-row" onClick={showExercises}>
+							<Code aria-hidden="true" />
+							<span>
+								<strong>{labels.exercises}</strong>
+								<small>{labels.exercisesAbout}</small>
+							</span>
+						</button>
+					</li>
+				)}
+				<li>
+					<button type="button" className="shelf-row to-labs" onClick={() => app.goHome("labs")}>
+						<FlaskConical aria-hidden="true" />
+						<span>
+							<strong>{labels.allLabs}</strong>
+							<small>{labels.labCount(labCount)}</small>
+						</span>
+					</button>
+				</li>
+				<li>
+					<button type="button" className="shelf-row" onClick={() => app.goHome("build")}>
+						<PencilRuler aria-hidden="true" />
+						<span>
+							<strong>{strings.building.title}</strong>
+							<small>{strings.building.about}</small>
+						</span>
+					</button>
+				</li>
+				{!areAnswersOff && (
+					<li>
+						<button type="button" className="shelf-row" onClick={() => app.goHome("teacher")}>
+							<GraduationCap aria-hidden="true" />
+							<span>
+								<strong>{strings.teacher.title}</strong>
+								<small>{strings.teacher.about}</small>
+							</span>
+						</button>
+					</li>
+				)}
+			</ul>
+		</section>
+	);
+}

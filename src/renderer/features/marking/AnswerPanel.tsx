@@ -1,0 +1,226 @@
+/** One answer of one student, with the model answer beside it, and the points that the teacher gives. */
+import { ArrowRight, TriangleAlert } from "lucide-react";
+import { type ReactElement, useEffect, useId, useRef } from "react";
+import type { Mark } from "../../../shared/marking/attempts.ts";
+import { studentLabel } from "../../../shared/marking/class-results.ts";
+import { type MarkValue, markingLimits } from "../../../shared/marking/records.ts";
+import { CodeListing, CodeText } from "../../parts/CodeText.tsx";
+import { useApp } from "../../parts/context.ts";
+import { isFocusLost } from "../../parts/focus.ts";
+import { PlainText } from "../../parts/PlainText.tsx";
+import { Scroll } from "../../parts/Scroll.tsx";
+import { strings } from "../../strings.ts";
+import { seekFirstViolation } from "../explore/state/first-violation.ts";
+import { PointsField, PointsInput } from "./PointsField.tsx";
+import type { Marking, MarkingState } from "./state/marking.ts";
+import { nextUnmarked } from "./state/marking-order.ts";
+
+const labels = strings.marking;
+
+interface AnswerPanelProps {
+	readonly marking: Marking;
+	readonly state: MarkingState;
+}
+
+export function AnswerPanel({ marking, state }: AnswerPanelProps): ReactElement | null {
+	const app = useApp();
+	const { results, open, isSaved } = state;
+	const [studentElementId, answerId] = [useId(), useId()];
+	const form = useRef<HTMLFormElement>(null);
+	const selectionKey = `${open?.student} ${open?.attempt} ${open?.question}`;
+	const previousKey = useRef<string | null>(null);
+	// Move focus to the points input when another answer opens.
+	useEffect(() => {
+		const hasChanged = previousKey.current !== null && previousKey.current !== selectionKey;
+		previousKey.current = selectionKey;
+		const isSelectingAttempt = document.activeElement instanceof HTMLSelectElement;
+		if ((hasChanged && !isSelectingAttempt) || isFocusLost())
+			(form.current?.querySelector<HTMLElement>("input:checked") ?? form.current?.querySelector("input"))?.focus();
+	}, [selectionKey]);
+	const result = results.students.find(({ student }) => student.id === open?.student);
+	if (result === undefined || open === null) return null;
+	const { student, attempts, notes } = result;
+	const attempt = attempts.find(({ id }) => id === open.attempt);
+	const mark = attempt?.marks[open.question];
+	const isReadable = attempt?.result != null && (attempt.result.isMarked || !attempt.result.flags.some(({ kind }) => kind === "incomplete"));
+	const partners = attempt?.group.flatMap((member) => (member.student.id === student.id ? [] : member.student.name)) ?? [];
+	// Not by the open question, so that the table does not move under the pointer.
+	const hasPrograms = results.questions.some(({ kind }) => kind === "program");
+	const hasFailingRun = mark?.test?.failure != null;
+	const openFailingRun = async (): Promise<void> => {
+		const session = attempt && mark && (await app.attempt(marking.importFailingRun(attempt, mark)));
+		if (session === undefined) return;
+		await app.openSession(session, 0);
+		const { current } = app.state;
+		if (current === null) return;
+		current.setSide("checks");
+		await seekFirstViolation(current);
+	};
+	const openRun = async (): Promise<void> => {
+		const run = attempt && (await app.attempt(marking.importRun(attempt, mark)));
+		if (run === undefined) return;
+		await app.openSession(run.session, run.branch);
+		if (run.atUs !== null) app.state.current?.seek(run.atUs);
+	};
+	return (
+		<section className={hasPrograms ? "marking-one has-programs" : "marking-one"} aria-label={studentLabel(result)}>
+			<header>
+				<h2 id={studentElementId}>{studentLabel(result)}</h2>
+				{isReadable && (mark?.kind !== "program" || hasFailingRun) && (
+					<button type="button" className="button" onClick={() => void (hasFailingRun ? openFailingRun() : openRun())}>
+						{hasFailingRun ? labels.openFailingRun : labels.openRun}
+					</button>
+				)}
+				<div className="marking-actions">
+					<PointsInput
+						key={student.id}
+						label={labels.overrideTotal}
+						given={result.isOverridden ? result.points : null}
+						pointsMax={markingLimits.points}
+						change={(points) => marking.decide({ kind: "total", student, points })}
+					/>
+					{attempts.length > 1 && (
+						<select
+							className="select"
+							aria-label={labels.attempts}
+							value={attempt?.id}
+							onChange={({ target }) => marking.select({ ...open, attempt: target.value })}
+						>
+							{attempts.map(({ id, files, total }, index) => (
+								<option key={id} value={id}>
+									{labels.attempt(index === 0, total.points, files[0])}
+								</option>
+							))}
+						</select>
+					)}
+				</div>
+			</header>
+			<Scroll key={selectionKey} label={studentLabel(result)} className="marking-words scroll">
+				{notes.map((reason) => (
+					<p key={reason} className="marking-flag">
+						<TriangleAlert aria-hidden="true" /> {reason}
+					</p>
+				))}
+				{partners.length > 0 && <p className="soft">{labels.partners(partners)}</p>}
+				{mark !== undefined && <Answer mark={mark} number={open.question + 1} questionCount={results.questions.length} answerId={answerId} />}
+				<p className="soft">{attempt?.files[0] ?? labels.noSubmission}</p>
+			</Scroll>
+			{attempt !== undefined && mark !== undefined && (
+				<form
+					ref={form}
+					onSubmit={(event) => {
+						event.preventDefault();
+						marking.next();
+					}}
+				>
+					<MarkFields key={selectionKey} mark={mark} describedBy={`${studentElementId} ${answerId}`} change={(fields) => marking.edit(attempt, mark, fields)} />
+					{nextUnmarked(results, open) === null ? (
+						<p className="soft">{mark.points === null ? labels.lastAnswer : isSaved ? labels.saved : labels.unsaved}</p>
+					) : (
+						<button type="submit" className="button go">
+							{mark.points === null ? labels.skip : labels.next} <ArrowRight aria-hidden="true" />
+						</button>
+					)}
+				</form>
+			)}
+		</section>
+	);
+}
+
+interface AnswerProps {
+	readonly mark: Mark;
+	readonly number: number;
+	readonly questionCount: number;
+	readonly answerId: string;
+}
+
+function Answer({ mark, number, questionCount, answerId }: AnswerProps): ReactElement {
+	return (
+		<>
+			<p className="soft">{labels.questionPosition(number, questionCount)}</p>
+			<div className="marking-asked">
+				<PlainText text={mark.asked} />
+			</div>
+			{mark.kind === "program" ? <ProgramAnswer mark={mark} answerId={answerId} /> : <WrittenAnswer mark={mark} answerId={answerId} />}
+		</>
+	);
+}
+
+function ProgramAnswer({ mark: { answer, test }, answerId }: Pick<AnswerProps, "mark" | "answerId">): ReactElement {
+	if (test === undefined)
+		return (
+			<blockquote id={answerId} className="marking-answer">
+				{labels.noAnswer}
+			</blockquote>
+		);
+	const faults = test.failure?.commands ?? [];
+	return (
+		<>
+			<div id={answerId} className="marking-expected marking-test">
+				<strong>{labels.test}</strong>
+				<p>{test.summary}</p>
+				{test.explanation !== "" && <p>{test.explanation}</p>}
+				{faults.length > 0 && <strong>{labels.faults}</strong>}
+				{faults.length > 0 && <CodeText code={faults.join("\n")} />}
+			</div>
+			<strong>{labels.program}</strong>
+			<CodeListing code={answer} />
+		</>
+	);
+}
+
+function WrittenAnswer({ mark: { kind, answer, expected, criteria }, answerId }: Pick<AnswerProps, "mark" | "answerId">): ReactElement {
+	const hasOptions = kind === "choice" || kind === "order";
+	return (
+		<>
+			<blockquote id={answerId} className="marking-answer">
+				{answer === "" ? labels.noAnswer : hasOptions ? <PlainText text={answer} /> : answer}
+			</blockquote>
+			<div className="marking-expected">
+				<strong>{labels.expected}</strong>
+				{hasOptions || kind === "write" ? <PlainText text={expected} /> : <p>{expected}</p>}
+				{criteria.length > 0 && (
+					<ul aria-label={labels.criteria}>
+						{criteria.map((criterion) => (
+							<li key={criterion}>
+								<PlainText text={criterion} />
+							</li>
+						))}
+					</ul>
+				)}
+			</div>
+		</>
+	);
+}
+
+interface MarkFieldsProps {
+	readonly mark: Mark;
+	/** Ids of the elements with the student's name and the answer. */
+	readonly describedBy: string;
+	change(fields: Partial<MarkValue>): void;
+}
+
+function MarkFields({ mark: { points, pointsMax, given }, describedBy, change }: MarkFieldsProps): ReactElement {
+	const comment = given?.value.comment ?? "";
+	return (
+		<>
+			<PointsField
+				points={points}
+				given={given?.value.points ?? null}
+				pointsMax={pointsMax}
+				describedBy={describedBy}
+				change={(changed) => change({ points: changed })}
+			/>
+			<label className="field">
+				<span>{labels.comment}</span>
+				<input
+					className="input"
+					maxLength={markingLimits.commentChars}
+					placeholder={labels.writeComment}
+					value={comment}
+					onChange={(event) => change({ comment: event.target.value })}
+				/>
+			</label>
+		</>
+	);
+}

@@ -1,0 +1,233 @@
+/** One row for each student: the status, the points of each question, and the total. */
+import { Check, CircleDot, Minus, TriangleAlert, X } from "lucide-react";
+import { memo, type ReactElement, useEffect, useRef } from "react";
+import type { QuestionMark } from "../../../shared/assignment/points.ts";
+import {
+	type ClassResults,
+	fileStatuses,
+	formatStatusCounts,
+	type QuestionSummary,
+	type StudentResult,
+	studentLabel,
+} from "../../../shared/marking/class-results.ts";
+import { useApp } from "../../parts/context.ts";
+import { strings } from "../../strings.ts";
+import { SaveMenu } from "./SaveMenu.tsx";
+import type { Marking, MarkingState } from "./state/marking.ts";
+
+const labels = strings.marking;
+
+interface MarkTableProps {
+	readonly marking: Marking;
+	readonly state: MarkingState;
+}
+
+const average = (numbers: readonly number[]): string =>
+	numbers.length === 0 ? "" : (numbers.reduce((sum, number) => sum + number, 0) / numbers.length).toFixed(1);
+
+/** Fewer right answers than this suggest a mistake in the key. */
+const suspiciousRatio = 0.25;
+
+/** Free-text answers are exempt: the teacher marks them, not the key. */
+const isSuspicious = ({ kind, rightRatio }: Pick<QuestionSummary, "kind" | "rightRatio">): boolean =>
+	kind !== "write" && kind !== "program" && rightRatio !== null && rightRatio < suspiciousRatio;
+
+export function MarkTable({ marking, state }: MarkTableProps): ReactElement {
+	const app = useApp();
+	const { title, results, open, changes } = state;
+	const { students, questions, files } = results;
+	// Listed above the table too, because their columns can be scrolled out of view.
+	const suspiciousQuestionNumbers = questions.flatMap((question, index) => (isSuspicious(question) ? index + 1 : []));
+	return (
+		<section className="marking-all" aria-labelledby="marking-title">
+			<div className="marking-head">
+				<div>
+					<h2 id="marking-title">{title}</h2>
+					<p className="soft" role="status">
+						{labels.counts(students.length, results.toMark)} {labels.reconciliation.files(formatStatusCounts(files, fileStatuses))}{" "}
+						{changes.length > 0 && labels.correction.changed(changes.length)}
+					</p>
+					{[...results.warnings, ...(suspiciousQuestionNumbers.length === 0 ? [] : [labels.checkQuestions(suspiciousQuestionNumbers)])].map((warning) => (
+						<p key={warning} className="marking-flag">
+							{warning}
+						</p>
+					))}
+				</div>
+				<div className="marking-actions">
+					<button type="button" className="button" onClick={() => app.openDialog({ kind: "reconciliation" })}>
+						{labels.reconciliation.open}
+					</button>
+					<button type="button" className="button" onClick={() => app.openDialog({ kind: "correctKey" })}>
+						{labels.correction.open}
+					</button>
+					<SaveMenu marking={marking} assignment={state.assignment} />
+				</div>
+			</div>
+			<div className="marking-scroll">
+				<table className="marking-table">
+					<thead>
+						<tr>
+							<th scope="col">{labels.student}</th>
+							<th scope="col">{labels.file}</th>
+							{questions.map(({ name, kind }, index) => (
+								<th key={name} scope="col" title={name}>
+									{index + 1}
+									<small>{labels.kinds[kind]}</small>
+								</th>
+							))}
+							<th scope="col">{labels.points}</th>
+						</tr>
+					</thead>
+					<tbody>
+						{students.map((result) => (
+							<MemoisedStudentRow
+								key={result.student.id}
+								result={result}
+								questionCount={questions.length}
+								pointsMax={results.pointsMax}
+								openQuestion={open?.student === result.student.id ? open.question : null}
+								marking={marking}
+							/>
+						))}
+					</tbody>
+					<Summary results={results} />
+				</table>
+			</div>
+			<p className="soft">{labels.note}</p>
+		</section>
+	);
+}
+
+function Summary({ results: { students, questions } }: { readonly results: ClassResults }): ReactElement {
+	return (
+		<tfoot>
+			<tr>
+				<th scope="row">{labels.correctAnswerRatio}</th>
+				<td />
+				{questions.map(({ name, kind, rightRatio }) => (
+					<td key={name}>
+						{isSuspicious({ kind, rightRatio }) && <TriangleAlert className="tone-warning" role="img" aria-label={labels.checkKey} />}{" "}
+						{rightRatio === null ? "–" : `${Math.round(rightRatio * 100)}%`}
+					</td>
+				))}
+				<td />
+			</tr>
+			<tr>
+				<th scope="row">{labels.average}</th>
+				<td />
+				{questions.map(({ name }, index) => (
+					<td key={name}>{average(students.flatMap(({ attempts: [best] }) => best?.marks[index]?.points ?? []))}</td>
+				))}
+				<td>{average(students.flatMap(({ points }) => points ?? []))}</td>
+			</tr>
+		</tfoot>
+	);
+}
+
+interface RowProps {
+	readonly result: StudentResult;
+	readonly questionCount: number;
+	readonly pointsMax: number;
+	readonly openQuestion: number | null;
+	readonly marking: Marking;
+}
+
+function Status({ result: { status, notes, attempts } }: Pick<RowProps, "result">): ReactElement {
+	if (attempts.length === 0)
+		return (
+			<td className="soft">
+				<Minus aria-hidden="true" /> {labels.noSubmission}
+			</td>
+		);
+	if (status === "marked" && notes.length === 0)
+		return (
+			<td className="tone-good">
+				<Check aria-hidden="true" /> {labels.sameRun}
+			</td>
+		);
+	return (
+		<td className={status === "unreadable" ? "tone-bad" : "tone-warning"}>
+			<TriangleAlert aria-hidden="true" /> {status === "marked" ? labels.needsReview : status}
+		</td>
+	);
+}
+
+/** Repeats the status in the sticky column, because the status column scrolls away with the questions. */
+function NameFlag({ result: { status, notes } }: Pick<RowProps, "result">): ReactElement | null {
+	if (status === "no submission" || (status === "marked" && notes.length === 0)) return null;
+	return <TriangleAlert className={status === "unreadable" ? "tone-bad" : "tone-warning"} aria-hidden="true" />;
+}
+
+function StudentRow({ result, questionCount, pointsMax, openQuestion, marking }: RowProps): ReactElement {
+	const {
+		student,
+		distinction,
+		points,
+		isOverridden,
+		attempts: [best],
+	} = result;
+	const select = (question: number): void => marking.select({ student: student.id, attempt: best?.id ?? null, question });
+	const row = useRef<HTMLTableRowElement>(null);
+	useEffect(() => {
+		if (openQuestion !== null)
+			(row.current?.querySelectorAll(".marking-cell")[openQuestion] ?? row.current)?.scrollIntoView({ block: "nearest", inline: "nearest" });
+	}, [openQuestion]);
+	const emptyColumns = questionCount - (best?.marks.length ?? 0);
+	return (
+		<tr ref={row} aria-current={openQuestion === null ? undefined : "true"}>
+			<th scope="row">
+				<button type="button" className="marking-name" onClick={() => select(0)}>
+					<NameFlag result={result} />
+					{student.name} {distinction !== "" && <small>{distinction}</small>}
+				</button>
+			</th>
+			<Status result={result} />
+			{best?.marks.map((mark, index) => (
+				<td key={mark.name}>
+					<button
+						type="button"
+						className="marking-cell"
+						aria-label={labels.cell(studentLabel(result), index + 1, labels.state[mark.state], mark.points)}
+						onClick={() => select(index)}
+					>
+						<Points mark={mark} />
+					</button>
+				</td>
+			))}
+			{emptyColumns > 0 && (
+				<td colSpan={emptyColumns} className="marking-reason">
+					{best?.problem?.reason}
+				</td>
+			)}
+			<td className="marking-sum">
+				{points === null ? "–" : labels.pointsOutOf(String(points), String(pointsMax))}
+				{isOverridden && <small>{labels.overridden}</small>}
+			</td>
+		</tr>
+	);
+}
+
+/** Results are recomputed on each keystroke, so rows are compared by their displayed content. */
+function serialiseRow({
+	result: {
+		attempts: [best],
+		...result
+	},
+	marking: _,
+	...props
+}: RowProps): string {
+	return JSON.stringify([result, props, best?.id, best?.marks.map(({ state, points }) => [state, points])]);
+}
+
+const MemoisedStudentRow = memo(StudentRow, (before, after) => serialiseRow(before) === serialiseRow(after));
+
+function Points({ mark: { state, points } }: { readonly mark: QuestionMark }): ReactElement {
+	if (state === "toMark") return <span className="marking-wait">{labels.toMark}</span>;
+	if (state === "none") return <span className="soft">{labels.none}</span>;
+	const [Icon, tone] = state === "right" ? ([Check, "tone-good"] as const) : state === "wrong" ? ([X, "tone-bad"] as const) : ([CircleDot, ""] as const);
+	return (
+		<span className={tone}>
+			<Icon aria-hidden="true" /> {points}
+		</span>
+	);
+}

@@ -1,0 +1,136 @@
+/** The marking screen: a table of all students, with the selected answer beside it. */
+import { KeyRound, LoaderCircle } from "lucide-react";
+import { type ReactElement, useEffect, useState } from "react";
+import { assignmentLimits } from "../../../shared/assignment/assignment.ts";
+import type { CallReply } from "../../../shared/contract/calls.ts";
+import { useApp } from "../../parts/context.ts";
+import { NoticeRows } from "../../parts/Notices.tsx";
+import { PickButton } from "../../parts/PickButton.tsx";
+import { Scroll } from "../../parts/Scroll.tsx";
+import { TopBar } from "../../parts/TopBar.tsx";
+import { readFileText } from "../../state/file-text.ts";
+import { useStore } from "../../state/store.ts";
+import { strings } from "../../strings.ts";
+import { AnswerPanel } from "./AnswerPanel.tsx";
+import { MarkTable } from "./MarkTable.tsx";
+
+const labels = strings.marking;
+
+export function MarkingScreen(): ReactElement {
+	const app = useApp();
+	const { marking } = app;
+	const state = useStore(marking.store, ({ opened }) => opened);
+	useEffect(() => {
+		const save = (): void => void marking.save();
+		// Save before unloading starts; after that, nothing can be sent.
+		window.addEventListener("beforeunload", save);
+		return () => {
+			window.removeEventListener("beforeunload", save);
+			save();
+		};
+	}, [marking]);
+	const isIdle = state !== null && state.progress === null;
+	useEffect(() => {
+		// Another tab or process may have changed the marks or the key.
+		const refresh = (): void => void app.attempt(marking.refresh());
+		if (isIdle) window.addEventListener("focus", refresh);
+		return () => window.removeEventListener("focus", refresh);
+	}, [app, marking, isIdle]);
+	const openKey = async ([file]: readonly File[]): Promise<void> => {
+		// Dismiss errors about a previously opened file.
+		for (const { id, tone } of app.state.notices) if (tone === "fault") app.messages.dismiss(id);
+		if (file !== undefined) await app.attempt(readFileText(file, assignmentLimits.fileBytes).then((key) => marking.openKey(key)));
+	};
+	const addFiles = (files: readonly File[]): void => void app.attempt(marking.add(files));
+	const leave = (): void => {
+		marking.close();
+		app.goHome("teacher");
+	};
+	return (
+		<div className="screen">
+			<TopBar back={{ label: strings.teacher.title, onClick: leave }} title={labels.title}>
+				{state !== null && (
+					<>
+						<PickButton label={labels.openFiles} onPick={addFiles} />
+						<PickButton label={labels.openFolder} isFolder onPick={addFiles} />
+					</>
+				)}
+			</TopBar>
+			<main className={state === null || state.records.files.length === 0 ? "marking is-empty" : "marking"} tabIndex={-1}>
+				<div>
+					<NoticeRows />
+					{state !== null && <Warnings warnings={state.warnings} dismiss={() => marking.setWarnings([])} />}
+					{state?.progress != null && (
+						<p className="marking-progress" role="status">
+							<LoaderCircle className="turning" aria-hidden="true" />{" "}
+							{labels[state.progress.kind === "reading" ? "reading" : "progress"](state.progress.done, state.progress.total)}
+						</p>
+					)}
+				</div>
+				{state === null ? (
+					<div className="marking-begin">
+						<p>{labels.openKeyHint}</p>
+						<PickButton label={labels.openKey} accept=".json" isSingle icon={KeyRound} onPick={(files) => void openKey(files)} />
+						<StartedAssignments />
+					</div>
+				) : state.records.files.length === 0 ? (
+					state.progress === null && (
+						<div className="marking-begin">
+							<h2>{state.title}</h2>
+							<p>{labels.openHandInsHint}</p>
+							<PickButton label={labels.openFolder} isFolder onPick={addFiles} />
+							<PickButton label={labels.openFiles} onPick={addFiles} />
+						</div>
+					)
+				) : (
+					<>
+						<MarkTable marking={marking} state={state} />
+						<AnswerPanel marking={marking} state={state} />
+					</>
+				)}
+			</main>
+		</div>
+	);
+}
+
+function Warnings({ warnings, dismiss }: { readonly warnings: readonly string[]; dismiss(): void }): ReactElement | null {
+	if (warnings.length === 0) return null;
+	return (
+		<div className="marking-warnings" role="alert">
+			<Scroll label={labels.warnings} className="scroll">
+				{warnings.map((warning) => (
+					<p key={warning} className="marking-flag">
+						{warning}
+					</p>
+				))}
+			</Scroll>
+			<button type="button" className="button quiet" onClick={dismiss}>
+				{strings.app.close}
+			</button>
+		</div>
+	);
+}
+
+/** Lists assignments whose marking can be resumed. */
+function StartedAssignments(): ReactElement | null {
+	const app = useApp();
+	const [assignments, setAssignments] = useState<CallReply<"marking.list">["assignments"]>([]);
+	useEffect(() => {
+		void app.attempt(app.marking.listStarted()).then((started) => setAssignments(started ?? []));
+	}, [app]);
+	if (assignments.length === 0) return null;
+	return (
+		<>
+			<p>{labels.resumeHint}</p>
+			<ul className="rows">
+				{assignments.map(({ assignment, title }) => (
+					<li key={assignment}>
+						<button type="button" className="shelf-row" onClick={() => void app.attempt(app.marking.continue(assignment))}>
+							{title}
+						</button>
+					</li>
+				))}
+			</ul>
+		</>
+	);
+}

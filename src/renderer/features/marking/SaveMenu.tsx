@@ -1,0 +1,60 @@
+/** Saves tables, feedback and the key, or removes the marking from this computer. */
+import * as Menu from "@radix-ui/react-dropdown-menu";
+import { Download } from "lucide-react";
+import { type ReactElement, useState } from "react";
+import type { Gradebook } from "../../../shared/marking/gradebooks.ts";
+import { useApp } from "../../parts/context.ts";
+import { strings } from "../../strings.ts";
+import type { Marking } from "./state/marking.ts";
+
+const labels = strings.marking;
+const gradebooks = ["table", "moodle", "moodle-gradebook", "canvas"] as const satisfies readonly Gradebook[];
+const downloads = ["feedback", "reconciliation", "key"] as const;
+
+export function SaveMenu({ marking, assignment }: { readonly marking: Marking; readonly assignment: string }): ReactElement {
+	const app = useApp();
+	/** Removing needs a second click. */
+	const [isRemoving, setRemoving] = useState(false);
+	const remove = (event: Event): void => {
+		if (isRemoving) void app.attempt(marking.remove());
+		else event.preventDefault();
+		setRemoving(!isRemoving);
+	};
+	const download = async (kind: (typeof downloads)[number]): Promise<void> => {
+		if (await marking.save()) await app.save((await app.client.call("marking.download", { assignment, kind })).file.ticket);
+	};
+	const saveTable = async (gradebook: Gradebook): Promise<void> => {
+		if (gradebook === "moodle" || gradebook === "canvas") return app.openDialog({ kind: "fillGradebook", gradebook });
+		if (!(await marking.save())) return;
+		const reply = await app.client.call("marking.table", { assignment, gradebook, fill: null, column: null, overwrite: false });
+		if (reply.kind !== "exported") return;
+		if (reply.warnings.length > 0) marking.setWarnings(reply.warnings);
+		await app.save(reply.file.ticket);
+	};
+	return (
+		<Menu.Root modal={false} onOpenChange={() => setRemoving(false)}>
+			<Menu.Trigger asChild>
+				<button type="button" className="button">
+					<Download aria-hidden="true" /> {labels.save}
+				</button>
+			</Menu.Trigger>
+			<Menu.Portal>
+				<Menu.Content className="menu" align="end" collisionPadding={8}>
+					{gradebooks.map((gradebook) => (
+						<Menu.Item key={gradebook} className="menu-item" onSelect={() => void app.attempt(saveTable(gradebook))}>
+							{labels.gradebooks[gradebook]}
+						</Menu.Item>
+					))}
+					{downloads.map((kind) => (
+						<Menu.Item key={kind} className="menu-item" onSelect={() => void app.attempt(download(kind))}>
+							{labels.downloads[kind]}
+						</Menu.Item>
+					))}
+					<Menu.Item className="menu-item" onSelect={remove}>
+						{isRemoving ? labels.confirmRemove : labels.remove}
+					</Menu.Item>
+				</Menu.Content>
+			</Menu.Portal>
+		</Menu.Root>
+	);
+}

@@ -1,0 +1,270 @@
+/**
+ * Controls the marking of a class's submissions (hand-ins): the records, the open answer and unsaved input. Outlives the marking
+ * screen.
+ */
+import { type CallReply, uploadPartBytesMax } from "../../../../shared/contract/calls.ts";
+import type { LabClient } from "../../../../shared/contract/client.ts";
+import { type Attempt, type Mark, toMarkTarget } from "../../../../shared/marking/attempts.ts";
+import { type ClassResults, deriveClassResults } from "../../../../shared/marking/class-results.ts";
+import type { KeyCorrection } from "../../../../shared/marking/key-correction.ts";
+import { type Decision, emptyMark, type MarkEdit, type MarkValue } from "../../../../shared/marking/records.ts";
+import { Store } from "../../../state/store.ts";
+import type { UnsavedItem } from "../../../state/unsaved-work.ts";
+import { strings } from "../../../strings.ts";
+import { nextUnmarked, type OpenAnswer, preserveSelection } from "./marking-order.ts";
+import { describeUnsavedMarks } from "./unsaved-marks.ts";
+
+type MarkingView = CallReply<"marking.open">;
+
+export interface MarkingState extends MarkingView {
+	/** Derived from `records` and the unsaved input. */
+	readonly results: ClassResults;
+	readonly isSaved: boolean;
+	readonly open: OpenAnswer | null;
+	readonly progress: { readonly kind: "reading" | "marking"; readonly done: number; readonly total: number } | null;
+}
+
+interface UnsavedChange {
+	readonly assignment: string;
+	readonly change: MarkEdit | Decision;
+	isSent: boolean;
+}
+
+/** The file's path without the selected folder, unless that folder names a Moodle participant. */
+function submissionPath({ webkitRelativePath: path = "", name }: File & { readonly webkitRelativePath?: string }): string {
+	const parts = path.split("/");
+	return (parts.slice(parts[0]?.includes("_assignsubmission_") ? 0 : 1).join("/") || name).replaceAll("\\", "/");
+}
+
+const saveDebounceMs = 400;
+
+export interface MarkingDependencies {
+	readonly client: Pick<LabClient, "call" | "on">;
+	fail(error: unknown): void;
+}
+
+export class Marking {
+	/** `opened` is null while no answer key is open. */
+	readonly store = new Store<{ readonly opened: MarkingState | null }>({ opened: null });
+	readonly #client: MarkingDependencies["client"];
+	readonly #fail: MarkingDependencies["fail"];
+	#unsaved: UnsavedChange[] = [];
+	#saveTimer: ReturnType<typeof setTimeout> | undefined;
+	#saving: Promise<unknown> = Promise.resolve();
+	/** Serialises uploads and marking runs. */
+	#workQueue: Promise<unknown> = Promise.resolve();
+
+	constructor({ client, fail }: MarkingDependencies) {
+		this.#client = client;
+		this.#fail = fail;
+		client.on("making", ({ done, total }) => {
+			if (this.#state?.progress?.kind === "marking") this.#set(this.#assignment, { progress: { kind: "marking", done, total } });
+		});
+	}
+
+	get #state(): MarkingState | null {
+		return this.store.get().opened;
+	}
+
+	get #assignment(): string {
+		return this.#state?.assignment ?? "";
+	}
+
+	/** Ignores replies for an assignment that is no longer open. */
+	#set(assignment: string, changes: Partial<MarkingState>): void {
+		if (this.#state?.assignment === assignment) this.store.set({ opened: { ...this.#state, ...changes } });
+	}
+
+	#derive(view: MarkingView, open: OpenAnswer | null): Omit<MarkingState, "progress"> {
+		const changes = this.#unsaved.flatMap(({ assignment, change }) => (assignment === view.assignment ? change : []));
+		const marks = [...view.records.marks, ...changes.filter((entry) => "target" in entry).map(({ target, after }) => ({ target, value: after, revision: "" }))];
+		const results = deriveClassResults({ ...view.records, marks, decisions: [...view.records.decisions, ...changes.filter((entry) => "kind" in entry)] });
+		return { ...view, results, isSaved: changes.length === 0, open: preserveSelection(results, open) };
+	}
+
+	#update(view: MarkingView): void {
+		const warnings = [...new Set([...(this.#state?.warnings ?? []), ...view.warnings])];
+		this.#set(view.assignment, this.#derive({ ...view, warnings }, this.#state?.open ?? null));
+	}
+
+	/** Opens an answer key, restores its earlier hand-ins, and resumes interrupted marking. */
+	async openKey(key: string): Promise<void> {
+		await this.save();
+		await this.#open(await this.#client.call("marking.open", { key }));
+	}
+
+	/** Reopens an assignment from `listStarted`. */
+	async continue(assignment: string): Promise<void> {
+		await this.#open(await this.#client.call("marking.continue", { assignment }));
+	}
+
+	/** Assignments whose marking was started on this computer. */
+	async listStarted(): Promise<CallReply<"marking.list">["assignments"]> {
+		return (await this.#client.call("marking.list", {})).assignments;
+	}
+
+	async #open(view: MarkingView): Promise<void> {
+		this.store.set({ opened: { ...this.#derive(view, null), progress: null } });
+		if (!view.isComplete) await this.#markAfter(() => this.save());
+	}
+
+	async refresh(): Promise<void> {
+		this.#update(await this.#client.call("marking.continue", { assignment: this.#assignment }));
+	}
+
+	/** Uploads files and marks them. A file that cannot be read becomes a warning. */
+	async add(files: readonly File[]): Promise<void> {
+		if (files.length === 0) return;
+		await this.#markAfter(async (assignment) => {
+			for (const [done, file] of files.entries()) {
+				this.#set(assignment, { progress: { kind: "reading", done, total: files.length } });
+				try {
+					await this.#client.call("marking.add", { assignment, upload: await this.#upload(file), path: submissionPath(file) });
+				} catch (error) {
+					this.#set(assignment, { warnings: [...(this.#state?.warnings ?? []), strings.marking.notAdded(submissionPath(file), (error as Error).message)] });
+				}
+			}
+		});
+	}
+
+	/** Corrects the answer key and marks again. Null undoes the last correction. */
+	correct(correction: KeyCorrection | null): Promise<void> {
+		return this.#markAfter(async (assignment) => {
+			await this.save();
+			await this.#client.call("marking.correct", { assignment, correction });
+		});
+	}
+
+	async setRoster(table: string): Promise<void> {
+		await this.#client.call("marking.roster", { assignment: this.#assignment, table });
+		await this.refresh();
+	}
+
+	#markAfter(prepare: (assignment: string) => Promise<unknown>): Promise<void> {
+		const assignment = this.#assignment;
+		const run = async (): Promise<void> => {
+			try {
+				await prepare(assignment);
+				this.#set(assignment, { progress: { kind: "marking", done: 0, total: 0 } });
+				this.#update(await this.#client.call("marking.run", { assignment }));
+			} finally {
+				this.#set(assignment, { progress: null });
+			}
+		};
+		const finished = this.#workQueue.then(run, run);
+		this.#workQueue = finished;
+		return finished;
+	}
+
+	/** Uploads cannot be empty, so an empty file becomes a space. It is unreadable either way. */
+	async #upload(file: File): Promise<string> {
+		const content = file.size === 0 ? new Blob([" "]) : file;
+		const readPart = async (offset: number): Promise<Uint8Array> => new Uint8Array(await content.slice(offset, offset + uploadPartBytesMax).arrayBuffer());
+		// Read first, so that a locked file does not occupy one of the few upload slots.
+		const firstPart = await readPart(0);
+		const { upload } = await this.#client.call("uploads.begin", { name: file.name, bytes: content.size });
+		for (let offset = 0; offset < content.size; offset += uploadPartBytesMax)
+			await this.#client.call("uploads.part", { upload, part: offset === 0 ? firstPart : await readPart(offset) });
+		return upload;
+	}
+
+	/** Removes Quorate's copies of the hand-ins, and the marks. */
+	async remove(): Promise<void> {
+		const assignment = this.#assignment;
+		await this.#client.call("marking.remove", { assignment });
+		this.#unsaved = this.#unsaved.filter((entry) => entry.assignment !== assignment);
+		this.store.set({ opened: null });
+	}
+
+	close(): void {
+		void this.save();
+		this.store.set({ opened: null });
+	}
+
+	setWarnings(warnings: readonly string[]): void {
+		this.#set(this.#assignment, { warnings });
+	}
+
+	select(open: OpenAnswer | null): void {
+		this.#set(this.#assignment, { open });
+		void this.save();
+	}
+
+	/** Opens the next unmarked answer. */
+	next(): void {
+		if (this.#state !== null) this.select(nextUnmarked(this.#state.results, this.#state.open) ?? this.#state.open);
+	}
+
+	/** Edits a mark. The change is shown at once, and saved when the teacher stops typing. */
+	edit(attempt: Attempt, mark: Mark, fields: Partial<MarkValue>): void {
+		const [target, currentValue] = [toMarkTarget(attempt, mark), mark.given?.value ?? emptyMark];
+		const last = this.#unsaved.at(-1);
+		const queued = last?.isSent === false && "target" in last.change ? last.change : null;
+		const isSameTarget = queued?.target.attempt === target.attempt && queued.target.question === target.question;
+		if (isSameTarget) this.#unsaved.pop();
+		this.#enqueue({ target, before: isSameTarget ? queued.before : currentValue, after: { ...currentValue, ...fields } });
+	}
+
+	decide(decision: Decision): void {
+		this.#enqueue(decision);
+		void this.save();
+	}
+
+	#enqueue(change: UnsavedChange["change"]): void {
+		if (this.#state === null) return;
+		this.#unsaved.push({ assignment: this.#assignment, change, isSent: false });
+		this.#update(this.#state);
+		clearTimeout(this.#saveTimer);
+		this.#saveTimer = setTimeout(() => void this.save(), saveDebounceMs);
+	}
+
+	/**
+	 * Sends unsaved input at once, also while the page unloads. Failed input is retried on the next save. @returns whether all input
+	 * is saved
+	 */
+	async save(): Promise<boolean> {
+		clearTimeout(this.#saveTimer);
+		const batches = Map.groupBy(
+			this.#unsaved.filter(({ isSent }) => !isSent),
+			({ assignment }) => assignment,
+		);
+		this.#saving = Promise.all([this.#saving, ...Array.from(batches, ([assignment, batch]) => this.#send(assignment, batch))]).then(() => {});
+		await this.#saving;
+		return this.#state?.isSaved !== false;
+	}
+
+	listUnsaved(): readonly UnsavedItem[] {
+		return describeUnsavedMarks(
+			this.#unsaved.map(({ change }) => change),
+			this.#state?.results.students ?? [],
+		);
+	}
+
+	async #send(assignment: string, batch: readonly UnsavedChange[]): Promise<void> {
+		for (const unsaved of batch) unsaved.isSent = true;
+		try {
+			const { conflicts, ...saved } = await this.#client.call("marking.save", { assignment, changes: batch.map(({ change }) => change) });
+			// If an earlier batch failed, keep this one queued behind it, so that the retry of the older input cannot overwrite it.
+			const isInOrder = this.#unsaved.find((entry) => entry.assignment === assignment) === batch[0];
+			if (isInOrder) this.#unsaved = this.#unsaved.filter((entry) => !batch.includes(entry));
+			if (this.#state?.assignment === assignment) this.#update({ ...this.#state, records: { ...this.#state.records, ...saved }, warnings: conflicts });
+		} catch (error) {
+			this.#fail(error);
+		} finally {
+			for (const unsaved of batch) unsaved.isSent = false;
+		}
+	}
+
+	/** Copies a hand-in into the library, with the run that an answer is about. */
+	async importRun({ result }: Attempt, mark: Mark | undefined): Promise<CallReply<"marking.look"> & { readonly branch: number; readonly atUs: number | null }> {
+		const [run, branch, atUs] = mark === undefined || mark.run === null ? [0, 0, null] : [mark.run, mark.branch, mark.atUs];
+		await this.save();
+		return { ...(await this.#client.call("marking.look", { assignment: this.#assignment, hash: result?.hash ?? "", run })), branch, atUs };
+	}
+
+	/** Repeats the run in which the student's program failed. @returns its session */
+	async importFailingRun({ result }: Attempt, { name }: Mark): Promise<string> {
+		await this.save();
+		return (await this.#client.call("marking.failingRun", { assignment: this.#assignment, hash: result?.hash ?? "", question: name })).session;
+	}
+}

@@ -1,0 +1,28 @@
+/** Describes the marks and decisions that are not stored, for a teacher who must repeat them. Pure. */
+import { type ClassResults, studentLabel } from "../../../../shared/marking/class-results.ts";
+import type { Decision, MarkEdit } from "../../../../shared/marking/records.ts";
+import type { UnsavedItem } from "../../../state/unsaved-work.ts";
+import { strings } from "../../../strings.ts";
+
+const labels = strings.unsavedWork;
+
+/** @param students of the open assignment; the marks of another one name their attempt instead */
+export function describeUnsavedMarks(changes: readonly (MarkEdit | Decision)[], students: ClassResults["students"]): readonly UnsavedItem[] {
+	const lines = new Map<string, string>();
+	for (const change of changes) {
+		if ("target" in change) {
+			const { attempt, question } = change.target;
+			const author = students.find(({ attempts }) => attempts.some(({ id }) => id === attempt));
+			lines.set(
+				`${attempt} ${question}`,
+				labels.mark(author === undefined ? attempt : studentLabel(author), question, change.after.points, change.after.comment),
+			);
+		} else if (change.kind === "total") lines.set(change.student.id, labels.total(change.student.name, change.points));
+	}
+	const place = strings.marking.title;
+	const hasAuthors = changes.some((change) => "kind" in change && change.kind === "authors");
+	return [
+		...(lines.size > 0 ? [{ place, name: labels.marks, text: [...lines.values()].join("\n") }] : []),
+		...(hasAuthors ? [{ place, name: labels.authors, text: null }] : []),
+	];
+}

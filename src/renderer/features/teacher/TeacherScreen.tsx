@@ -1,0 +1,28 @@
+/** The teachers' screen: an answer page and question exports for each lesson, and links to creating and marking assignments. */
+import { ClipboardCheck, FilePlus2 } from "lucide-react";
+import type { ReactElement } from "react";
+import { useApp } from "../../parts/context.ts";
+import { NoticeRows } from "../../parts/Notices.tsx";
+import { TopBar } from "../../parts/TopBar.tsx";
+import { strings } from "../../strings.ts";
+import { LessonPages } from "./LessonPages.tsx";
+
+export function TeacherScreen(): ReactElement {
+	const app = useApp();
+	return (
+		<div className="screen">
+			<TopBar back={{ label: strings.startPage.toStart, onClick: () => app.goHome() }} title={strings.teacher.title}>
+				<button type="button" className="button" onClick={() => app.openDialog({ kind: "makeAssignment" })}>
+					<FilePlus2 aria-hidden="true" /> {strings.making.title}
+				</button>
+				<button type="button" className="button" onClick={() => app.goHome("marking")}>
+					<ClipboardCheck aria-hidden="true" /> {strings.marking.title}
+				</button>
+			</TopBar>
+			<main className="teacher-page" tabIndex={-1}>
+				<NoticeRows />
+				<LessonPages />
+			</main>
+		</div>
+	);
+}

@@ -1,0 +1,110 @@
+/** The workbench's left half: file tabs, the editor, its problems, and the buttons that save and test. */
+import * as Menu from "@radix-ui/react-dropdown-menu";
+import * as Tabs from "@radix-ui/react-tabs";
+import { CircleAlert, Ellipsis, FilePen, FlaskConical, RotateCcw, Save, Square } from "lucide-react";
+import { type ReactElement, type ReactNode, useEffect, useRef, useState } from "react";
+import { useApp } from "../../parts/context.ts";
+import { useStore } from "../../state/store.ts";
+import { strings } from "../../strings.ts";
+import { CodeNotices, type Prompt } from "./CodeNotices.tsx";
+import { mountCodeView } from "./code-view.ts";
+import { useWorkbench, useWorkbenchState } from "./context.ts";
+import { ProblemLine } from "./ProblemLine.tsx";
+
+const labels = strings.workbench;
+
+export function CodePane({ actions }: { readonly actions: ReactNode }): ReactElement {
+	const workbench = useWorkbench();
+	const path = useWorkbenchState((state) => state.path);
+	const problems = useWorkbenchState((state) => state.problems);
+	const paths = useStore(workbench.files.store, ({ texts }) => [...texts.keys()].join("\n")).split("\n");
+	const saveState = useStore(workbench.source.store, (state) => state.saveState);
+	const [prompt, setPrompt] = useState<Prompt | null>(null);
+	return (
+		<Tabs.Root asChild value={path} onValueChange={(selected) => workbench.store.set({ path: selected })}>
+			<section className="workbench-code" aria-label={labels.code}>
+				<div className="workbench-head">
+					<Tabs.List className="tabs" aria-label={labels.files}>
+						{paths.map((tab, index) => (
+							<Tabs.Trigger key={tab} value={tab} className="tab mono" id={`workbench-file-${index}`} aria-controls="workbench-editor">
+								{tab}
+								{problems.some((problem) => problem.path === tab) && <CircleAlert size={15} className="tone-bad" role="img" aria-label={labels.hasProblem} />}
+							</Tabs.Trigger>
+						))}
+					</Tabs.List>
+					<span className={saveState === "failed" ? "workbench-saved tone-bad" : "workbench-saved soft"}>{labels.saveStates[saveState]}</span>
+					<MoreMenu onPrompt={setPrompt} />
+				</div>
+				<CodeNotices prompt={prompt} onClose={() => setPrompt(null)} />
+				<Editor path={path} tabId={`workbench-file-${paths.indexOf(path)}`} />
+				<ProblemLine />
+				<div className="workbench-foot">
+					<MainButtons />
+					<div className="workbench-actions">{actions}</div>
+				</div>
+			</section>
+		</Tabs.Root>
+	);
+}
+
+function Editor({ path, tabId }: { readonly path: string; readonly tabId: string }): ReactElement {
+	const workbench = useWorkbench();
+	const host = useRef<HTMLDivElement>(null);
+	useEffect(() => (host.current === null ? undefined : mountCodeView(host.current, workbench, path)), [workbench, path]);
+	return <div id="workbench-editor" className="workbench-editor" role="tabpanel" aria-labelledby={tabId} ref={host} />;
+}
+
+function MainButtons(): ReactElement {
+	const app = useApp();
+	const workbench = useWorkbench();
+	const isTesting = useStore(workbench.test.store, ({ test }) => test.kind === "running");
+	return (
+		<>
+			<button type="button" className="button" title={labels.saveHint} onClick={() => void app.attempt(workbench.save())}>
+				<Save aria-hidden="true" /> {labels.save}
+			</button>
+			<button
+				type="button"
+				className={isTesting ? "button" : "button primary"}
+				title={isTesting ? undefined : labels.test.hint}
+				// The second click of a double click would cancel the test.
+				onClick={({ detail }) => (isTesting ? detail < 2 && workbench.test.cancel() : void app.attempt(workbench.runTest()))}
+			>
+				{isTesting ? <Square aria-hidden="true" /> : <FlaskConical aria-hidden="true" />} {isTesting ? labels.test.cancel : labels.test.button}
+			</button>
+		</>
+	);
+}
+
+function MoreMenu({ onPrompt }: { readonly onPrompt: (prompt: Prompt) => void }): ReactElement | null {
+	const app = useApp();
+	const workbench = useWorkbench();
+	const { source } = workbench;
+	if (source.starter === undefined && source.editElsewhere === undefined) return null;
+	const editElsewhere = async (): Promise<void> => {
+		await workbench.files.save();
+		const path = await source.editElsewhere?.(workbench.state.path);
+		if (path !== undefined) onPrompt({ kind: "elsewhere", path });
+	};
+	return (
+		<Menu.Root modal={false}>
+			<Menu.Trigger className="button quiet icon" aria-label={labels.more} title={labels.more}>
+				<Ellipsis aria-hidden="true" />
+			</Menu.Trigger>
+			<Menu.Portal>
+				<Menu.Content className="menu" align="end" collisionPadding={8}>
+					{source.editElsewhere !== undefined && (
+						<Menu.Item className="menu-item" onSelect={() => void app.attempt(editElsewhere())}>
+							<FilePen size={16} aria-hidden="true" /> {labels.editElsewhere}
+						</Menu.Item>
+					)}
+					{source.starter !== undefined && (
+						<Menu.Item className="menu-item" onSelect={() => onPrompt({ kind: "reset" })}>
+							<RotateCcw size={16} aria-hidden="true" /> {labels.reset}
+						</Menu.Item>
+					)}
+				</Menu.Content>
+			</Menu.Portal>
+		</Menu.Root>
+	);
+}

@@ -1,0 +1,78 @@
+/** The tabs below the workbench's topology. */
+import * as Tabs from "@radix-ui/react-tabs";
+import { type ReactElement, useContext, useEffect } from "react";
+import { RunContext, useRun, useRunState } from "../../parts/context.ts";
+import { useStore } from "../../state/store.ts";
+import { strings } from "../../strings.ts";
+import { Checks } from "../explore/panels/Checks.tsx";
+import { Events } from "../explore/panels/Events.tsx";
+import { Inspector } from "../explore/panels/inspect/Inspector.tsx";
+import type { OpenSource } from "../explore/panels/program/CrashError.tsx";
+import { ProgramLog } from "../explore/panels/program/ProgramLog.tsx";
+import { ProgramStates } from "../explore/panels/program/ProgramStates.tsx";
+import { ProgramSteps } from "../explore/panels/program/ProgramSteps.tsx";
+import { useWorkbench, useWorkbenchState } from "./context.ts";
+import { ScenarioRow } from "./ScenarioRow.tsx";
+import { type WorkbenchPanel, workbenchPanels } from "./state/workbench-controller.ts";
+import { unattendedEventsMax } from "./state/workbench-run.ts";
+import { TestPanel } from "./TestPanel.tsx";
+
+const labels = strings.workbench;
+
+export function RunPanels(): ReactElement {
+	const workbench = useWorkbench();
+	const run = useContext(RunContext);
+	const panel = useWorkbenchState((state) => state.panel);
+	// Selecting a node and the menu's actions ask for Explore's side panels, which one tab stands in for.
+	useEffect(() => {
+		if (run === null || panel === "inspect") return;
+		run.setSide("nodes");
+		return run.store.subscribe(() => {
+			if (run.state.side === "inspect" || run.state.side === "events") workbench.store.set({ panel: "inspect" });
+		});
+	}, [workbench, run, panel]);
+	return (
+		<Tabs.Root className="workbench-panels" value={panel} onValueChange={(value) => workbench.store.set({ panel: value as WorkbenchPanel })}>
+			<Tabs.List className="tabs" aria-label={labels.panelList}>
+				{workbenchPanels.map((tab) => (
+					<Tabs.Trigger key={tab} value={tab} className="tab">
+						{labels.panels[tab]}
+					</Tabs.Trigger>
+				))}
+			</Tabs.List>
+			{workbenchPanels.map((tab) => (
+				<Tabs.Content key={tab} value={tab} className="workbench-panel" tabIndex={-1}>
+					{tab === "test" ? <TestPanel /> : run !== null && <RunPanel panel={tab} />}
+				</Tabs.Content>
+			))}
+		</Tabs.Root>
+	);
+}
+
+/** The panels whose buttons start a new run are not remounted for it, so that they keep the focus. */
+function RunPanel({ panel }: { readonly panel: Exclude<WorkbenchPanel, "test"> }): ReactElement {
+	const workbench = useWorkbench();
+	const showsEvents = useRunState(({ side }) => side === "events");
+	const runError = useStore(workbench.runs.store, (state) => state.runError);
+	const isOverLimit = useRunState(({ run }) => run.mode === "paused" && run.events > unattendedEventsMax);
+	const { id } = useRun();
+	const openSource: OpenSource = ({ file, line }) => workbench.goTo(file, line);
+	switch (panel) {
+		case "checks":
+			return (
+				<>
+					<ScenarioRow />
+					{isOverLimit && <p className="workbench-limit tone-warning">{labels.overLimit(unattendedEventsMax)}</p>}
+					{runError === "" ? <Checks /> : <p className="empty tone-bad">{runError}</p>}
+				</>
+			);
+		case "states":
+			return <ProgramStates key={id} />;
+		case "steps":
+			return <ProgramSteps key={id} onOpenSource={openSource} />;
+		case "log":
+			return <ProgramLog key={id} onOpenSource={openSource} />;
+		case "inspect":
+			return showsEvents ? <Events key={id} /> : <Inspector />;
+	}
+}

@@ -1,0 +1,57 @@
+/** The seed and the added faults of the workbench's run, which Save keeps. */
+import * as Menu from "@radix-ui/react-dropdown-menu";
+import { ChevronDown, Dices, X } from "lucide-react";
+import type { ReactElement } from "react";
+import { useRun, useRunState } from "../../parts/context.ts";
+import { NoWrapUnits } from "../../parts/NoWrapUnits.tsx";
+import { useStore } from "../../state/store.ts";
+import { strings } from "../../strings.ts";
+import { useWorkbench } from "./context.ts";
+import { faultText } from "./state/fault-text.ts";
+
+const labels = strings.workbench;
+const noFaults: readonly string[] = [];
+
+export function ScenarioRow(): ReactElement {
+	const workbench = useWorkbench();
+	const { plan } = useRun();
+	const seed = useRunState((state) => state.run.seed);
+	const faults = useStore(workbench.runs.store, ({ run }) => run?.inputs.scenario.faults ?? noFaults);
+	const keep = (kept: readonly string[]) => () => void workbench.changeScenario({ faults: kept });
+	return (
+		<div className="workbench-scenario">
+			<span className="number">{labels.seed(seed)}</span>
+			<button
+				type="button"
+				className="button quiet icon"
+				aria-label={labels.nextSeed}
+				title={labels.nextSeed}
+				onClick={() => void workbench.changeScenario({ seed: seed + 1 })}
+			>
+				<Dices size={17} aria-hidden="true" />
+			</button>
+			<Menu.Root modal={false}>
+				<Menu.Trigger className="button quiet">
+					{labels.faults.count(faults.length)} <ChevronDown size={16} aria-hidden="true" />
+				</Menu.Trigger>
+				<Menu.Portal>
+					<Menu.Content className="menu workbench-faults" align="start" collisionPadding={8}>
+						{faults.map((line, index) => (
+							// biome-ignore lint/suspicious/noArrayIndexKey: a line can occur twice
+							<Menu.Item key={index} className="menu-item" aria-label={labels.faults.remove(faultText(line, plan))} onSelect={keep(faults.toSpliced(index, 1))}>
+								<X size={16} aria-hidden="true" />{" "}
+								<span>
+									<NoWrapUnits text={faultText(line, plan)} />
+								</span>
+							</Menu.Item>
+						))}
+						{faults.length > 0 && <Menu.Separator className="menu-line" />}
+						<Menu.Item className="menu-item" aria-disabled={faults.length === 0} onSelect={faults.length === 0 ? () => {} : keep([])}>
+							{faults.length === 0 ? labels.faults.none : labels.faults.removeAll}
+						</Menu.Item>
+					</Menu.Content>
+				</Menu.Portal>
+			</Menu.Root>
+		</div>
+	);
+}

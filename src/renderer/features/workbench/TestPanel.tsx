@@ -1,0 +1,104 @@
+/** The progress of the workbench's test, and its result. */
+import { CircleCheck, CircleQuestionMark, CircleX } from "lucide-react";
+import type { ReactElement } from "react";
+import { faultKindWords } from "../../../shared/search/fault-kinds.ts";
+import type { SearchProgress } from "../../../shared/search/search-spec.ts";
+import { useApp } from "../../parts/context.ts";
+import { NoWrapUnits } from "../../parts/NoWrapUnits.tsx";
+import { Scroll } from "../../parts/Scroll.tsx";
+import { useStore } from "../../state/store.ts";
+import { strings } from "../../strings.ts";
+import { useIsOutdated, useWorkbench } from "./context.ts";
+import { type FinishedTest, failingScenario } from "./state/code-test.ts";
+import { asSentence, faultText } from "./state/fault-text.ts";
+
+const labels = strings.workbench.test;
+
+export function TestPanel(): ReactElement {
+	const test = useStore(useWorkbench().test.store, (state) => state.test);
+	return (
+		<Scroll className="scroll workbench-test" label={labels.outcome}>
+			{test.kind === "none" && <p className="soft">{labels.none}</p>}
+			{test.kind === "running" && <Progress progress={test.progress} />}
+			<div role="status">
+				{test.kind === "cancelled" && <h2>{labels.cancelled}</h2>}
+				{test.kind === "refused" && <Refusal {...test} />}
+				{test.kind === "finished" && <Result test={test} />}
+			</div>
+		</Scroll>
+	);
+}
+
+function Progress({ progress }: { readonly progress: SearchProgress | null }): ReactElement {
+	const text = progress === null ? labels.starting : strings.search[progress.phase](progress.done, progress.total);
+	return (
+		<>
+			<p className="number">{text}</p>
+			<progress max={Math.max(1, progress?.total ?? 1)} value={progress?.done ?? 0} aria-label={text} />
+		</>
+	);
+}
+
+function Refusal({ reason, isBusy }: { readonly reason: string; readonly isBusy: boolean }): ReactElement {
+	const app = useApp();
+	const workbench = useWorkbench();
+	const otherJob = useStore(app.store, ({ jobs }) => jobs.find(({ kind, state }) => state === "running" && ["sweep", "search", "test"].includes(kind))?.job);
+	const replace = async (job: string): Promise<void> => {
+		await app.client.call("jobs.cancel", { job });
+		await workbench.runTest();
+	};
+	return (
+		<>
+			<h2 className="tone-warning">{labels.refused}</h2>
+			<p>{reason}</p>
+			{isBusy && otherJob !== undefined && (
+				<button type="button" className="button" onClick={() => void app.attempt(replace(otherJob))}>
+					{labels.cancelOther}
+				</button>
+			)}
+		</>
+	);
+}
+
+function Result({ test }: { readonly test: FinishedTest }): ReactElement {
+	const workbench = useWorkbench();
+	const { verdict, result, failure, plan, inputs } = test;
+	const isOutdated = useIsOutdated(inputs);
+	const { status, summary, explanation } = verdict;
+	const [Icon, tone] =
+		status === "passed" ? [CircleCheck, "good"] : status === "failed" || status === "overLimit" ? [CircleX, "bad"] : [CircleQuestionMark, "warning"];
+	return (
+		<>
+			<div className="workbench-verdict">
+				<h2 className={isOutdated ? "soft" : `tone-${tone}`}>
+					<Icon aria-hidden="true" /> {labels.headings[status]}
+				</h2>
+				{failingScenario(test) !== null && (
+					<button type="button" className="button" onClick={() => void workbench.openFailure(test)}>
+						{isOutdated ? labels.retry : labels.open}
+					</button>
+				)}
+			</div>
+			{isOutdated && <p className="tone-warning">{labels.earlierCode}</p>}
+			<p>{summary}</p>
+			{explanation !== "" && <p className="workbench-explanation">{asSentence(explanation, plan)}</p>}
+			{failure !== null && failure.commands.length > 0 && (
+				<ul>
+					{failure.commands.map((line, index) => (
+						// biome-ignore lint/suspicious/noArrayIndexKey: a line can occur twice
+						<li key={index} title={line}>
+							<NoWrapUnits text={faultText(line, plan)} />
+						</li>
+					))}
+				</ul>
+			)}
+			{failure !== null && failure.drawnFaults > failure.commands.length && <p className="soft">{labels.shrunk(failure.drawnFaults)}</p>}
+			{status === "passed" && (
+				<>
+					<p className="soft">{labels.tried(faultKindWords(result.tried.faults.map(({ kind }) => kind)), result.nodes)}</p>
+					<p>{plan.checks.length === 0 ? labels.noChecks : strings.search.noProof}</p>
+				</>
+			)}
+		</>
+	);
+}

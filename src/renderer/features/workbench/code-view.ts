@@ -1,0 +1,114 @@
+/** Creates the CodeMirror view of one program file, with completion and the marks of its problems. */
+import { acceptCompletion, autocompletion, closeBrackets, closeBracketsKeymap } from "@codemirror/autocomplete";
+import { defaultKeymap, historyKeymap } from "@codemirror/commands";
+import { bracketMatching, HighlightStyle, indentOnInput, indentUnit, syntaxHighlighting } from "@codemirror/language";
+import { lintKeymap, setDiagnostics } from "@codemirror/lint";
+import { EditorState, type Extension } from "@codemirror/state";
+import { EditorView, highlightSpecialChars, keymap, lineNumbers } from "@codemirror/view";
+import { tags } from "@lezer/highlight";
+import { lineMarks, setLineMarks } from "../../parts/code/line-marks.ts";
+import { mountDocument } from "../../parts/code/mount-document.ts";
+import { textTheme } from "../../parts/code/text-theme.ts";
+import { strings } from "../../strings.ts";
+import { programLanguage } from "./api-completion.ts";
+import type { CodeProblem } from "./state/code-problems.ts";
+import type { WorkbenchController } from "./state/workbench-controller.ts";
+
+const codeTheme = EditorView.theme({
+	".cm-api-help": { display: "grid", gap: "0.3rem", padding: "0.3rem 0.4rem", fontFamily: "var(--sans)", whiteSpace: "normal" },
+	".cm-api-help p": { margin: "0" },
+	".cm-api-help code": { fontFamily: "var(--mono)" },
+	".cm-diagnostic": { whiteSpace: "pre-wrap", overflowWrap: "anywhere" },
+	"&.cm-focused .cm-matchingBracket": { background: "var(--select-wash)", outline: "1px solid var(--edge)" },
+	"&.cm-focused .cm-nonmatchingBracket": { background: "var(--bad-wash)" },
+});
+
+const codeHighlighting = HighlightStyle.define([
+	{ tag: [tags.keyword, tags.bool, tags.null], color: "var(--accent)" },
+	{ tag: [tags.string, tags.regexp], color: "var(--good)" },
+	{ tag: [tags.number, tags.typeName], color: "var(--warning)" },
+]);
+
+/** Refuses an edit that makes the file longer than its source can store. */
+function lengthLimit({ source: { fileCharsMax }, store }: WorkbenchController): Extension {
+	if (fileCharsMax === undefined) return [];
+	return EditorState.changeFilter.of(({ newDoc, startState }) => {
+		if (newDoc.length <= Math.max(fileCharsMax, startState.doc.length)) return true;
+		store.set({ note: strings.workbench.tooLong(fileCharsMax) });
+		return false;
+	});
+}
+
+/** Tab only accepts a completion, so that it otherwise moves the focus. */
+function viewExtensions(workbench: WorkbenchController, path: string): Extension {
+	const isIndentedWithTabs = /^\t/m.test(workbench.files.state.texts.get(path) ?? "");
+	return [
+		lineNumbers(),
+		highlightSpecialChars(),
+		programLanguage(path),
+		indentUnit.of(isIndentedWithTabs ? "\t" : "  "),
+		EditorState.tabSize.of(2),
+		indentOnInput(),
+		bracketMatching(),
+		closeBrackets(),
+		lengthLimit(workbench),
+		lineMarks,
+		textTheme,
+		codeTheme,
+		syntaxHighlighting(codeHighlighting),
+		autocompletion({ icons: false }),
+		keymap.of([
+			{ key: "Tab", run: acceptCompletion },
+			...closeBracketsKeymap,
+			...defaultKeymap.filter(({ key }) => key !== "Mod-Enter"),
+			...historyKeymap,
+			...lintKeymap,
+		]),
+		EditorView.lineWrapping,
+		EditorView.contentAttributes.of({ "aria-label": strings.workbench.editor(path), tabindex: "0" }),
+	];
+}
+
+function showProblems(view: EditorView, problems: readonly CodeProblem[]): void {
+	const clamp = (offset: number): number => Math.min(offset, view.state.doc.length);
+	const diagnostics = problems.map(({ from, to, message }) => ({ from: clamp(from), to: clamp(to), severity: "error" as const, message }));
+	view.dispatch(setDiagnostics(view.state, diagnostics), { effects: setLineMarks.of({ selected: null, errorOffsets: problems.map(({ from }) => from) }) });
+}
+
+function moveCursor(view: EditorView, lineNumber: number): void {
+	const { from, text } = view.state.doc.line(Math.max(1, Math.min(lineNumber, view.state.doc.lines)));
+	const anchor = from + text.length - text.trimStart().length;
+	view.dispatch({ selection: { anchor }, effects: EditorView.scrollIntoView(anchor, { y: "center" }) });
+	view.focus();
+}
+
+/** @returns a function that removes the view */
+export function mountCodeView(host: HTMLElement, workbench: WorkbenchController, path: string): () => void {
+	const document = workbench.files.document(path);
+	if (document === undefined) return () => {};
+	const { view, unmount } = mountDocument(host, document, viewExtensions(workbench, path));
+	view.dispatch({ effects: EditorView.scrollIntoView(view.state.selection.main.head, { y: "center" }) });
+	let shownProblems: readonly CodeProblem[] | undefined;
+	let isMounted = true;
+	const refresh = (): void => {
+		const { problems, cursorRequest } = workbench.state;
+		if (!isMounted) return;
+		if (problems !== shownProblems)
+			showProblems(
+				view,
+				problems.filter((problem) => problem.path === path && problem.line !== null),
+			);
+		shownProblems = problems;
+		if (cursorRequest?.path !== path) return;
+		workbench.store.set({ cursorRequest: null });
+		moveCursor(view, cursorRequest.line);
+	};
+	// Deferred, because the store changes while a transaction is being applied.
+	const unsubscribe = workbench.store.subscribe(() => queueMicrotask(refresh));
+	refresh();
+	return () => {
+		isMounted = false;
+		unsubscribe();
+		unmount();
+	};
+}

@@ -1,0 +1,241 @@
+/** Connects the workbench's files, run and test: Save repeats the run, and a failed test replaces its scenario. No rendering. */
+import { scenarioLine } from "../../../../shared/command/command-grammar.ts";
+import { attachFiles, detachFiles, isSameFiles } from "../../../../shared/program/attached-files.ts";
+import { initialSpeed } from "../../../maths/speed-scale.ts";
+import type { RunView } from "../../../state/contract-types.ts";
+import { ignoreRejection } from "../../../state/ignore-rejection.ts";
+import { Store } from "../../../state/store.ts";
+import { strings } from "../../../strings.ts";
+import type { RunHost } from "../../explore/state/run-host.ts";
+import { shownUs } from "../../explore/state/run-state.ts";
+import { CodeFiles } from "./code-files.ts";
+import { type CodeProblem, compileProblems, runProblems } from "./code-problems.ts";
+import type { CodeSource } from "./code-source.ts";
+import { CodeTest, type FinishedTest, failingScenario } from "./code-test.ts";
+import { type OpeningTime, RunSlot } from "./run-slot.ts";
+import { forgetStored, readScenario, readTest, storeScenario, storeTest } from "./tab-storage.ts";
+import type { RunInputs, Scenario, WorkbenchRun } from "./workbench-run.ts";
+
+export const workbenchPanels = ["checks", "test", "states", "steps", "log", "inspect"] as const;
+export type WorkbenchPanel = (typeof workbenchPanels)[number];
+
+export interface WorkbenchState {
+	/** The file in the editor. */
+	readonly path: string;
+	readonly problems: readonly CodeProblem[];
+	/** A request to put the cursor at a line. The editor clears it. */
+	readonly cursorRequest: { readonly path: string; readonly line: number } | null;
+	/** What is shown beside the editor. */
+	readonly side: "task" | "run" | "api";
+	readonly panel: WorkbenchPanel;
+	/** The last message about the files, until the next edit. */
+	readonly note: string;
+}
+
+const labels = strings.workbench;
+/** Half-typed code is not marked. */
+const checkDelayMs = 500;
+
+export class WorkbenchController {
+	readonly store: Store<WorkbenchState>;
+	readonly source: CodeSource;
+	readonly files: CodeFiles;
+	readonly runs: RunSlot;
+	readonly test: CodeTest;
+	readonly #host: RunHost;
+	#scenario: Scenario;
+	/** The lab's text when the source last notified. */
+	#labText: string;
+	#checkTimer: ReturnType<typeof setTimeout> | undefined;
+	#explored: { readonly of: WorkbenchRun; readonly atUs: number; readonly run: string } | null = null;
+
+	constructor(host: RunHost, source: CodeSource) {
+		this.#host = host;
+		this.source = source;
+		this.files = new CodeFiles(source);
+		this.test = new CodeTest(host.client, source.setup);
+		this.runs = new RunSlot(this.#createRunHost(), source);
+		this.#labText = source.store.get().labText;
+		this.#scenario = readScenario(this.#labText, source.setup) ?? { seed: source.setup.seed, faults: [], invariants: [] };
+		const [path = ""] = this.files.state.texts.keys();
+		const test = readTest(this.#labText, source.setup);
+		if (test !== null) this.test.store.set({ test });
+		this.store = new Store<WorkbenchState>({ path, problems: [], cursorRequest: null, side: "task", panel: test === null ? "checks" : "test", note: "" });
+		if (source.closed.aborted) return;
+		this.files.store.subscribe(() => this.#onEdit());
+		this.runs.store.subscribe(() => this.#findProblems());
+		const unsubscribe = source.store.subscribe(() => this.#onSourceChange());
+		source.closed.addEventListener("abort", () => {
+			unsubscribe();
+			this.test.cancel();
+			this.runs.close();
+			forgetStored("scenario");
+			forgetStored("test");
+			clearTimeout(this.#checkTimer);
+		});
+		void this.#run("violation");
+	}
+
+	get state(): WorkbenchState {
+		return this.store.get();
+	}
+
+	/** Whether these inputs have the lab and the code that the editor shows. */
+	isCurrent({ labText, files }: RunInputs): boolean {
+		return isSameFiles(files, this.files.state.texts) && labText === attachFiles(this.#labText, files);
+	}
+
+	/** Stores the code, and runs it with the seed and faults of the run shown. @returns null if it did not start */
+	async save(): Promise<WorkbenchRun | null> {
+		await this.files.save();
+		if (this.#findProblems().every(({ kind }) => kind !== "compile")) this.store.set({ side: "run" });
+		if (this.state.panel === "test" && this.test.state.kind !== "running") this.store.set({ panel: "checks" });
+		return this.#run("violation");
+	}
+
+	/** Saves and tests the code. Opens a failure, unless the code was edited meanwhile. */
+	async runTest(): Promise<void> {
+		this.store.set({ side: "run", panel: "test" });
+		forgetStored("test");
+		const test = await this.test.run(async () => (await this.save()) ?? `${labels.test.notStarted} ${this.runs.state.startError}`);
+		if (test === null || this.source.closed.aborted) return;
+		storeTest(this.source.setup, test);
+		const { status, summary, explanation } = test.verdict;
+		if (status !== "incomplete") {
+			const reason = status === "passed" ? "" : `${summary} ${explanation}`.trim();
+			this.source.onTested?.({ files: test.inputs.files, isPassed: status === "passed", seeds: test.result.tried.seeds, explanation: reason });
+		}
+		if (!this.isCurrent(test.inputs)) return;
+		this.store.set({ side: "run", panel: "test" });
+		await this.openFailure(test);
+	}
+
+	/** Runs the current code with the failure's seed and faults. */
+	async openFailure(test: FinishedTest): Promise<void> {
+		const scenario = failingScenario(test);
+		if (scenario === null) return;
+		this.#scenario = scenario;
+		await this.#run("violation");
+	}
+
+	async changeScenario(changes: Partial<Scenario>): Promise<void> {
+		this.#scenario = { ...this.#scenario, ...changes };
+		await this.#run("violation", this.runs.state.run?.inputs);
+	}
+
+	async resolveConflict(path: string, choice: "mine" | "other"): Promise<void> {
+		this.files.resolve(path, choice);
+		await this.save();
+		if (choice === "other") this.store.set({ path, note: labels.loadedOther(path) });
+	}
+
+	async resetToStarter(): Promise<void> {
+		this.files.replace(this.source.starter ?? new Map());
+		await this.save();
+		this.store.set({ note: labels.wasReset });
+	}
+
+	/** Does nothing for a file that is not editable. */
+	goTo(path: string, line: number): void {
+		if (this.files.state.texts.has(path)) this.store.set({ path, cursorRequest: { path, line } });
+	}
+
+	/** Copies the run into a session, paused at the displayed time. Only the latest copy stays live. */
+	async copyRun(): Promise<RunView | undefined> {
+		const { run } = this.runs.state;
+		if (run === null) return undefined;
+		const { client } = this.#host;
+		const { id, plan, state } = run.controller;
+		// The cursor includes the events at its time, whereas a paused run has not yet executed them.
+		const atUs = Math.min(Math.round(shownUs(state)) + 1, state.run.virtualUs);
+		const earlier = this.#explored;
+		const existing = (await client.call("runs.list", {})).runs.find((view) => view.run === earlier?.run);
+		if (existing !== undefined && earlier?.of === run && earlier.atUs === atUs) return existing;
+		if (existing !== undefined) await client.call("runs.stop", { run: existing.run }).catch(ignoreRejection);
+		const request = { run: id, atUs, commands: [], untilUs: plan.untilUs, separate: true, speed: initialSpeed(plan.untilUs), startPaused: true };
+		const copy = (await client.call("runs.fork", request)).run;
+		this.#explored = { of: run, atUs, run: copy.run };
+		// A check that is decided at the end fails only once the run has ended.
+		if (atUs >= plan.untilUs) await client.call("runs.toEnd", { run: copy.run }).catch(ignoreRejection);
+		return copy;
+	}
+
+	#createRunHost(): RunHost {
+		const host = this.#host;
+		return {
+			client: host.client,
+			show: (run, message) => host.show(run, message),
+			// Every run ends at once, which is no news.
+			notify: (tone, text, details) => (tone === "note" ? undefined : host.notify(tone, text, details)),
+			showRejection: (text, at) => host.showRejection(text, at),
+			fail: (error) => host.fail(error),
+			attempt: (reply) => host.attempt(reply),
+			repeatWith: (command) => this.#addFault(command),
+		};
+	}
+
+	async #addFault(command: { readonly atUs: number; readonly line: string }): Promise<string> {
+		const { run } = this.runs.state;
+		if (run === null) return "";
+		if (command.atUs >= run.controller.plan.untilUs && !command.line.startsWith("at ")) return labels.faultAtEnd;
+		const before = this.#scenario;
+		this.#scenario = { ...before, faults: [...before.faults, scenarioLine(command)] };
+		const rejection = (await this.#run("same", run.inputs)) === null ? this.runs.state.startError : "";
+		if (rejection !== "") {
+			this.#scenario = before;
+			this.runs.store.set({ startError: "" });
+		}
+		return rejection;
+	}
+
+	/** @param code by default that in the editor */
+	async #run(opening: OpeningTime, code?: Omit<RunInputs, "scenario">): Promise<WorkbenchRun | null> {
+		if (this.source.closed.aborted) return null;
+		const { texts } = this.files.state;
+		const { labText, files } = code ?? { labText: attachFiles(this.#labText, texts), files: texts };
+		const run = await this.runs.show({ labText, files, scenario: this.#scenario }, opening);
+		if (run !== null && !this.source.closed.aborted) storeScenario(run.inputs.labText, this.source.setup, run.inputs.scenario);
+		return run;
+	}
+
+	#onEdit(): void {
+		const { texts } = this.files.state;
+		const [firstPath = ""] = texts.keys();
+		this.store.set({ note: "", path: texts.has(this.state.path) ? this.state.path : firstPath });
+		this.runs.store.set({ startError: "" });
+		clearTimeout(this.#checkTimer);
+		this.#checkTimer = setTimeout(() => this.#findProblems(), checkDelayMs);
+	}
+
+	#onSourceChange(): void {
+		const loaded = this.files.takeSourceChanges();
+		const [before, { texts }] = [this.#labText, this.files.state];
+		this.#labText = this.source.store.get().labText;
+		if (loaded.length > 0) this.store.set({ note: labels.loadedOther(loaded.join(", ")) });
+		// The source may attach the edited files to its own text, which changes nothing here.
+		const isLabChanged = before !== this.#labText && attachFiles(before, texts) !== attachFiles(this.#labText, texts);
+		if (loaded.length > 0 || isLabChanged) void this.#run("violation");
+	}
+
+	#findProblems(): readonly CodeProblem[] {
+		clearTimeout(this.#checkTimer);
+		const { texts } = this.files.state;
+		const { run, outcome } = this.runs.state;
+		const files = new Map([...detachFiles(this.#labText).files, ...texts]);
+		const problems = [
+			...compileProblems(texts, { files, programs: run?.controller.plan.programs ?? [] }),
+			...(run === null || outcome === null ? [] : runProblems(outcome.errors, { run: run.inputs.files, current: texts })),
+		];
+		this.store.set({ problems });
+		return problems;
+	}
+}
+
+const controllers = new WeakMap<CodeSource, WorkbenchController>();
+
+/** The controller outlives the component, which is unmounted for "Explore with all tools". */
+export function workbenchOf(host: RunHost, source: CodeSource): WorkbenchController {
+	const controller = controllers.get(source) ?? new WorkbenchController(host, source);
+	controllers.set(source, controller);
+	return controller;
+}

@@ -1,0 +1,140 @@
+/** One scratch run of the workbench. It runs to the lab's end at full speed, and the user then moves through its recording. No rendering. */
+
+import { readEventPage } from "../../../../shared/contract/event-page.ts";
+import { decodeOrNull } from "../../../../shared/events/preview.ts";
+import type { SourceFiles } from "../../../../shared/program/attached-files.ts";
+import { type ProgramError, parseProgramError } from "../../../../shared/program/program-error.ts";
+import type { CheckResultView } from "../../../state/contract-types.ts";
+import { ignoreRejection } from "../../../state/ignore-rejection.ts";
+import { firstViolation, type Violation } from "../../explore/state/first-violation.ts";
+import { RunController } from "../../explore/state/run-controller.ts";
+import type { RunHost } from "../../explore/state/run-host.ts";
+import type { CodeSource } from "./code-source.ts";
+
+/** What Save keeps. */
+export interface Scenario {
+	/** Null: the default seed. */
+	readonly seed: number | null;
+	/** Scenario lines, from the user or from a failed test. */
+	readonly faults: readonly string[];
+	/** Invariants that a test found violated and that the lab does not check. */
+	readonly invariants: readonly string[];
+}
+
+export interface RunInputs {
+	/** With the files attached. */
+	readonly labText: string;
+	/** The editable files in `labText`. */
+	readonly files: SourceFiles;
+	readonly scenario: Scenario;
+}
+
+export interface NodeError extends ProgramError {
+	readonly node: string;
+	readonly atUs: number;
+}
+
+export interface RunOutcome {
+	readonly checks: readonly CheckResultView[];
+	/** The earliest one. */
+	readonly violation: Violation | null;
+	/** The first error at each line. */
+	readonly errors: readonly NodeError[];
+}
+
+const crashesReadMax = 200;
+/** A long or busy lab would otherwise fill the disk. The run is paused once, and the user can continue it. */
+export const unattendedEventsMax = 200_000;
+
+export class WorkbenchRun {
+	readonly controller: RunController;
+	readonly inputs: RunInputs;
+	/** Null if the run was closed or has failed. */
+	readonly outcome: Promise<RunOutcome | null>;
+	readonly #closed = new AbortController();
+
+	private constructor(controller: RunController, inputs: RunInputs) {
+		this.controller = controller;
+		this.inputs = inputs;
+		const { client, id } = controller;
+		const subscriptions = [
+			client.on("status", (status) => status.run.run === id && controller.onStatus(status)),
+			client.on("reading", ({ run, done, total }) => run === id && controller.onReading(done, total)),
+			client.on("run", ({ run }) => run.run === id && controller.onRun(run)),
+		];
+		for (const unsubscribe of subscriptions) this.#closed.signal.addEventListener("abort", unsubscribe);
+		this.outcome = this.#runToEnd();
+	}
+
+	/** @throws QuorateError if the lab or a program does not compile, or a fault is invalid */
+	static async start(host: RunHost, { title, setup }: Pick<CodeSource, "title" | "setup">, inputs: RunInputs): Promise<WorkbenchRun> {
+		const { seed, faults, invariants } = inputs.scenario;
+		const { run } = await host.client.call("runs.start", {
+			lab: "lab",
+			labText: inputs.labText,
+			variant: setup.variant,
+			parameters: setup.parameters,
+			story: [...setup.story, ...faults],
+			invariants,
+			seed,
+			untilUs: null,
+			detail: "full",
+			speed: "max",
+			startPaused: true,
+			exploreRaces: false,
+			session: null,
+			scratch: true,
+			workbench: true,
+			lessonTitle: title.slice(0, 200),
+		});
+		try {
+			return new WorkbenchRun(await RunController.open(host, run), inputs);
+		} catch (error) {
+			host.client.call("runs.stop", { run: run.run }).catch(ignoreRejection);
+			throw error;
+		}
+	}
+
+	close(): void {
+		if (this.#closed.signal.aborted) return;
+		this.#closed.abort();
+		this.controller.close();
+		this.controller.client.call("runs.stop", { run: this.controller.id }).catch(ignoreRejection);
+	}
+
+	async #runToEnd(): Promise<RunOutcome | null> {
+		const { controller } = this;
+		const { signal } = this.#closed;
+		let isOverLimit = false;
+		await new Promise<void>((resolve) => {
+			const resolveIfOver = (): void => {
+				if (!isOverLimit && controller.state.run.events > unattendedEventsMax) {
+					isOverLimit = true;
+					controller.client.call("runs.pause", { run: controller.id }).catch(ignoreRejection);
+				}
+				if (controller.canAdvance && !signal.aborted) return;
+				unsubscribe();
+				resolve();
+			};
+			const unsubscribe = controller.store.subscribe(resolveIfOver);
+			signal.addEventListener("abort", resolveIfOver);
+			controller.client.call("runs.toEnd", { run: controller.id }).catch(ignoreRejection);
+			resolveIfOver();
+		});
+		const { finished, virtualUs } = controller.state.run;
+		if (signal.aborted || !finished) return null;
+		const [end, errors] = await Promise.all([controller.queryLog("log.view", { atUs: virtualUs }), this.#readErrors()]);
+		return end === undefined ? null : { checks: end.checks, violation: firstViolation(end.checks, virtualUs), errors };
+	}
+
+	async #readErrors(): Promise<readonly NodeError[]> {
+		const { controller } = this;
+		const bounds = { fromIndex: null, toIndex: null, fromUs: null, toUs: null, nodes: null, text: null };
+		const page = await controller.queryLog("log.events", { ...bounds, kinds: ["nodeCrashed"], limit: crashesReadMax, backwards: false });
+		const errors = (page === undefined ? [] : readEventPage(page)).flatMap(({ node, atUs, body }): NodeError[] => {
+			const error = parseProgramError(String(decodeOrNull(body) ?? ""));
+			return error === null ? [] : [{ ...error, node: controller.plan.nodes[node]?.name ?? "", atUs }];
+		});
+		return errors.filter(({ path, line }, index) => errors.findIndex((other) => other.path === path && other.line === line) === index);
+	}
+}

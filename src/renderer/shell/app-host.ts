@@ -1,0 +1,19 @@
+/** The part of `AppController` that its sub-controllers depend on. Types only. */
+
+import type { RunHost } from "../features/explore/state/run-host.ts";
+import type { Learners } from "../features/learners/state/learner.ts";
+import type { StoredRuns } from "../features/library/state/stored-runs.ts";
+import type { RunView } from "../state/contract-types.ts";
+import type { Store } from "../state/store.ts";
+import type { AppState, Dialog } from "./app-state.ts";
+
+export interface AppHost extends RunHost {
+	readonly store: Store<AppState>;
+	readonly state: AppState;
+	readonly learners: Learners;
+	readonly storedRuns: StoredRuns;
+	openDialog(dialog: Dialog | null): void;
+	openRun(run: RunView): Promise<void>;
+	leaveRun(): void;
+	goHome(page?: AppState["page"]): void;
+}

@@ -1,0 +1,111 @@
+/** Top-level state of the window and its initial value. Pure. */
+import type { Assignment } from "../../shared/assignment/assignment.ts";
+import type { CallReply } from "../../shared/contract/calls.ts";
+import type { OwnLabView } from "../../shared/contract/own-lab-calls.ts";
+import type { RunOptions } from "../../shared/lab/run-flags.ts";
+import type { Platform } from "../../shared/marking/records.ts";
+import type { RunComparison } from "../features/explore/state/run-comparison.ts";
+import type { RunController } from "../features/explore/state/run-controller.ts";
+import type { Point, StageView } from "../features/explore/state/run-state.ts";
+import type { LessonController } from "../features/lessons/state/lesson-controller.ts";
+import type { JobView, LabSummary, RunView, SessionView } from "../state/contract-types.ts";
+import type { Notice } from "../state/notices.ts";
+import type { Theme } from "../state/theme.ts";
+import type { Route } from "./route.ts";
+
+/** The open dialog. For `newRun`, `like` names the run or user lab file to take the lab from. */
+export type Dialog =
+	| ({ readonly kind: "newRun"; readonly lab: string; readonly like?: string } & Partial<RunOptions>)
+	| { readonly kind: "palette"; readonly line: string }
+	| { readonly kind: "keys" | "glossary" }
+	| { readonly kind: "export" | "sweep" | "search" }
+	| { readonly kind: "emptyTrash"; readonly sessions: number; readonly bytes: number }
+	| { readonly kind: "makeAssignment" }
+	| { readonly kind: "correctKey" }
+	| { readonly kind: "reconciliation" }
+	| { readonly kind: "fillGradebook"; readonly gradebook: Platform }
+	| { readonly kind: "untilTime" }
+	| { readonly kind: "rename"; readonly session: string }
+	| { readonly kind: "learner"; readonly lesson?: string; readonly isChange?: boolean }
+	| { readonly kind: "resetProgress" | "finish" };
+
+export interface InlineRejection {
+	readonly id: number;
+	readonly text: string;
+	readonly at: Point;
+}
+
+export interface AppState {
+	readonly connection: "connecting" | "open" | "lost";
+	readonly disconnectReason: string;
+	/** The host has a native file picker. */
+	readonly hasOpenDialog: boolean;
+	/** The teacher's tools are turned off on this computer. */
+	readonly areAnswersOff: boolean;
+	/** The bundled labs. */
+	readonly labs: readonly LabSummary[];
+	/** Lab files that failed to load, with the reason. */
+	readonly invalidLabs: CallReply<"labs.list">["invalid"];
+	readonly lessons: CallReply<"lessons.list">["lessons"];
+	/** Lesson files that failed to load, with the reason. */
+	readonly invalidLessons: CallReply<"lessons.list">["invalid"];
+	/** Lab files that were opened or have changed, until the user dismisses them. */
+	readonly ownLabs: readonly OwnLabView[];
+	readonly sessions: readonly SessionView[];
+	readonly runs: readonly RunView[];
+	/** The page shown when no lesson or run is open. */
+	readonly page: Route["page"];
+	/** The assignment that the student has opened. */
+	readonly assignment: Assignment | null;
+	readonly lesson: LessonController | null;
+	/** The run is shown in the full workspace ("Explore with all tools"). False while the lesson page is shown. */
+	readonly isExploring: boolean;
+	/** The open run. */
+	readonly current: RunController | null;
+	/** The run in the workbench, while that is shown. */
+	readonly workbenchRun: RunController | null;
+	/** Side-by-side comparison with a second run. */
+	readonly beside: RunComparison | null;
+	readonly isOpening: boolean;
+	readonly dialog: Dialog | null;
+	readonly notices: readonly Notice[];
+	/** The list of brief notices is expanded; otherwise only the latest is shown. */
+	readonly areNotesOpen: boolean;
+	/** Why the user's last action was rejected, shown where they acted. */
+	readonly rejection: InlineRejection | null;
+	readonly jobs: readonly JobView[];
+	readonly theme: Theme;
+}
+
+/** The views available in a side-by-side comparison. */
+export const comparisonStages: readonly StageView[] = ["split", "topology", "timeline", "services", "charts"];
+
+export function initialAppState(theme: Theme): AppState {
+	return {
+		connection: "connecting",
+		disconnectReason: "",
+		hasOpenDialog: false,
+		areAnswersOff: false,
+		labs: [],
+		invalidLabs: [],
+		lessons: [],
+		invalidLessons: [],
+		ownLabs: [],
+		sessions: [],
+		runs: [],
+		page: "start",
+		assignment: null,
+		lesson: null,
+		isExploring: false,
+		current: null,
+		workbenchRun: null,
+		beside: null,
+		isOpening: false,
+		dialog: null,
+		notices: [],
+		areNotesOpen: false,
+		rejection: null,
+		jobs: [],
+		theme,
+	};
+}

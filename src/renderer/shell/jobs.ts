@@ -1,0 +1,86 @@
+/** Starts and tracks long-running jobs of the lab service and saves their output files. No rendering. */
+import type { CallReply, CallRequest } from "../../shared/contract/calls.ts";
+import type { LabClient } from "../../shared/contract/client.ts";
+import type { JobView } from "../state/contract-types.ts";
+import type { Store } from "../state/store.ts";
+import { strings } from "../strings.ts";
+import type { AppState } from "./app-state.ts";
+import { type Messages, noteDurationMs } from "./messages.ts";
+
+export interface JobsDependencies {
+	readonly store: Store<AppState>;
+	readonly client: LabClient;
+	readonly messages: Messages;
+}
+
+export class Jobs {
+	readonly #store: Store<AppState>;
+	readonly #client: LabClient;
+	readonly #messages: Messages;
+	/** IDs of export jobs started by this window and not saved yet. */
+	readonly #unsavedExports = new Set<string>();
+
+	constructor({ store, client, messages }: JobsDependencies) {
+		this.#store = store;
+		this.#client = client;
+		this.#messages = messages;
+		client.on("job", ({ job }) => this.#onJob(job));
+	}
+
+	async verify(session: string): Promise<void> {
+		const started = await this.#messages.attempt(this.#client.call("jobs.verify", { session, branch: null }));
+		if (started !== undefined) this.#onJob(started.job);
+	}
+
+	/** Starts the benchmark of tight against loose coupling on this computer. */
+	async measureCoupling(): Promise<void> {
+		const started = await this.#messages.attempt(this.#client.call("jobs.coupling", {}));
+		if (started !== undefined) this.#onJob(started.job);
+	}
+
+	async export(request: CallRequest<"jobs.export">): Promise<void> {
+		const started = await this.#messages.attempt(this.#client.call("jobs.export", request));
+		if (started === undefined) return;
+		this.#unsavedExports.add(started.job.job);
+		this.#onJob(started.job);
+		this.#saveExport(started.job.job);
+	}
+
+	/** Cancels a running job, which stays listed as cancelled, or removes a finished one. */
+	dismiss(job: string): void {
+		const { jobs } = this.#store.get();
+		const existing = jobs.find((other) => other.job === job);
+		if (existing?.state === "running") void this.#messages.attempt(this.#client.call("jobs.cancel", { job }));
+		else this.#store.set({ jobs: jobs.filter((other) => other.job !== job) });
+	}
+
+	/** @returns the outcome, or undefined after a failure, which has been reported */
+	async save(ticket: string): Promise<CallReply<"files.save">["kind"] | undefined> {
+		const saved = await this.#messages.attempt(this.#client.call("files.save", { ticket }));
+		if (saved?.kind === "saved") this.#messages.notify("note", strings.export.saved(saved.name));
+		if (saved?.kind === "download") {
+			const link = document.createElement("a");
+			link.href = saved.url;
+			link.download = "";
+			link.click();
+		}
+		return saved?.kind;
+	}
+
+	/** Saves this window's export once it is ready. The row stays for a while so that the user can save again. */
+	#saveExport(job: string): void {
+		const file = this.#store.get().jobs.find((other) => other.job === job)?.file;
+		if (file == null || !this.#unsavedExports.delete(job)) return;
+		void this.save(file.ticket).then((outcome) => {
+			if (outcome === "saved" || outcome === "download") setTimeout(() => this.dismiss(job), noteDurationMs);
+		});
+	}
+
+	#onJob(job: JobView): void {
+		const { jobs } = this.#store.get();
+		const existing = jobs.find((other) => other.job === job.job);
+		if (existing !== undefined && existing.state !== "running" && job.state === "running") return;
+		this.#store.set({ jobs: [...jobs.filter((other) => other.job !== job.job), job] });
+		this.#saveExport(job.job);
+	}
+}

@@ -1,0 +1,87 @@
+/** User notifications: notices, errors and inline rejections. No rendering. */
+import { errorStackCharsMax } from "../../shared/contract/calls.ts";
+import type { LabClient } from "../../shared/contract/client.ts";
+import { isUnloggedBug, QuorateError } from "../../shared/errors.ts";
+import type { Point } from "../features/explore/state/run-state.ts";
+import { isBrief, type Notice, withNotice } from "../state/notices.ts";
+import type { Store } from "../state/store.ts";
+import { strings } from "../strings.ts";
+import type { AppState } from "./app-state.ts";
+
+/** Display time of a note: long enough that slow readers on a busy computer do not miss it. */
+export const noteDurationMs = 15_000;
+const rejectionDurationMs = 9_000;
+
+export class Messages {
+	readonly #store: Store<AppState>;
+	readonly #client: LabClient;
+	#lastId = 0;
+
+	constructor(store: Store<AppState>, client: LabClient) {
+		this.#store = store;
+		this.#client = client;
+	}
+
+	notify(tone: Notice["tone"], text: string, details: Partial<Notice> = {}): void {
+		const id = ++this.#lastId;
+		const { kept = "", advice = "", run, isOfDialog, action } = details;
+		const notice: Notice = { id, tone, text, kept, advice, run, isOfDialog, action };
+		this.#store.set({ notices: withNotice(this.#store.get().notices, notice) });
+		if (tone === "note") this.#dismissLater(id);
+	}
+
+	/** Dismissal is postponed while the list of notes is expanded. */
+	#dismissLater(id: number): void {
+		setTimeout(() => (this.#store.get().areNotesOpen ? this.#dismissLater(id) : this.dismiss(id)), noteDurationMs);
+	}
+
+	showRejection(text: string, at?: Point): void {
+		if (at === undefined) {
+			this.notify("warning", text);
+			return;
+		}
+		const id = ++this.#lastId;
+		this.#store.set({ rejection: { id, text, at } });
+		setTimeout(() => this.clearRejection(id), rejectionDurationMs);
+	}
+
+	clearRejection(id = this.#store.get().rejection?.id): void {
+		if (this.#store.get().rejection?.id === id) this.#store.set({ rejection: null });
+	}
+
+	dismiss(id: number): void {
+		const state = this.#store.get();
+		const notices = state.notices.filter((notice) => notice.id !== id);
+		this.#store.set({ notices, areNotesOpen: state.areNotesOpen && notices.filter(isBrief).length > 1 });
+	}
+
+	/** Expands or collapses the list of earlier notes. */
+	setNotesOpen(areNotesOpen: boolean): void {
+		this.#store.set({ areNotesOpen });
+	}
+
+	fail(error: unknown, { isOfDialog = false }: { readonly isOfDialog?: boolean } = {}): void {
+		if (error instanceof QuorateError && !isUnloggedBug(error)) {
+			const { code, message, kept, advice } = error;
+			if (code !== "cancelled") this.notify("fault", message, { kept, advice, isOfDialog });
+		} else void this.report(error).then((advice) => this.notify("fault", strings.errors.unknown, { advice, isOfDialog }));
+	}
+
+	/** Writes an unexpected error to the service's log. @returns advice that names the log; empty if the connection is lost */
+	async report(error: unknown): Promise<string> {
+		const { stack = "" } = error instanceof Error ? error : {};
+		const text = stack.includes(String(error)) ? stack : `${String(error)}\n${stack}`; // not every browser begins a stack with the message
+		const reply = await this.#client.call("errors.report", { stack: text.slice(0, errorStackCharsMax) }).catch(() => null);
+		return reply?.advice ?? "";
+	}
+
+	/** Awaits `reply`. On failure, reports the error and returns undefined. */
+	async attempt<Reply>(reply: Promise<Reply>): Promise<Reply | undefined> {
+		try {
+			return await reply;
+		} catch (error) {
+			this.fail(error);
+			return undefined;
+		}
+	}
+}

@@ -1,5 +1,0 @@
-/** The layouts of the mounted topologies, for exports. */
-import type { TopologyLayout } from "../../shared/drawing/topology/topology-layout.ts";
-import { ViewRegistry } from "../drawing/view-registry.ts";
-
-export const layoutRegistry = new ViewRegistry<TopologyLayout>();

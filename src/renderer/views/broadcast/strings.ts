@@ -1,0 +1,21 @@
+/** UI strings for the broadcast view. */
+import { plural } from "../../strings/words.ts";
+
+export const broadcastStrings = {
+	title: "Broadcast",
+	description: "Each column shows the messages of one node, in their order of delivery.",
+	allInCausalOrder: "Every message came after its cause",
+	tooEarly: (count: number) => `${plural(count, "message")} delivered before ${count === 1 ? "its cause" : "their causes"}`,
+	deliveryCount: (delivered: number, expected: number) => `${delivered} of ${plural(expected, "delivery", "deliveries")}`,
+	deliveryOrder: "Messages of each node, latest last",
+	earlier: (count: number) => `${count} earlier`,
+	noMessages: "none yet",
+	questionMarker: "?",
+	answerMarker: "↳",
+	ownSuffix: ", its own message",
+	deliveredBefore: (cause: string) => `before ${cause}`,
+	sentBy: (sender: string) => `by ${sender}`,
+	deliveriesPerMessage: "Deliveries per message, on average",
+	formula: "N − 1",
+	legend: { question: "question", answer: "answer", own: "own message", early: "delivered before its cause" },
+} as const;

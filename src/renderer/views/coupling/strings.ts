@@ -1,0 +1,51 @@
+/** UI strings for the view that compares shared memory with messages. */
+import { plural } from "../../strings/words.ts";
+
+const formatRatio = (ratio: number): string => String(Number(ratio.toPrecision(ratio < 100 ? 2 : 3)));
+
+export const couplingStrings = {
+	title: "Memory or messages",
+	description: "Threads with shared memory and nodes with messages do the same tasks.",
+	workloadNames: { counter: "Counter", sum: "Sum", matrix: "Matrix product" } as { readonly [work: string]: string },
+	/** `box` is shared memory and `many` is message passing, as named in the facts. */
+	architectureNames: { box: "memory", many: "messages" } as { readonly [world: string]: string },
+	simulatedTitle: "In this run, in simulation time",
+	axis: "scale",
+	notStarted: "not started",
+	running: "running",
+	correct: "correct",
+	wrong: (actual: number, expected: number) => `${actual}, expected ${expected}`,
+	allCorrect: (done: number, total: number) => (done === total ? "All results are correct" : `${done} of ${plural(total, "task")} finished, all correct`),
+	noneYet: "No results yet",
+	someWrong: (count: number) => plural(count, "wrong result"),
+	slower: (ratio: number) => `messages take ${formatRatio(ratio)} times as long`,
+	faster: (ratio: number) => `messages are ${formatRatio(ratio)} times as fast`,
+	accessCounts: { box: (count: number) => plural(count, "access", "accesses"), many: (count: number) => plural(count, "message") } as {
+		readonly [world: string]: (count: number) => string;
+	},
+	measured: {
+		title: "Measured on this computer",
+		description: "Real threads, timed with this computer's clock. The results vary and are not part of the run.",
+		start: "Start measurement",
+		measureAgain: "Measure again",
+		cancel: "Cancel",
+		progress: (done: number, total: number) => `Measuring: ${done} of ${total}`,
+		cancelled: "Measurement cancelled",
+		hardware: (threads: number, cores: number) => `${plural(threads, "thread")}, ${plural(cores, "processor")}`,
+		access: "One access to shared data",
+		sum: (items: number) => `Sum of ${items / 1e6} million numbers`,
+		matrix: (order: number) => `Product of ${order} × ${order} matrices`,
+		raceTitle: "Threads that count together",
+		withAtomics: "atomic operations",
+		withoutAtomics: "normal operations",
+		lostUpdates: (lostRatio: number) => (lostRatio === 0 ? "no updates lost" : `${Number((lostRatio * 100).toPrecision(2))}% of updates lost`),
+		noneLost: "By chance, no updates were lost this time. Measure again.",
+		crashTitle: "When one thread crashes",
+		sharedMemoryCrash: (isLockFree: boolean, waitedMs: number) =>
+			isLockFree
+				? "memory: the other threads continue"
+				: `memory: the crashed thread keeps the lock, so the others wait (ended after ${Math.round(waitedMs)} ms)`,
+		messagePassingCrash: (isAnswered: boolean) => (isAnswered ? "messages: the other threads still answer" : "messages: no answer"),
+		wrong: "wrong result",
+	},
+} as const;

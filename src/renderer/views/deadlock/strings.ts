@@ -1,0 +1,26 @@
+/** UI strings for the deadlock view. */
+import { plural } from "../../strings/words.ts";
+
+export const deadlockStrings = {
+	title: "Deadlock",
+	description: "Arrows lead from waiting nodes to lock holders. A cycle is a deadlock.",
+	cycle: (names: readonly string[]) => `Deadlock: ${[...names, names[0] ?? ""].join(" → ")}`,
+	noCycle: "No deadlock",
+	waitingCount: (count: number) => `${plural(count, "node")} waiting`,
+	graph: "Wait-for graph",
+	graphText: (edges: readonly string[]) => (edges.length === 0 ? "No node waits" : edges.join("; ")),
+	edge: (from: string, to: string) => `${from} waits for ${to}`,
+	locksTitle: "Locks of each node",
+	node: "Node",
+	columns: { heldLocks: "holds", requestedLock: "requests", holder: "held by", state: "state" },
+	grantInFlight: "none: grant in transit",
+	running: "running",
+	waitingFor: (duration: string) => `waiting ${duration}`,
+	deadlockedFor: (duration: string) => `deadlocked ${duration}`,
+	detectionsTitle: "Detected deadlocks",
+	detectionCount: (count: number) => `${count} in total`,
+	detectedBy: "Detected by",
+	detectionColumns: { length: "nodes", probes: "probe messages", expected: "expected", at: "time" },
+	timeoutOnly: "none: only a timeout",
+	noDetections: "None yet",
+} as const;

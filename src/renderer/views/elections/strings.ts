@@ -1,0 +1,25 @@
+/** UI strings for the leader election view. */
+import { plural } from "../../strings/words.ts";
+
+export const electionStrings = {
+	title: "Election",
+	description: "Shows the leader that each node follows, and the messages of each election.",
+	leaderSummary: (name: string, followers: number, total: number) => `${name} is the leader for ${followers} of ${plural(total, "running node")}`,
+	multipleLeaders: (names: readonly string[]) => `${names.join(" and ")} are leaders at the same time`,
+	bothWon: (names: readonly string[], round: number) => `${names.join(" and ")} both won round ${round}`,
+	noLeader: "No leader",
+	electing: (count: number) => `${plural(count, "node")} in an election`,
+	leaderDown: (name: string) => `Leader ${name} is down, not detected yet`,
+	leadersTitle: "Leader of each node",
+	node: "Node",
+	columns: { leader: "leader", round: "round", state: "state" },
+	states: { leader: "leader", follower: "follower", electing: "in an election", none: "no leader" },
+	noLeaderCell: "—",
+	rounds: "Rounds and their messages",
+	messages: (round: number) => `Messages of round ${round}`,
+	formulas: { bully: "n² − n − 1", ring: "n·Hₙ + n" } as { readonly [algorithm: string]: string },
+	round: "Round",
+	roundColumns: { winner: "winner", messages: "messages", expected: "expected", worstCase: "maximum" },
+	noWinner: "none yet",
+	twoWinners: (names: readonly string[]) => `${names.join(" and ")}`,
+} as const;

@@ -1,0 +1,38 @@
+/** UI strings for the mutual exclusion view. */
+import { plural } from "../../strings/words.ts";
+
+export const mutexStrings = {
+	title: "Mutual exclusion",
+	description: "Only one node at a time may be in the critical section. The others wait.",
+	algorithms: {
+		central: "a coordinator decides",
+		"token-ring": "the node with the token may enter",
+		"ricart-agrawala": "all nodes must agree",
+		maekawa: "a quorum must agree",
+	} as { readonly [algorithm: string]: string },
+	inside: (name: string) => `${name} is inside`,
+	multipleInside: (names: readonly string[]) => `${names.join(" and ")} are inside at the same time`,
+	empty: "Empty",
+	criticalSection: "Critical section",
+	queue: "waiting, longest first",
+	emptyQueue: "no node waits",
+	members: "Nodes",
+	node: "Node",
+	columns: { state: "state", permissions: "permission from", entries: "entries", lastMessages: "last messages" },
+	states: { inside: "inside", waiting: (duration: string) => `waiting ${duration}`, outside: "outside" },
+	waitingForToken: "waits for the token",
+	hasToken: "has the token",
+	noPermissionNeeded: "no other node",
+	grantCount: (granted: number, requested: number) => `${granted} of ${requested}`,
+	consents: {
+		given: (name: string) => `${name} agreed`,
+		refused: (name: string) => `${name} voted for another node`,
+		"asked-back": (name: string) => `${name} asks for its vote back, because another node asked earlier`,
+		"given-back": (name: string) => `${name} has its vote back and will vote again later`,
+		none: (name: string) => `${name} has not answered yet`,
+		down: (name: string) => `${name} is down and will not answer`,
+	},
+	messages: "Messages per entry, on average",
+	formulas: { central: "3", "token-ring": "1 to ∞", "ricart-agrawala": "2(N − 1)", maekawa: "3√N to 5√N" } as { readonly [algorithm: string]: string },
+	entries: (count: number) => `${plural(count, "entry", "entries")} so far`,
+} as const;

@@ -1,0 +1,34 @@
+/** UI strings shared by several views. */
+import { drawingLabels } from "../../../shared/drawing/labels.ts";
+import { plural } from "../../strings/words.ts";
+
+export const viewStrings = {
+	noData: "No data yet",
+	noDataHint: "Play or step the run. Programs publish data while they run.",
+	status: drawingLabels.nodeStates,
+	node: "Node",
+	/** Summarises which facts in the view are in the selected event's causal past or future (its cone). */
+	cone: {
+		self: "selected event",
+		past: (count: number) => plural(count, "cause"),
+		future: (count: number) => plural(count, "effect"),
+		none: "This view shows no cause or effect of the selected event.",
+		noneTruncated: "This view shows no near cause or effect of the selected event.",
+		unmarked: "no sign: concurrent",
+		/** The selected event has more causes or effects than were loaded. */
+		unmarkedTruncated: "no sign: concurrent or far away",
+	},
+} as const;
+
+/** UI strings for `FormulaComparison`. */
+export const comparisonStrings = {
+	measured: "measured",
+	expected: "expected:",
+	none: "none yet",
+	noPrediction: "no fixed number",
+	range: (min: string, max: string) => `${min} to ${max}`,
+	within: "as expected",
+	above: "more than expected",
+	below: "fewer than expected",
+	worstCase: (count: string) => `The line shows the maximum, ${count}.`,
+} as const;

@@ -1,0 +1,22 @@
+/** UI strings for the quorum store view. */
+import { plural } from "../../strings/words.ts";
+
+export const quorumStrings = {
+	title: "Quorum",
+	description: "Several nodes store each key. Each box is a version that a node stores.",
+	replicasTitle: (key: string) => `Replicas of ${key}`,
+	columns: { node: "Node", versions: "Versions", items: "Items", state: "State" },
+	version: (writer: string, items: number) => `${writer} · ${items}`,
+	versionHint: (writer: string, items: number, vector: string) => `written by ${writer}; ${plural(items, "item")}; vector clock ${vector}`,
+	inSync: "same as others",
+	behind: (missing: number) => (missing === 0 ? "other versions" : `${plural(missing, "item")} missing`),
+	siblings: (count: number) => `${count} concurrent`,
+	hint: (key: string, owner: string, items: number) => `${key} for ${owner}: ${plural(items, "item")}`,
+	hints: "Stored for nodes that are not reachable",
+	allInSync: "All replicas are equal",
+	divergentKeys: (keys: number) => `${plural(keys, "key")} with different replicas`,
+	lost: (items: number) => `${plural(items, "item")} lost in ${items === 1 ? "a conflict" : "conflicts"}`,
+	losses: "Items lost in conflicts",
+	loss: (key: string, winner: string) => `from ${key}; the write of ${winner} was kept`,
+	acknowledged: "acknowledged",
+} as const;

@@ -1,0 +1,34 @@
+/** UI strings for the terminal view. */
+import { plural } from "../../strings/words.ts";
+
+export const shellStrings = {
+	title: "Terminal",
+	description: "Users see one system. Below the terminal, you see the nodes that did the work.",
+	terminal: (laptop: string) => `Terminal of ${laptop}`,
+	prompt: "$",
+	commandCount: (commands: number) => `help lists ${plural(commands, "command")}`,
+	placeholder: "Type a command, for example help",
+	inputLabel: "Command",
+	submit: "Run",
+	waiting: "no answer yet",
+	emptyHistory: "No commands yet. You need not know which nodes exist.",
+	traceTitle: "Nodes that did the work",
+	selectHint: "Select a command in the terminal to see which nodes did the work.",
+	emptyTrace: "No other node was involved.",
+	loading: "Loading…",
+	node: "Node",
+	messages: "Messages",
+	messageCounts: (received: number, sent: number) => `${received} in, ${sent} out`,
+	cpu: "CPU",
+	disk: "Disk",
+	diskActivity: ({ diskWrites, diskSyncs, diskReads }: { readonly diskWrites: number; readonly diskSyncs: number; readonly diskReads: number }) =>
+		[[diskWrites, "write"] as const, [diskSyncs, "sync"] as const, [diskReads, "read"] as const]
+			.filter(([count]) => count !== 0)
+			.map(([count, noun]) => plural(count, noun))
+			.join(", ") || "–",
+	activeTime: "Time",
+	summary: (nodes: number, messages: number, writes: number) => `${plural(nodes, "node")}, ${plural(messages, "message")}, ${plural(writes, "disk write")}`,
+	truncated: "Some events are not included, because there are too many.",
+	suggestions: "Suggestions",
+	laptops: "Laptops",
+} as const;

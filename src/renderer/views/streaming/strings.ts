@@ -1,0 +1,80 @@
+/** UI strings for the video streaming view. */
+import { plural } from "../../strings/words.ts";
+
+const formatSeconds = (us: number): string => `${(Math.round(us / 100_000) / 10).toFixed(1)} s`;
+const formatPosition = (us: number): string => {
+	const wholeSeconds = Math.floor(us / 1_000_000);
+	return `${Math.floor(wholeSeconds / 60)}:${String(wholeSeconds % 60).padStart(2, "0")}`;
+};
+const millis = (us: number): string => (us < 10_000 ? `${(us / 1_000).toFixed(1)} ms` : `${Math.round(us / 1_000)} ms`);
+
+export const streamingStrings = {
+	/** For the lesson drawing. */
+	lesson: {
+		label: "The film",
+		cities: "Cities with servers",
+		serving: "sends the film",
+		ready: "ready",
+		down: "all servers crashed",
+		screens: { starting: "No film yet", playing: "The film plays", stopped: "No picture", finished: "The end" },
+		position: formatPosition,
+		totalStall: (us: number) => `${formatSeconds(us)} without picture`,
+		buffer: (us: number) => `Buffer: ${formatSeconds(us)}`,
+		empty: "Buffer: empty",
+		timelineLabel: "The film, and where it came from",
+		playhead: "now",
+		stall: (us: number) => `no picture for ${formatSeconds(us)}`,
+		part: (city: string, isPlayed: boolean) => `${isPlayed ? "seen" : "loaded"}, from ${city}`,
+	},
+	title: "Streaming",
+	description: "Shows which server sent each segment of the film, and the route it took.",
+	phases: { starting: "starting", playing: "playing", stalled: "stalled", finished: "finished", failed: "failed", stopped: "stopped" } as {
+		readonly [phase: string]: string;
+	},
+	noPlayer: "No player has started",
+	noPlayerHint: "Other viewers already fill the caches below.",
+	filmTitle: (player: string, film: string) => `“${film}” on ${player}, by segment`,
+	position: (atUs: number, lengthUs: number) => `${formatPosition(atUs)} of ${formatPosition(lengthUs)}`,
+	neverStalled: "no stalls",
+	stalled: (us: number, stalls: number) => `${plural(stalls, "stall")}, ${formatSeconds(us)} in total`,
+	from: (server: string) => `from ${server}`,
+	buffer: "Buffer",
+	bufferText: (us: number) => `${formatSeconds(us)} ahead`,
+	strip: "Segments of the film and their servers",
+	stripSummary: (servers: readonly string[]) => (servers.length === 0 ? "no segments yet" : `segments from ${servers.join(", ")}`),
+	servedBy: (server: string, segments: number) => `${server}: ${plural(segments, "segment")}`,
+	notLoaded: "not loaded",
+	buffered: "loaded, not played yet",
+	stallAt: (us: number) => `stalled for ${formatSeconds(us)} here`,
+	bitRate: (kilobits: number, rendition: number) => `${kilobits} kbit/s${rendition > 0 ? ", lower quality" : ""}`,
+	source: (from: string, kilobits: number, rendition: number) =>
+		`from ${from}${kilobits > 0 ? `, ${kilobits} kbit/s` : ""}${rendition > 0 ? ", lower quality" : ""}`,
+	lowQualityCount: (segments: number) => `${plural(segments, "segment")} in lower quality`,
+	lowQuality: "lower quality",
+	hops: "Route of the latest segments",
+	segment: (number: number) => `segment ${number}`,
+	route: (segment: number) => `Nodes on the route of segment ${segment}`,
+	/** By the hop's action. `road` is network time; `joined` is a request coalesced with a pending fetch. */
+	hop: { road: "network", passed: "forwarded", hit: "cache hit", miss: "cache miss", joined: "waited", read: "disk read" } as {
+		readonly [action: string]: string;
+	},
+	latencyParts: { road: "network", here: "edge", origin: "origin" },
+	cacheResults: { hit: "cache hit", miss: "cache miss", joined: "waited" } as { readonly [action: string]: string },
+	attempts: (count: number) => plural(count, "attempt"),
+	millis,
+	caches: "Caches",
+	cacheColumns: { edge: "Edge", hits: "Hits", counts: "Hit · waited · miss", usage: "Full" },
+	cacheLegend: { hit: "hit", joined: "waited for the same segment", miss: "miss" },
+	unused: "unused",
+	counts: ({ hits, coalesced, misses }: { readonly hits: number; readonly coalesced: number; readonly misses: number }) => `${hits} · ${coalesced} · ${misses}`,
+	ratioText: (ratio: number) => `${Math.round(ratio * 100)}%`,
+	health: "Health of the servers",
+	healthy: (server: string) => `${server} is healthy`,
+	unhealthy: (server: string) => `${server} is not healthy`,
+	reportedBy: (names: string) => `reported by ${names}`,
+	audience: "Other viewers",
+	watching: (playing: number, viewers: number) => `${playing} of ${plural(viewers, "viewer")} watching`,
+	stalledViewers: (stalled: number) => `${stalled} stalled`,
+	finished: (finished: number) => `${finished} finished`,
+	stallCount: (stalls: number) => (stalls === 0 ? "no stalls so far" : `${plural(stalls, "stall")} so far`),
+} as const;
